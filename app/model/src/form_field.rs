@@ -39,6 +39,9 @@ pub enum Field {
     StorageClass,
     Volumes,
     NetworkPolicy,
+    /// The settings of a new ensemble, as lines.
+    Settings,
+    Metrics,
     Reason,
     /// When a change should start.
     StartAt,
@@ -141,6 +144,8 @@ impl Field {
             Field::StorageClass => "storage_class",
             Field::Volumes => "volumes",
             Field::NetworkPolicy => "networkPolicy",
+            Field::Settings => "settings",
+            Field::Metrics => "metrics",
             Field::Reason => "reason",
             Field::StartAt => "startAt",
             Field::Emergency => "emergency",
@@ -360,6 +365,11 @@ pub enum FieldError {
     },
     /// Invalid value for a ZooKeeper setting.
     Setting(SettingError),
+    /// The same, in a field with several settings.
+    InSetting {
+        key: SettingKey,
+        error: SettingError,
+    },
     /// Invalid value for a pod template field.
     Pod(PodFieldError),
     /// Invalid value for a field of a policy.

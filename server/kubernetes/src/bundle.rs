@@ -24,7 +24,7 @@ use k8s_openapi::api::{
 };
 use kube::core::{ApiResource, Resource};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Timestamp,
     action::{
         create::{CreateSpec, stackable::ROLE_GROUP},
         pod_template::{PodObject, PodTemplateSource},
@@ -39,6 +39,8 @@ use self::policy::PollSource;
 use super::{
     custom::{Custom, Pravega, Stackable},
     mark,
+    owned::Parent,
+    security::template,
     write::apply_pod_changes,
 };
 
@@ -91,15 +93,18 @@ pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: 
         return namespace.into_iter().chain(custom_resource).collect();
     }
     let objects = [
-        bundle.namespaced::<ConfigMap>(&bundle.config_map_name(), config_map::body(spec.reuses_volumes)),
+        bundle.namespaced::<ConfigMap>(&bundle.config_map_name(), config_map::for_spec(spec)),
         bundle.namespaced::<Service>(&bundle.headless_service(), headless_service_body(&bundle.selector())),
         bundle.namespaced::<Service>(&bundle.client_service(), client_service_body(&bundle)),
         bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget_body(&bundle.selector())),
     ];
     let policy = (spec.network_policy && !target.is_policy_forbidden)
         .then(|| bundle.namespaced::<NetworkPolicy>(&ensemble.name, policy::body(&bundle, &target.poller)));
-    let stateful_set =
-        bundle.namespaced::<StatefulSet>(&ensemble.name, bundle.with_pod_overrides(stateful_set::body(&bundle, target.assigns_uids)));
+    let mut stateful_set = bundle.with_pod_overrides(stateful_set::body(&bundle, target.assigns_uids));
+    if !spec.security.is_default() {
+        template::apply(&mut stateful_set["spec"]["template"], &ensemble.name, &spec.security);
+    }
+    let stateful_set = bundle.namespaced::<StatefulSet>(&ensemble.name, stateful_set);
     namespace.into_iter().chain(objects).chain(policy).chain([stateful_set]).collect()
 }
 
@@ -151,6 +156,18 @@ impl Bundle<'_> {
     /// Returns the labels that select the members. They must never change, because a StatefulSet's selector is immutable.
     fn selector(&self) -> BTreeMap<&'static str, String> {
         BTreeMap::from([("app.kubernetes.io/name", "zookeeper".into()), ("app.kubernetes.io/instance", self.ensemble.name.clone())])
+    }
+
+    fn as_parent(&self, config_map_uid: String, now: Timestamp) -> Parent {
+        let selector = self.selector().into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
+        Parent {
+            ensemble: self.ensemble.clone(),
+            config_map_uid,
+            is_adopted: false,
+            headless_service: self.headless_service(),
+            selector,
+            now,
+        }
     }
 
     fn labels(&self) -> BTreeMap<&'static str, String> {

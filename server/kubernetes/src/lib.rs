@@ -47,6 +47,7 @@ mod template_diff;
 mod watcher;
 mod write;
 
+pub use bundle::config_map::initial_settings;
 pub use candidates::Candidate;
 pub use changes::Changed;
 pub use client::Cluster;

@@ -6,7 +6,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_kubernetes::{Cluster, MANAGE_NETWORK_POLICY};
+use menagerie_kubernetes::{Cluster, MANAGE_NETWORK_POLICY, initial_settings};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
@@ -14,12 +14,17 @@ use menagerie_model::{
         ActionKind, create,
         create::{CreateForm, CreateOffer, CreateSpec, Preset},
         forms::CreatePage,
+        setting::{SettingChange, SettingsSource},
     },
     ensemble::driver::DriverKind,
     error::AppError,
     form_field::{Field, FieldError, InvalidField},
     plan,
-    plan::{Plan, PlanVerdict, create::CreateContext},
+    plan::{
+        Guard, GuardOutcome, Plan, PlanVerdict,
+        configure::{check_risk, check_timing},
+        create::CreateContext,
+    },
     policy::{Policy, PolicyAction, Rule},
 };
 
@@ -190,18 +195,27 @@ impl Services {
             running: self.running_operation(&name),
             missing: self.missing_permissions(&name, ActionKind::Create, spec.driver),
             policy_refused: !cluster.missing_permissions(MANAGE_NETWORK_POLICY, &name.namespace).is_empty(),
-            objects: cluster.render_bundle(&name, &spec),
+            objects: cluster.render_bundle(&name, &spec, self.clock.now()).await,
             pace: self.pace(),
             now: self.clock.now(),
         };
         // The API server rejects every dry run in a namespace that doesn't exist yet.
         let can_dry_run = context.namespace_exists;
         let mut plan = plan::create::plan(name, spec.clone(), context);
+        for guard in check_new_settings(&spec) {
+            plan.add_guard(guard);
+        }
+        if let Some(source) = spec.security.certificate_source()
+            && let Some(guard) =
+                self.check_certificate_source(&cluster, &plan.ensemble, &format!("{}-headless", plan.ensemble.name), source).await
+        {
+            plan.add_guard(guard);
+        }
         let dry_run = async {
             if !can_dry_run || plan.verdict == PlanVerdict::Blocked {
                 return None;
             }
-            Some(dry_run_guard(cluster.apply_bundle(&plan.ensemble, &spec, true).await.map(|_| ())))
+            Some(dry_run_guard(cluster.apply_bundle(&plan.ensemble, &spec, plan.planned_at, true).await.map(|_| ())))
         };
         // Ceilings take a second query and a sum over their scope, which fit into the wait for Kubernetes.
         let (guard, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.decide_plan(&plan)));
@@ -218,6 +232,15 @@ impl Services {
     pub(super) fn is_image_in_use(&self, cluster: &str, image: &str) -> bool {
         self.state.all_observed().iter().any(|observed| observed.name.cluster == cluster && observed.image.as_deref() == Some(image))
     }
+}
+
+/// Blocks settings with which no member would start, or that would cost retained volumes their TTL znodes.
+fn check_new_settings(spec: &CreateSpec) -> Vec<Guard> {
+    let initial = initial_settings(spec.reuses_volumes);
+    let against_initial = |change: &SettingChange| SettingChange { before: initial.get(&change.key).cloned(), ..change.clone() };
+    let changes: Vec<SettingChange> = spec.settings.iter().map(against_initial).collect();
+    let guards = check_timing(SettingsSource::ConfigMap, &initial, &changes, None).into_iter().chain(changes.iter().filter_map(check_risk));
+    guards.filter(|guard| !changes.is_empty() && guard.outcome == GuardOutcome::Blocks).collect()
 }
 
 /// Returns the namespaces of the scopes, or `None` if one of them covers a whole cluster.

@@ -2,6 +2,7 @@
 //! recovers from a lost volume.
 
 use kube::api::{Patch, PatchParams};
+use menagerie_core::clock::Clock;
 use menagerie_core::{
     config::Route,
     observed::{Mode, ProbeOutcome},
@@ -17,11 +18,11 @@ use crate::support::kube::{TestNamespace, spec};
 async fn bundle_serves_and_reapplying_changes_nothing() {
     let env = TestNamespace::new(Route::Auto).await;
     let name = env.name("zk-new");
-    env.cluster.apply_bundle(&name, &spec(3), true).await.unwrap();
+    env.cluster.apply_bundle(&name, &spec(3), Clock.now(), true).await.unwrap();
     assert!(env.observe("zk-new").is_none(), "a dry run wrote something");
     assert_eq!(env.cluster.name_conflict(&name), None);
 
-    env.cluster.apply_bundle(&name, &spec(3), false).await.unwrap();
+    env.cluster.apply_bundle(&name, &spec(3), Clock.now(), false).await.unwrap();
     env.wait_until_serving("zk-new", 3).await;
     let first = env.observe("zk-new").unwrap();
     let read_password = |env: &TestNamespace| {
@@ -32,7 +33,7 @@ async fn bundle_serves_and_reapplying_changes_nothing() {
     let password = read_password(&env).await;
     assert_eq!(env.cluster.name_conflict(&name).as_deref(), Some("StatefulSet zk-new"));
 
-    env.cluster.apply_bundle(&name, &spec(3), false).await.unwrap();
+    env.cluster.apply_bundle(&name, &spec(3), Clock.now(), false).await.unwrap();
     assert_eq!(read_password(&env).await.expose_secret(), password.expose_secret());
     let pod_uids = |observed: &menagerie_core::observed::ObservedEnsemble| {
         observed.members.iter().map(|m| m.facts.as_ref().unwrap().uid.clone()).collect::<Vec<_>>()
@@ -64,7 +65,7 @@ async fn bundle_serves_and_reapplying_changes_nothing() {
 async fn members_gain_and_lose_votes_only_by_reconfig() {
     let env = TestNamespace::new(Route::Auto).await;
     let name = env.name("zk-grow");
-    env.cluster.apply_bundle(&name, &spec(1), false).await.unwrap();
+    env.cluster.apply_bundle(&name, &spec(1), Clock.now(), false).await.unwrap();
     env.wait_until_serving("zk-grow", 1).await;
     env.cluster.mark_formed(&name, &env.observe(&name.name).unwrap().uid).await.unwrap();
 
@@ -100,7 +101,7 @@ async fn members_gain_and_lose_votes_only_by_reconfig() {
 async fn member_resyncs_after_losing_its_volume() {
     let env = TestNamespace::new(Route::Auto).await;
     let name = env.name("zk-lost");
-    env.cluster.apply_bundle(&name, &spec(3), false).await.unwrap();
+    env.cluster.apply_bundle(&name, &spec(3), Clock.now(), false).await.unwrap();
     env.wait_until_serving("zk-lost", 3).await;
     env.cluster.mark_formed(&name, &env.observe(&name.name).unwrap().uid).await.unwrap();
     let znodes = znode_count(&env, 1).await;
@@ -136,7 +137,7 @@ async fn late_initial_member_becomes_voter() {
     for version in ["3.8.6", "3.9.4"] {
         let name = env.name(&format!("zk-{}", version.replace('.', "-")));
         let spec = CreateSpec { version: version.into(), image: format!("docker.io/local/zookeeper:{version}"), ..spec(3) };
-        env.cluster.apply_bundle(&name, &spec, false).await.unwrap();
+        env.cluster.apply_bundle(&name, &spec, Clock.now(), false).await.unwrap();
         use_old_start_script(&env, &format!("{}-start", name.name)).await;
         resize(&env, &name.name, 2).await;
         env.wait_for("the third pod to be deleted", async || (env.observe(&name.name)?.members.len() == 2).then_some(())).await;
@@ -160,7 +161,7 @@ async fn bundle_serves_with_every_offered_version() {
     for version in ["3.7.2", "3.8.6"] {
         let name = env.name(&format!("zk-{}", version.replace('.', "-")));
         let spec = CreateSpec { version: version.into(), image: format!("docker.io/local/zookeeper:{version}"), ..spec(1) };
-        env.cluster.apply_bundle(&name, &spec, false).await.unwrap();
+        env.cluster.apply_bundle(&name, &spec, Clock.now(), false).await.unwrap();
         env.wait_until_serving(&name.name, 1).await;
         let observed = env.observe(&name.name).unwrap();
         match env.srvr(&observed, 0).await {
@@ -175,7 +176,7 @@ async fn bundle_serves_with_every_offered_version() {
 async fn mark_formed_refuses_different_uid() {
     let env = TestNamespace::new(Route::Auto).await;
     let name = env.name("zk-anew");
-    let uid = env.cluster.apply_bundle(&name, &spec(1), false).await.unwrap();
+    let uid = env.cluster.apply_bundle(&name, &spec(1), Clock.now(), false).await.unwrap();
     let observed = env.wait_for("the ensemble to be discovered", async || env.observe("zk-anew")).await;
     assert_eq!((observed.uid.as_str(), observed.formed), (uid.as_str(), Some(false)));
     let error = env.cluster.mark_formed(&name, "another").await.unwrap_err();

@@ -5,7 +5,7 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
-use menagerie_core::config::Route;
+use menagerie_core::{clock::Clock, config::Route};
 use serde_json::json;
 
 use crate::support::{
@@ -32,13 +32,14 @@ fn compiled_probes_match_source() {
 async fn bundle_omits_run_as_user_on_openshift() {
     let env = TestNamespace::new(Route::Auto).await;
     let name = env.name("zk-any");
-    let sets_run_as_user =
-        || env.cluster.render_bundle(&name, &spec(3)).iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"));
-    env.wait_for("the namespace is known", async || sets_run_as_user().then_some(())).await;
+    let sets_run_as_user = async || {
+        env.cluster.render_bundle(&name, &spec(3), Clock.now()).await.iter().any(|write| format!("{:?}", write.lines).contains("runAsUser"))
+    };
+    env.wait_for("the namespace is known", async || sets_run_as_user().await.then_some(())).await;
     // OpenShift puts this annotation on every namespace.
     let range = json!({"metadata": {"annotations": {"openshift.io/sa.scc.uid-range": "1000660000/10000"}}});
     let namespaces: Api<Namespace> = Api::all(env.client.clone());
     namespaces.patch(&env.namespace, &PatchParams::default(), &Patch::Merge(range)).await.unwrap();
-    env.wait_for("a bundle without runAsUser", async || (!sets_run_as_user()).then_some(())).await;
+    env.wait_for("a bundle without runAsUser", async || (!sets_run_as_user().await).then_some(())).await;
     env.remove().await;
 }

@@ -40,25 +40,29 @@ async fn stale_writes_and_takeovers_are_conflicts() {
     assert!(matches!(stale, Err(WriteError::Conflict { .. })), "{stale:?}");
     let gone = cluster.set_replicas(&env.namespace, "nobody", 1, "1", false).await;
     assert!(matches!(gone, Err(WriteError::NotFound { .. })), "{gone:?}");
-    let refused = cluster.apply_bundle(&env.name("zk-opted"), &spec(1), false).await;
+    let refused = cluster.apply_bundle(&env.name("zk-opted"), &spec(1), Clock.now(), false).await;
     assert!(matches!(&refused, Err(WriteError::Conflict { object, .. }) if object.starts_with("StatefulSet")), "{refused:?}");
     assert_eq!(cluster.name_conflict(&env.name("zk-opted")).as_deref(), Some("StatefulSet zk-opted"));
 
     let mut invalid_spec = spec(1);
     invalid_spec.storage = "much".into();
-    let invalid = cluster.apply_bundle(&env.name("zk-wrong"), &invalid_spec, true).await;
+    let invalid = cluster.apply_bundle(&env.name("zk-wrong"), &invalid_spec, Clock.now(), true).await;
     assert!(matches!(&invalid, Err(WriteError::Refused { object, .. }) if object.starts_with("StatefulSet")), "{invalid:?}");
 
     let new_ensemble = EnsembleName::new("test", format!("{}-made", env.namespace), "zk-first");
     assert!(
-        cluster.render_bundle(&new_ensemble, &spec(1)).iter().any(|write| write.object == format!("Namespace {}", new_ensemble.namespace))
+        cluster
+            .render_bundle(&new_ensemble, &spec(1), Clock.now())
+            .await
+            .iter()
+            .any(|write| write.object == format!("Namespace {}", new_ensemble.namespace))
     );
-    cluster.apply_bundle(&new_ensemble, &spec(1), false).await.unwrap();
+    cluster.apply_bundle(&new_ensemble, &spec(1), Clock.now(), false).await.unwrap();
     env.wait_for("the ensemble in the new namespace", async || cluster.observe(&new_ensemble.namespace, "zk-first", Clock.now()).pop())
         .await;
     Api::<Namespace>::all(env.client.clone()).delete(&new_ensemble.namespace, &DeleteParams::default()).await.unwrap();
 
-    cluster.apply_bundle(&env.name("zk-one"), &spec(1), false).await.unwrap();
+    cluster.apply_bundle(&env.name("zk-one"), &spec(1), Clock.now(), false).await.unwrap();
     let observed =
         env.wait_for("the ensemble's pod", async || env.observe_with_pods("zk-one").filter(|observed| !observed.members.is_empty())).await;
     let pod = observed.members[0].pod.clone();

@@ -223,5 +223,7 @@ pub fn spec(members: u16) -> CreateSpec {
         package: None,
         network_policy: true,
         reuses_volumes: false,
+        settings: Vec::new(),
+        security: Default::default(),
     }
 }

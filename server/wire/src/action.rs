@@ -1,5 +1,6 @@
 //! Request bodies of ensemble actions. Each has a reason for the audit log and an optional plan fingerprint.
 
+use menagerie_model::action::security::SecurityForm;
 use std::collections::BTreeMap;
 
 use menagerie_model::{
@@ -162,6 +163,7 @@ pub struct NewEnsemble {
     #[schema(example = "3.9.4")]
     pub version: String,
     /// `development` (for 1 member) or `production` (for 3). Supplies `cpu`, `memory`, `heapMb` and `storage` where they are left out.
+    /// For `stateful_set`, `production` also supplies `tls`, `memberSasl`, `metrics` and `zoneSpread`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "production")]
     pub preset: Option<Preset>,
@@ -206,6 +208,54 @@ pub struct NewEnsemble {
     /// Pod annotations as `key=value`, one per line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub annotations: Option<String>,
+    /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`. This and the following fields up to `addUsers` are for `stateful_set` only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "INFO")]
+    pub log_level: Option<String>,
+    /// `text` or `json`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "json")]
+    pub log_format: Option<String>,
+    /// Options that tune the JVM, separated by white space.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "-XX:MaxGCPauseMillis=50")]
+    pub jvm_options: Option<String>,
+    /// Label selectors that a node must meet, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "topology.kubernetes.io/zone in (a,b,c)")]
+    pub node_affinity: Option<String>,
+    /// `off`, `preferred` or `required`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "preferred")]
+    pub zone_spread: Option<String>,
+    /// Settings as `key=value`, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "jute.maxbuffer=4194304")]
+    pub settings: Option<String>,
+    /// Whether members run ZooKeeper's Prometheus provider.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = true)]
+    pub metrics: Option<bool>,
+    /// `off`, or the source of the members' certificate: `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "menagerie")]
+    pub tls: Option<String>,
+    /// Whether the plaintext client port is open beside the TLS port. Defaults to true.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = true)]
+    pub plaintext: Option<bool>,
+    /// Whether members authenticate each other.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = true)]
+    pub member_sasl: Option<bool>,
+    /// Whether clients without SASL are refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = false)]
+    pub require_sasl: Option<bool>,
+    /// SASL users to give a generated password, separated by commas.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "solr,kafka")]
+    pub add_users: Option<String>,
     /// Reuse the volumes and data left by a deleted ensemble of the same name. See `listObjects`.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(example = false)]
@@ -220,7 +270,7 @@ impl NewEnsemble {
     pub fn to_form(&self) -> CreateForm {
         let defaults = self.preset.map_or_else(CreateForm::default, |preset| CreateForm::default().with_preset(preset));
         let or_default = |value: &Option<String>, default: String| value.clone().unwrap_or(default);
-        CreateForm {
+        let form = CreateForm {
             driver: or_default(&self.driver, defaults.driver),
             cluster: self.cluster.clone(),
             namespace: self.namespace.clone(),
@@ -241,10 +291,24 @@ impl NewEnsemble {
             anti_affinity: or_default(&self.anti_affinity, defaults.anti_affinity),
             labels: or_default(&self.labels, defaults.labels),
             annotations: or_default(&self.annotations, defaults.annotations),
+            log_level: or_default(&self.log_level, defaults.log_level),
+            log_format: or_default(&self.log_format, defaults.log_format),
+            jvm_options: or_default(&self.jvm_options, defaults.jvm_options),
+            node_affinity: or_default(&self.node_affinity, defaults.node_affinity),
+            zone_spread: or_default(&self.zone_spread, defaults.zone_spread),
+            settings: or_default(&self.settings, defaults.settings),
+            tls: or_default(&self.tls, defaults.tls),
+            add_users: or_default(&self.add_users, defaults.add_users),
+            metrics: SecurityForm::flag(self.metrics),
+            plaintext: SecurityForm::flag(self.plaintext),
+            member_sasl: SecurityForm::flag(self.member_sasl),
+            require_sasl: SecurityForm::flag(self.require_sasl),
+            tls_name: String::new(),
             reuse_volumes: if self.take_over { "yes".into() } else { String::new() },
             preset: String::new(),
             review: "yes".into(),
-        }
+        };
+        self.preset.into_iter().fold(form, CreateForm::with_features_of)
     }
 }
 

@@ -62,9 +62,15 @@ pub const CREATE: CreateMessages = CreateMessages {
         Preset::Development => "Development",
         Preset::Production => "Production",
     },
+    features: "Security, metrics and settings",
+    features_note: "for ensembles that Menagerie runs itself",
+    metrics_hint: "For Prometheus, on port 7000.",
+    settings_hint: "key=value, one per line, as in zoo.cfg.",
     preset_hint: |preset| match preset {
         Preset::Development => "1 member, 1 CPU, 2 Gi memory, 20 Gi volume; survives no loss",
-        Preset::Production => "3 members, each 2 CPU, 4 Gi memory, 50 Gi volume; survives the loss of 1",
+        Preset::Production => {
+            "3 members, each 2 CPU, 4 Gi memory, 50 Gi volume; survives the loss of 1. Under Menagerie, also TLS and metrics"
+        }
     },
     resources: "Size and storage",
     choose: "Choose one",

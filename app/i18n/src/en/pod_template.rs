@@ -39,7 +39,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     },
     reserved: "Entries set by Kubernetes, operators or Menagerie are hidden and kept.",
     optional: "optional",
-    more: "Nodes, labels and annotations",
+    more: "Nodes, labels, JVM and log",
     default_choice: "Default",
     review: "Review",
     review_next: "Next: every changed line. Nothing is written until you confirm.",

@@ -101,6 +101,8 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Bulk(BulkField::Concurrency) => "At a time",
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
         Field::Security(field) => security::label(field),
+        Field::Settings => "Settings",
+        Field::Metrics => "Metrics",
     },
 };
 
@@ -345,6 +347,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Bulk(BulkError::NothingToChange) => "Every selected ensemble has this version or these settings already.".into(),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
         FieldError::Security(fact) => security::guard(fact),
+        FieldError::InSetting { key, error } => format!("{}: {}", key.key(), (CONFIGURE.error)(*key, error)),
         FieldError::Reserved { value } => format!("“{value}” is reserved. Choose another name."),
         FieldError::AlsoRemoved { value } => format!("“{value}” is also to be removed. For a new password, rotate it."),
         FieldError::NeedsOwnDriver => "Only ensembles that Menagerie runs itself support this.".into(),

@@ -37,7 +37,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     },
     reserved: "由 Kubernetes、Operator 或 Menagerie 写入的内容不显示，并保持不变。",
     optional: "可选",
-    more: "节点、标签与注解",
+    more: "节点、标签、JVM 与日志",
     default_choice: "按惯例",
     review: "检查",
     review_next: "下一页显示每一行改动。在那里确认之前不会写入任何内容。",

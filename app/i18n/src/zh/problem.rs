@@ -101,6 +101,8 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Bulk(BulkField::Concurrency) => "并发数",
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
         Field::Security(field) => security::label(field),
+        Field::Settings => "配置项",
+        Field::Metrics => "指标",
     },
 };
 
@@ -316,6 +318,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Bulk(BulkError::NothingToChange) => "所选集群均已是此版本或已有这些配置。".into(),
         FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
         FieldError::Security(fact) => security::guard(fact),
+        FieldError::InSetting { key, error } => format!("{}：{}", key.key(), (CONFIGURE.error)(*key, error)),
         FieldError::Reserved { value } => format!("“{value}”是保留名称，请换一个。"),
         FieldError::AlsoRemoved { value } => format!("“{value}”同时在删除之列。如需新密码，请使用轮换。"),
         FieldError::NeedsOwnDriver => "仅 Menagerie 自己运行的集群支持此项。".into(),

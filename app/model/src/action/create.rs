@@ -1,6 +1,7 @@
 //! The form that creates an ensemble, and the validated spec built from it.
 
 mod check;
+mod features;
 pub mod platform;
 mod preset;
 mod retained;
@@ -17,8 +18,12 @@ pub use volumes::VolumePolicy;
 
 use self::platform::is_watched;
 use crate::{
-    action::pod_template::{PodChange, PodFieldInput, PodForm, PodKey},
-    ensemble::driver::DriverKind,
+    action::{
+        pod_template::{PodChange, PodFieldInput, PodForm, PodKey},
+        security::SecurityForm,
+        setting::SettingChange,
+    },
+    ensemble::{driver::DriverKind, security::Security},
     kubernetes::node::PodRequirements,
 };
 
@@ -68,6 +73,32 @@ pub struct CreateForm {
     pub labels: String,
     /// Pod annotations, one `key=value` per line.
     pub annotations: String,
+    /// The remaining pod template fields, as in [`PodKey`]. Empty for the default.
+    #[serde(rename = "logLevel")]
+    pub log_level: String,
+    #[serde(rename = "logFormat")]
+    pub log_format: String,
+    #[serde(rename = "jvmOptions")]
+    pub jvm_options: String,
+    #[serde(rename = "nodeAffinity")]
+    pub node_affinity: String,
+    #[serde(rename = "zoneSpread")]
+    pub zone_spread: String,
+    /// Settings, one `key=value` per line.
+    pub settings: String,
+    /// `yes` for ZooKeeper's Prometheus provider, `no` for none, or empty.
+    pub metrics: String,
+    /// TLS and SASL, as in [`SecurityForm`].
+    pub tls: String,
+    #[serde(rename = "tlsName")]
+    pub tls_name: String,
+    pub plaintext: String,
+    #[serde(rename = "memberSasl")]
+    pub member_sasl: String,
+    #[serde(rename = "requireSasl")]
+    pub require_sasl: String,
+    #[serde(rename = "addUsers")]
+    pub add_users: String,
     /// `yes` to reuse the volumes left by an earlier ensemble of the same name.
     #[serde(rename = "kept")]
     pub reuse_volumes: String,
@@ -99,6 +130,19 @@ impl Default for CreateForm {
             anti_affinity: text(""),
             labels: text(""),
             annotations: text(""),
+            log_level: text(""),
+            log_format: text(""),
+            jvm_options: text(""),
+            node_affinity: text(""),
+            zone_spread: text(""),
+            settings: text(""),
+            metrics: text(""),
+            tls: text(""),
+            tls_name: text(""),
+            plaintext: text("yes"),
+            member_sasl: text(""),
+            require_sasl: text("no"),
+            add_users: text(""),
             reuse_volumes: text(""),
             preset: text(""),
             review: text(""),
@@ -120,9 +164,26 @@ impl CreateForm {
             (PodKey::AntiAffinity, &self.anti_affinity),
             (PodKey::Labels, &self.labels),
             (PodKey::Annotations, &self.annotations),
+            (PodKey::LogLevel, &self.log_level),
+            (PodKey::LogFormat, &self.log_format),
+            (PodKey::JvmOptions, &self.jvm_options),
+            (PodKey::NodeAffinity, &self.node_affinity),
+            (PodKey::ZoneSpread, &self.zone_spread),
         ];
         let inputs = fields.into_iter().map(|(key, value)| PodFieldInput { key, value: value.clone() }).collect();
         PodForm { inputs, review: String::new() }
+    }
+
+    pub fn security_form(&self) -> SecurityForm {
+        SecurityForm {
+            tls: self.tls.clone(),
+            tls_name: self.tls_name.clone(),
+            plaintext: self.plaintext.clone(),
+            member_sasl: self.member_sasl.clone(),
+            require_sasl: self.require_sasl.clone(),
+            add_users: self.add_users.clone(),
+            ..SecurityForm::default()
+        }
     }
 }
 
@@ -162,6 +223,11 @@ pub struct CreateSpec {
     #[serde(default)]
     #[serde(rename = "takes_over")]
     pub reuses_volumes: bool,
+    /// The settings that differ from those of every new ensemble.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub settings: Vec<SettingChange>,
+    #[serde(default, skip_serializing_if = "Security::is_default")]
+    pub security: Security,
 }
 
 impl CreateSpec {

@@ -6,7 +6,7 @@
 mod risk;
 mod timing;
 
-pub use risk::SettingRisk;
+pub use risk::{SettingRisk, check as check_risk};
 pub use timing::check_timing;
 
 use super::{
@@ -29,7 +29,7 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Pla
     let mut guards = preconditions(cx);
     guards.extend(check_changes(cx, changes));
     guards.extend(check_overridden(cx, changes));
-    guards.extend(changes.iter().filter_map(risk::check));
+    guards.extend(changes.iter().filter_map(check_risk));
     if later {
         guards.push(Guard::warns(GuardFact::OldUntilRestart));
     } else {
@@ -47,7 +47,7 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 
 /// Returns whether members could lose data through this change, or fail to load it.
 pub(super) fn endangers_data(change: &SettingChange) -> bool {
-    risk::check(change).is_some_and(|guard| guard.outcome == GuardOutcome::Blocks)
+    check_risk(change).is_some_and(|guard| guard.outcome == GuardOutcome::Blocks)
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {

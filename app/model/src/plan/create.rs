@@ -2,7 +2,7 @@
 
 use super::{
     Guard, GuardFact, Intent, Pace, Plan, PlannedStep, Step, Write, guards::missing_permissions, restart::PRAVEGA_START_S, scheduling,
-    verdict,
+    security, verdict,
 };
 use crate::{
     EnsembleName, OperationId, Permission, QuorumBar, Timestamp, VoterState,
@@ -86,6 +86,7 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
         if known { Guard::warns(fact) } else { Guard::blocks(fact) }
     }));
     guards.extend(check_scheduling(spec, cx.nodes.as_deref()));
+    guards.extend(security::check_authority(&spec.security).map(security::guard));
     if cx.is_restricted {
         // pravega's object has no field for a container's security context. The fork in OpenSaola's package may set one.
         let fact = GuardFact::NamespaceRestricted { namespace: name.namespace.clone() };
@@ -199,6 +200,8 @@ mod tests {
             package: None,
             network_policy: true,
             reuses_volumes: false,
+            settings: Vec::new(),
+            security: Default::default(),
         }
     }
 

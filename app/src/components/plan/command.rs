@@ -8,6 +8,10 @@ use menagerie_model::{
     plan::{Intent, Plan, RestartBy},
     policy::Timing,
 };
+use menagerie_model::{
+    action::{create::CreateSpec, setting::SettingChange},
+    ensemble::security::Enforcement,
+};
 use menagerie_routes as routes;
 use serde_json::{Map, Value, json};
 
@@ -78,6 +82,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
             if spec.reuses_volumes {
                 body.insert("takeOver".into(), true.into());
             }
+            body.extend(feature_fields(spec));
             body.extend(spec.pods.iter().map(|change| (change.key.key().to_owned(), json!(change.after))));
             body
         }
@@ -89,6 +94,22 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
     format!(
         "curl -X POST \"$MENAGERIE_SERVER{url}{query}\" \\\n  -H \"Authorization: Bearer $MENAGERIE_TOKEN\" \\\n  -H 'Content-Type: application/json' \\\n  -d '{body}'"
     )
+}
+
+/// Returns the fields for a new ensemble's settings, TLS and SASL.
+fn feature_fields(spec: &CreateSpec) -> Map<String, Value> {
+    let security = &spec.security;
+    let line = |change: &SettingChange| format!("{}={}", change.key.key(), change.after.as_deref().unwrap_or_default());
+    let mut fields = into_object(json!({
+        "settings": spec.settings.iter().map(line).collect::<Vec<_>>().join("\n"),
+        "tls": security.certificate_source().map(ToString::to_string),
+        "plaintext": (!security.allows_plaintext()).then_some(false),
+        "memberSasl": (security.member_sasl != Enforcement::Off).then_some(true),
+        "requireSasl": security.requires_sasl.then_some(true),
+        "addUsers": security.users.keys().cloned().collect::<Vec<_>>().join(","),
+    }));
+    fields.retain(|_, value| !value.is_null() && *value != "");
+    fields
 }
 
 fn into_object(value: Value) -> Map<String, Value> {

@@ -6,14 +6,15 @@ use menagerie_model::{
         create::{ClusterOffer, CreateForm, VolumePolicy},
         forms::CreatePage,
         pod_template::{CurrentPodField, PodKey, PodValueFormat},
+        security::SecurityField,
     },
     form_field::{Field as FieldName, InvalidField},
 };
 
-use super::{drivers::Drivers, presets::Presets, sizes::Sizes};
+use super::{super::security, drivers::Drivers, presets::Presets, sizes::Sizes};
 use crate::{
     i18n::messages,
-    ui::{Choice, Field, Icon, IconName, Panel},
+    ui::{Choice, Field, Icon, IconName, Panel, erased},
 };
 
 /// The location and name, the size, then all other fields. Those are collapsed unless one has an error or a value of its own.
@@ -27,6 +28,7 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
     let presets = view! { <Presets page=page.clone()/> };
     let sizes = view! { <Sizes page=page.clone()/> };
     let pods = view! { <PodFields page=page.clone()/> };
+    let features = features(&page);
     let resources = view! { <Resources page/> };
     view! {
         <Panel id="place" title=text.location>
@@ -43,6 +45,7 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
                 <Panel id="resources" title=text.resources>
                     <div class="body stack">{resources}</div>
                 </Panel>
+                {features}
                 {pods}
             </div>
         </details>
@@ -134,6 +137,35 @@ fn StorageClassField(clusters: Vec<ClusterOffer>, value: String, error: Option<S
 /// The height of a multi-line field.
 const ROWS: u8 = 3;
 
+/// Renders TLS, SASL, metrics and settings.
+fn features(page: &CreatePage) -> AnyView {
+    let text = messages();
+    let form = &page.form;
+    let inputs = [
+        (SecurityField::Tls, &form.tls),
+        (SecurityField::TlsName, &form.tls_name),
+        (SecurityField::Plaintext, &form.plaintext),
+        (SecurityField::MemberSasl, &form.member_sasl),
+        (SecurityField::RequireSasl, &form.require_sasl),
+        (SecurityField::AddUsers, &form.add_users),
+    ];
+    let security = Vec::from(inputs.map(|(key, value)| security::field(key, value, &page.errors, true)));
+    let switch = |value: &str| Choice { value: value.into(), label: (text.security.choice)(SecurityField::MemberSasl, value).into() };
+    let choices = Vec::from(["", "no", "yes"].map(switch));
+    let [metrics, settings] = [form.metrics.clone(), form.settings.clone()];
+    let [metrics_error, settings_error] = [FieldName::Metrics, FieldName::Settings].map(|field| field_error(&page.errors, field));
+    let label = text.problem.field;
+    erased(view! {
+        <Panel id="features" title=text.create.features note=text.create.features_note>
+            <div class="body g3">
+                {security}
+                <Field name="metrics" label=label(FieldName::Metrics) value=metrics choices hint=text.create.metrics_hint error=metrics_error/>
+                <Field name="settings" label=label(FieldName::Settings) value=settings rows=ROWS hint=text.create.settings_hint error=settings_error/>
+            </div>
+        </Panel>
+    })
+}
+
 /// Optional pod template fields for a new ensemble. Few ensembles need them, so they are collapsed unless one has a value.
 #[component]
 fn PodFields(page: CreatePage) -> impl IntoView {
@@ -146,6 +178,11 @@ fn PodFields(page: CreatePage) -> impl IntoView {
         field(PodKey::AntiAffinity, |form| &form.anti_affinity),
         field(PodKey::Labels, |form| &form.labels),
         field(PodKey::Annotations, |form| &form.annotations),
+        field(PodKey::NodeAffinity, |form| &form.node_affinity),
+        field(PodKey::JvmOptions, |form| &form.jvm_options),
+        field(PodKey::ZoneSpread, |form| &form.zone_spread),
+        field(PodKey::LogLevel, |form| &form.log_level),
+        field(PodKey::LogFormat, |form| &form.log_format),
     ];
     view! {
         <Panel id="pods" title=text.title note=text.optional>

@@ -115,6 +115,10 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         anti_affinity: pods.anti_affinity.clone(),
         labels: pod_text(pods, PodKey::Labels),
         annotations: pod_text(pods, PodKey::Annotations),
+        log_format: pods.log_format.clone(),
+        jvm_options: pod_text(pods, PodKey::JvmOptions),
+        node_affinity: pod_text(pods, PodKey::NodeAffinity),
+        zone_spread: pods.zone_spread.clone(),
         ..NewEnsemble::default()
     });
     let create = Step { action: ActionKind::Create, field: "", body, differences };

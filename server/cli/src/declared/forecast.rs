@@ -194,6 +194,8 @@ fn to_spec(new: &NewEnsemble, pods: Vec<PodChange>) -> CreateSpec {
         package: None,
         network_policy: false,
         reuses_volumes: false,
+        settings: Vec::new(),
+        security: Default::default(),
     }
 }
 

@@ -6,11 +6,18 @@ use kube::{
     api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
 };
 use menagerie_core::config::Route;
-use menagerie_model::{EnsembleName, action::create::CreateSpec, plan::Write};
+use menagerie_model::{EnsembleName, Timestamp, action::create::CreateSpec, plan::Write};
 use secrecy::SecretString;
 
 use super::{Bundle, BundleObject, PollSource, Target, build_objects, needs_secret, opensaola, secret, writes};
-use crate::{Cluster, MANAGE_NETWORK_POLICY, WriteError, mark, prune::UID_RANGE, write::with_timeout};
+use crate::{
+    Cluster, MANAGE_NETWORK_POLICY, WriteError, mark,
+    metrics::{self, METRICS_PORT, metrics_switch},
+    owned::Parent,
+    prune::UID_RANGE,
+    security::dependency::Dependency,
+    write::with_timeout,
+};
 
 impl Cluster {
     /// Returns the kind and name of a cached object that conflicts with the new ensemble: one that would be taken over, or a volume whose
@@ -34,12 +41,22 @@ impl Cluster {
     }
 
     /// Renders the objects that [`Cluster::apply_bundle`] would write, for review. Contains no secrets.
-    pub fn render_bundle(&self, name: &EnsembleName, spec: &CreateSpec) -> Vec<Write> {
-        writes(name, spec, &self.bundle_target(name))
+    pub async fn render_bundle(&self, name: &EnsembleName, spec: &CreateSpec, now: Timestamp) -> Vec<Write> {
+        let parent = Bundle { ensemble: name, spec }.as_parent(String::new(), now);
+        let mut optional: Vec<_> =
+            Dependency::added_by(&spec.security).iter().flat_map(|dependency| dependency.describe(&parent)).collect();
+        if metrics_switch(&spec.settings) == Some(true) {
+            // The dry run reports an error.
+            optional.extend(metrics::describe(name, &self.metrics_objects(&parent, METRICS_PORT).await.unwrap_or_default()));
+        }
+        let mut writes = writes(name, spec, &self.bundle_target(name));
+        let before_last = writes.len().saturating_sub(1);
+        writes.splice(before_last..before_last, optional.into_iter().map(|(object, lines)| Write { object, step: 0, lines }));
+        writes
     }
 
     /// Writes the bundle and returns the UID of the object that identifies the ensemble. With `dry_run`, the API server only validates it.
-    pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, dry_run: bool) -> Result<String, WriteError> {
+    pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, now: Timestamp, dry_run: bool) -> Result<String, WriteError> {
         let mut objects = build_objects(name, spec, &self.bundle_target(name));
         objects.iter_mut().for_each(opensaola::set_random_password);
         let (namespaces, rest) = objects.split_at(objects.iter().take_while(|object| object.namespace.is_empty()).count());
@@ -54,8 +71,21 @@ impl Cluster {
         let mut uid = String::new();
         for object in rest {
             uid = self.apply(object, dry_run).await?;
+            if object.resource.kind == "ConfigMap" {
+                self.create_optional_objects(&Bundle { ensemble: name, spec }.as_parent(uid.clone(), now), spec, dry_run).await?;
+            }
         }
         Ok(uid)
+    }
+
+    async fn create_optional_objects(&self, parent: &Parent, spec: &CreateSpec, dry_run: bool) -> Result<(), WriteError> {
+        for dependency in Dependency::added_by(&spec.security) {
+            self.create_dependency(parent, &dependency, dry_run).await?;
+        }
+        if metrics_switch(&spec.settings) == Some(true) {
+            self.create_metrics_objects(parent, self.metrics_objects(parent, METRICS_PORT).await?, dry_run).await?;
+        }
+        Ok(())
     }
 
     /// Returns whether Menagerie's Secret for an ensemble of this name exists, which shows that the volumes belong to that ensemble.

@@ -4,7 +4,13 @@
 //! ensemble.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
+use menagerie_model::action::{
+    create::CreateSpec,
+    setting::{SettingChange, SettingValues, zoo_cfg},
+};
 use serde_json::{Value, json};
+
+use crate::security::template;
 
 /// The key that marks the ensemble as having served.
 pub(super) const FORMED_KEY: &str = "formed";
@@ -77,12 +83,32 @@ pub(crate) fn add_launcher(script: &str) -> Option<String> {
     })
 }
 
+/// Builds a new ensemble's ConfigMap, with its settings.
+pub(super) fn for_spec(spec: &CreateSpec) -> Value {
+    let mut body = body(spec.reuses_volumes);
+    let set = |text: String, change: &SettingChange| zoo_cfg::set(&text, change.key, change.after.as_deref());
+    body["data"]["zoo.cfg"] = json!(spec.settings.iter().fold(initial_zoo_cfg(spec.reuses_volumes), set));
+    if !spec.security.is_default() {
+        template::add_classes(&mut body);
+    }
+    body
+}
+
+/// Returns the settings that a new ensemble has unless it is given others.
+pub fn initial_settings(reuses_volumes: bool) -> SettingValues {
+    zoo_cfg::read(&initial_zoo_cfg(reuses_volumes))
+}
+
+fn initial_zoo_cfg(has_served: bool) -> String {
+    if has_served { [ZOO_CFG, FOR_RETAINED_DATA].concat() } else { ZOO_CFG.to_owned() }
+}
+
 /// Builds the ConfigMap. Set `has_served` when adopting volumes, so that members without data join those that have it.
 pub(super) fn body(has_served: bool) -> Value {
     let mut body = json!({
         "data": {
             SCRIPT_KEY: START_SCRIPT,
-            "zoo.cfg": if has_served { [ZOO_CFG, FOR_RETAINED_DATA].concat() } else { ZOO_CFG.to_owned() },
+            "zoo.cfg": initial_zoo_cfg(has_served),
             "logback.xml": include_str!("logback.xml"),
             JSON_LOG_KEY: JSON_LOG,
             "log4j.properties": include_str!("log4j.properties"),

@@ -1,11 +1,13 @@
-//! The NetworkPolicy: the client port is open to all, the quorum ports to members, and the AdminServer to members and Menagerie.
+//! The NetworkPolicy: the client and metrics ports are open to all, the quorum ports to members, and the AdminServer to members and Menagerie.
 //!
-//! Members don't authenticate each other, so anything that reached the quorum ports could join. Port-forwards and kubelet probes are never
+//! Unless members authenticate each other, anything that reached the quorum ports could join. Port-forwards and kubelet probes are never
 //! blocked.
 
+use menagerie_model::ensemble::security::TLS_PORT;
 use serde_json::{Value, json};
 
 use super::Bundle;
+use crate::metrics::{METRICS_PORT, metrics_switch};
 
 /// The origin of Menagerie's connections to members.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,10 +32,13 @@ pub(super) fn body(bundle: &Bundle, poller: &PollSource) -> Value {
         PollSource::PortForward => json!({"ports": ports(&[8080]), "from": [members()]}),
         PollSource::Anywhere => json!({"ports": ports(&[8080])}),
     };
+    let tls = bundle.spec.security.tls.as_ref().map(|_| TLS_PORT);
+    let metrics = (metrics_switch(&bundle.spec.settings) == Some(true)).then_some(METRICS_PORT);
+    let open: Vec<u16> = [2181].into_iter().chain(tls).chain(metrics).collect();
     json!({"spec": {
         "podSelector": {"matchLabels": bundle.selector()},
         "policyTypes": ["Ingress"],
-        "ingress": [{"ports": ports(&[2181])}, {"ports": ports(&[2888, 3888]), "from": [members()]}, admin_rule],
+        "ingress": [{"ports": ports(&open)}, {"ports": ports(&[2888, 3888]), "from": [members()]}, admin_rule],
     }})
 }
 

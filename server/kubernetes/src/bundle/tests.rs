@@ -26,6 +26,8 @@ pub(super) fn spec() -> CreateSpec {
         package: None,
         network_policy: true,
         reuses_volumes: false,
+        settings: Vec::new(),
+        security: Default::default(),
     }
 }
 
@@ -91,7 +93,7 @@ fn bundle_is_recognised_as_managed_by_menagerie() {
         is_confirmed: false,
         sets: vec![set],
     };
-    let observed = driver::observe("alpha", &objects, menagerie_model::Timestamp::from_ms(0)).unwrap();
+    let observed = driver::observe("alpha", &objects, Timestamp::from_ms(0)).unwrap();
     assert_eq!(observed.scaling, ScalingMethod::Menagerie);
     assert_eq!(observed.super_secret.as_deref(), Some("zk-new-super"));
     assert_eq!((observed.replicas, observed.client_port, observed.admin_port), (3, 2181, Some(8080)));

@@ -152,10 +152,19 @@ pub(crate) fn template_values(object: &PodObject, template: &Value) -> PodValues
 
 /// Applies pod template changes to the body of a new object.
 pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[PodChange]) -> Value {
-    if !changes.is_empty() {
-        let patch = patch::build(object, &body, changes);
-        patch::merge(&mut body, patch);
+    // A new object has no constraint to remove.
+    let is_removal = |change: &&PodChange| change.key == PodKey::ZoneSpread && change.after.as_deref() == Some("off");
+    let changes: Vec<PodChange> = changes.iter().filter(|change| !is_removal(change)).cloned().collect();
+    if changes.is_empty() {
+        return body;
     }
+    let mut patch = patch::build(object, &body, &changes);
+    // Its variables are meant to be merged by name, but a merge patch would replace the whole container with them.
+    let patched = patch.pointer_mut("/spec/template/spec").and_then(|spec| spec.as_object_mut()?.remove("containers")).unwrap_or_default();
+    if let Some(variables) = body.pointer_mut("/spec/template/spec/containers/0/env").and_then(Value::as_array_mut) {
+        variables.extend(patched[0]["env"].as_array().into_iter().flatten().cloned());
+    }
+    patch::merge(&mut body, patch);
     body
 }
 

@@ -30,7 +30,8 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
         return Err(Halt::Failed(FailureReason::EnsembleGone));
     };
     let name = run.name.clone();
-    let uid = run.with_retry(|| cluster.apply_bundle(&name, &spec, false)).await?;
+    let clock = run.services.clock;
+    let uid = run.with_retry(|| cluster.apply_bundle(&name, &spec, clock.now(), false)).await?;
     run.record_created_uid(uid);
     let now = run.services.clock.now();
     run.save_checks(vec![check(Condition::ObjectsWritten, true, format!("{count} of {count}"), now)]).await

@@ -1,17 +1,20 @@
 //! Validates the create form. All errors are reported at once, each with its field.
 
 use super::{
-    ClusterOffer, CreateForm, CreateOffer, CreateSpec, VersionOffer, VolumePolicy,
+    ClusterOffer, CreateForm, CreateOffer, CreateSpec, VersionOffer, VolumePolicy, features,
     platform::{Package, is_watched, is_yaml_string},
     stackable,
 };
 use crate::{
     EnsembleName,
     action::{
-        pod_template::{AntiAffinity, PodChange, PodKey, PodTemplateSource, PodValues},
+        pod_template::{AntiAffinity, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValues, ReadOnlyReason},
         size::SizeError,
     },
-    ensemble::driver::{DriverKind, ScalingMethod},
+    ensemble::{
+        driver::{DriverKind, ScalingMethod},
+        release,
+    },
     form_field::{Field, FieldError, InvalidField},
     kubernetes::{
         node::{Node, NodeFit, Unschedulable},
@@ -69,6 +72,11 @@ pub fn check(
     };
     let network_policy = errors.record(Field::NetworkPolicy, network_policy);
     let pods = errors.check_pods(form, driver);
+    let settings = driver.and_then(|driver| errors.record_all(features::check_settings(form, driver)));
+    let security = driver.and_then(|driver| errors.record_all(features::check_security(form, driver)));
+    if form.log_format.trim() == "json" && version.is_some_and(|offer| !release::has_logback(&offer.version)) {
+        errors.add(Field::Pod(PodKey::LogFormat), FieldError::Pod(PodFieldError::Refused { reason: ReadOnlyReason::LogByImage }));
+    }
     let spec = || {
         let version = version?;
         Some(CreateSpec {
@@ -86,6 +94,8 @@ pub fn check(
             package: select_package(&name, driver, cluster?),
             network_policy: network_policy? && driver? == DriverKind::StatefulSet,
             reuses_volumes: form.reuses_volumes(),
+            settings: settings?,
+            security: security?,
         })
     };
     match spec() {
@@ -109,7 +119,10 @@ impl Errors {
     /// Validates the pod template fields by the rules of the object that would store them.
     fn check_pods(&mut self, form: &CreateForm, driver: Option<DriverKind>) -> Option<Vec<PodChange>> {
         let source = PodTemplateSource::for_driver(driver?, ScalingMethod::Menagerie)?;
-        let result = form.pod_form().changes(source, &PodValues::new(), &[]);
+        self.record_all(form.pod_form().changes(source, &PodValues::new(), &[]))
+    }
+
+    fn record_all<T>(&mut self, result: Result<T, Vec<InvalidField>>) -> Option<T> {
         result.map_err(|errors| self.0.extend(errors)).ok()
     }
 
@@ -287,16 +300,12 @@ fn error_field(fit: &NodeFit) -> Field {
     match fit.reasons.first().map(|(reason, _)| reason) {
         Some(Unschedulable::Label { .. }) => Field::Pod(PodKey::NodeSelector),
         Some(Unschedulable::Taint { .. }) => Field::Pod(PodKey::Tolerations),
+        Some(Unschedulable::Affinity) => Field::Pod(PodKey::NodeAffinity),
         Some(Unschedulable::Cpu { .. }) => Field::Cpu,
         Some(Unschedulable::Memory { .. }) => Field::Memory,
-        Some(
-            Unschedulable::Cordoned
-            | Unschedulable::NotReady
-            | Unschedulable::Volume
-            | Unschedulable::Affinity
-            | Unschedulable::AntiAffinity,
-        )
-        | None => Field::Cluster,
+        Some(Unschedulable::Cordoned | Unschedulable::NotReady | Unschedulable::Volume | Unschedulable::AntiAffinity) | None => {
+            Field::Cluster
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The sizes that the OpenSaola package recommends. A preset only fills in the form, so every value can still be changed.
+//! The sizes and features that the OpenSaola package recommends. A preset only fills in the form, so every value can still be changed.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
@@ -66,13 +66,28 @@ impl CreateForm {
         Self { cluster, namespace, name, ..self }
     }
 
-    /// Fills in the sizes of the requested preset, if any.
+    /// Fills in the sizes and features of the requested preset, if any.
     #[must_use]
     pub fn apply_preset(self) -> Self {
         match Preset::from_key(&self.preset) {
-            Some(preset) => self.with_preset(preset),
+            Some(preset) => self.with_preset(preset).with_features_of(preset),
             None => self,
         }
+    }
+
+    /// Fills in the features that were left empty. None of them asks anything of clients.
+    #[must_use]
+    pub fn with_features_of(mut self, preset: Preset) -> Self {
+        if preset == Preset::Production && self.driver.trim() == DriverKind::StatefulSet.key() {
+            let features = [
+                (&mut self.tls, "menagerie"),
+                (&mut self.member_sasl, "yes"),
+                (&mut self.metrics, "yes"),
+                (&mut self.zone_spread, "preferred"),
+            ];
+            features.into_iter().filter(|(input, _)| input.is_empty()).for_each(|(input, value)| *input = value.into());
+        }
+        self
     }
 
     #[must_use]

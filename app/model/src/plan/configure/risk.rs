@@ -29,7 +29,7 @@ pub enum SettingRisk {
 }
 
 /// Checks a change to a setting that determines which data members can load. Such a setting may only allow more.
-pub(super) fn check(change: &SettingChange) -> Option<Guard> {
+pub fn check(change: &SettingChange) -> Option<Guard> {
     let (before, after) = (change.before.as_deref(), change.after.as_deref());
     let (direction, loss) = match change.key {
         SettingKey::ExtendedTypes => (is_true(after).cmp(&is_true(before)), SettingRisk::TtlZnodesDeleted),
