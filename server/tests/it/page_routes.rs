@@ -74,6 +74,7 @@ fn every_link_matches_a_page_route() {
         configure(&name()),
         pod_template(&name()),
         expand_volumes(&name(), &Default::default()),
+        security(&name(), &Default::default()),
         create(&CreateForm::default()),
         operations(&OperationQuery::default()),
         bulk_of(&[name().to_string()]),

@@ -193,6 +193,14 @@ pub const CHANGES: &[Change] = &[
         rest: Some(("/api/v1/ensembles/{e}/expand-volumes", r#"{"storage":"1Gi","reason":"x"}"#)),
     },
     Change {
+        action: Action::Configure,
+        verb: Verb::Admin,
+        stage: Blocked("blocked"),
+        plans: &["/ensembles/{e}/security?tls=menagerie&review=yes", "/ui/get_security?{n}&form[tls]=menagerie&form[review]=yes"],
+        form: ("/ensembles/{e}/security", "tls=menagerie&typed=zk"),
+        rest: Some(("/api/v1/ensembles/{e}/security", r#"{"tls":"menagerie","reason":"x"}"#)),
+    },
+    Change {
         action: Action::Upgrade,
         verb: Verb::Admin,
         stage: Blocked("blocked"),
