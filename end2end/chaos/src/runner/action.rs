@@ -20,6 +20,8 @@ pub enum Action {
     Repair,
     Adopt,
     UndoAdoption,
+    /// Turns TLS and SASL between members on or off. The plaintext port stays open.
+    Security(bool),
     /// Replaces the lost member with this `myid`.
     Replace(usize),
     Stop,
@@ -43,10 +45,21 @@ impl Action {
             Self::Repair => "repair",
             Self::Adopt => "adopt",
             Self::UndoAdoption => "undo-adoption",
+            Self::Security(_) => "security",
             Self::Replace(_) => "replace",
             Self::Stop => "stop",
             Self::Start => "start",
             Self::Delete { .. } => "delete",
+        }
+    }
+
+    /// Returns how often the action restarts each member at most.
+    pub const fn max_rounds(self) -> usize {
+        match self {
+            Self::Adopt => 2,
+            // Three, and one that completes an interrupted round.
+            Self::Security(_) => 4,
+            _ => 1,
         }
     }
 
@@ -67,6 +80,7 @@ impl Action {
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
             Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),
             Self::Upgrade(version) => json!({ "version": version }),
+            Self::Security(is_on) => json!({ "tls": if is_on { "menagerie" } else { "off" }, "memberSasl": is_on }),
             Self::Repair | Self::Adopt | Self::UndoAdoption | Self::Stop | Self::Start => json!({}),
             Self::Replace(member) => json!({ "member": member }),
             Self::Delete { volumes } => json!({ "volumes": volumes }),

@@ -105,8 +105,8 @@ impl Runner {
             }
         }
         if let (Some(from), Some(to)) = (timestamp(&operation["askedAt"]), timestamp(&operation["endedAt"])) {
-            // A failed operation may have rolled back its change, replacing the pod a second time. An adoption has two rounds.
-            let allowed = if state == "failed" || *action == Action::Adopt { 2 } else { 1 };
+            // A failed operation may have rolled back its change, replacing the pod a second time.
+            let allowed = action.max_rounds().max(if state == "failed" { 2 } else { 1 });
             let writes = harness.api_writes.lock().clone();
             for message in
                 harness.monitor.with(|timeline| find_repeated_replacements(&writes, timeline, &self.namespace, (from, to), allowed))

@@ -68,6 +68,7 @@ impl Kind {
             (1, Action::Repair),
             (weight_if(is_external, 12), Action::Adopt),
             (weight_if(is_external && runner.last_action == Some(Action::Adopt), 20), Action::UndoAdoption),
+            (if is_own { 6 } else { 1 }, Action::Security(rng.percent(60))),
             (if is_own { 3 } else { 1 }, Action::Stop),
             (2, Action::Delete { volumes: rng.percent(60) }),
         ];

@@ -29,7 +29,13 @@ impl Runner {
             Action::Stop => self.is_stopped = true,
             Action::Start => self.is_stopped = false,
             Action::Delete { volumes } => return self.check_deletion(volumes).await,
-            Action::Restart(_) | Action::Repair | Action::Adopt | Action::UndoAdoption | Action::Replace(_) | Action::ExpandVolumes(_) => {}
+            Action::Restart(_)
+            | Action::Repair
+            | Action::Adopt
+            | Action::UndoAdoption
+            | Action::Security(_)
+            | Action::Replace(_)
+            | Action::ExpandVolumes(_) => {}
         }
         Ok(())
     }

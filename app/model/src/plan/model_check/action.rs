@@ -5,7 +5,9 @@ use super::{
         GuardFact, Plan, RestartBy, Step,
         adopt::{self, AdoptionInputs, PlannedConversion},
         example::Example,
-        pod_template, repair, replace, restart, scale, start, stop,
+        pod_template, repair, replace, restart, scale,
+        security::{self, SecurityInputs},
+        start, stop,
     },
     server::Template,
     world::Owner,
@@ -15,6 +17,7 @@ use crate::{
     action::{
         adoption::{AdoptionStage, AdoptionStep},
         pod_template::{PodChange, PodKey},
+        security::{SecurityChange, SecurityStep},
     },
 };
 
@@ -33,6 +36,8 @@ pub enum Action {
     /// An adoption whose template works or doesn't.
     Adopt(Template),
     UndoAdoption,
+    /// Turns on SASL between members, in three rounds whose templates work or don't.
+    Security(Template),
 }
 
 /// A plan step, reduced to what it changes or waits for.
@@ -69,7 +74,8 @@ impl Action {
         let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
         let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
         let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
-        others.into_iter().chain(adoptions).chain(templates).chain(sizes).chain(members)
+        let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
+        others.into_iter().chain(adoptions).chain(security).chain(templates).chain(sizes).chain(members)
     }
 
     pub fn plan(self, example: &Example) -> Plan {
@@ -90,6 +96,10 @@ impl Action {
                 adopt::plan(&cx, &AdoptionInputs { conversion, is_reverted, has_second_round: true, ..AdoptionInputs::default() })
             }
             Self::UndoAdoption => adopt::plan_undo(&example.context(), &AdoptionInputs::default()),
+            Self::Security(_) => {
+                let change = SecurityChange { member_sasl: Some(true), ..SecurityChange::default() };
+                security::plan(&example.context(), &change, &SecurityInputs::default())
+            }
         }
     }
 
@@ -106,6 +116,7 @@ impl Action {
             Self::Start => start::blocker(&cx),
             Self::Adopt(_) => adopt::blocker(&cx),
             Self::UndoAdoption => adopt::undo_blocker(&cx),
+            Self::Security(_) => security::blocker(&cx),
         }
     }
 
@@ -113,7 +124,7 @@ impl Action {
     pub fn effect(self, step: &Step) -> Option<Effect> {
         let all = |myid: &MyId, others: &[MyId]| [&[*myid], others].concat();
         Some(match step {
-            Step::Recheck | Step::Watch { .. } => return None,
+            Step::Recheck | Step::Watch { .. } | Step::Security(SecurityStep::CleanUp { .. }) => return None,
             Step::RestartMember { myid, .. } => Effect::Restart(*myid),
             Step::StartMember { myid, .. } => Effect::StartMember(*myid),
             Step::StopMember { myid, .. } => Effect::StopMember(*myid),
@@ -140,6 +151,9 @@ impl Action {
             Step::Adoption(AdoptionStep::RestoreTemplate) => Effect::EnterStage(AdoptionStage::Undoing, Template::Verified),
             Step::Adoption(AdoptionStep::Finish) => Effect::EndAdoption(Owner::Menagerie),
             Step::Adoption(AdoptionStep::CleanUp) => Effect::EndAdoption(Owner::Plain),
+            Step::Security(SecurityStep::BeginRound { .. }) => {
+                Effect::WriteTemplate(if self == Self::Security(Template::Bad) { Template::Bad } else { Template::New })
+            }
             other => unreachable!("no plan for these ensembles has {other:?}"),
         })
     }

@@ -32,6 +32,8 @@ pub struct Engine {
     pub restarts_single_members: bool,
     /// Off in most searches, because the layouts that an adoption refuses aren't modelled.
     pub adopts: bool,
+    /// Off in most searches, because its rounds repeat the states of a template change three times.
+    pub changes_security: bool,
     pub bug: Option<Bug>,
 }
 
@@ -59,13 +61,20 @@ pub enum Bug {
 }
 
 impl Engine {
-    pub const CORRECT: Self =
-        Self { ignores_guard: |_| false, omits_action: |_| false, restarts_single_members: false, adopts: false, bug: None };
+    pub const CORRECT: Self = Self {
+        ignores_guard: |_| false,
+        omits_action: |_| false,
+        restarts_single_members: false,
+        adopts: false,
+        changes_security: false,
+        bug: None,
+    };
 
     pub fn offers(&self, action: Action) -> bool {
         !(self.omits_action)(action)
             && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
             && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
+            && (self.changes_security || !matches!(action, Action::Security(_)))
     }
 
     /// Returns the world as this engine sees it, which differs if a bug miscounts the voters.

@@ -107,6 +107,18 @@ fn adoption_is_safe_and_needs_its_guards_and_its_way_back() {
 }
 
 #[test]
+fn security_rounds_are_safe_and_need_their_guards() {
+    let omits_action =
+        |action| !matches!(action, Action::Security(_) | Action::Scale(3) | Action::Repair | Action::Restart | Action::Replace(_));
+    let engine = Engine { changes_security: true, omits_action, ..Engine::CORRECT };
+    assert_safe([("one", native(1), 1, 50), ("three", native(3), 1, 1_000)], engine);
+
+    let unguarded = Engine { ignores_guard: |_| true, omits_action: |action| !matches!(action, Action::Security(_)), ..engine };
+    let found = StateGraph::explore(native(3), 0, unguarded).safety_violation();
+    assert_eq!(found.map(|(violation, _)| violation), Some(Violation::QuorumLost));
+}
+
+#[test]
 fn recovery_never_requires_resizing() {
     let same_size = Engine { omits_action: |action| matches!(action, Action::Scale(to) if to != 3), ..Engine::CORRECT };
     assert_safe([("three", native(3), 1, 1_000), ("three with their data in the pods", native(3).ephemeral(), 1, 100)], same_size);
