@@ -12,7 +12,7 @@ use menagerie_model::{
         setting::{SettingChange, SettingKey},
     },
     ensemble::driver::ScalingMethod,
-    operation::{ControlRequest, FailureReason, OperationState, StepState},
+    operation::{ControlRequest, FailureReason, OperationState},
     plan::{GuardFact, Intent, Step},
 };
 use menagerie_service::Services;

@@ -14,6 +14,7 @@ pub mod environment;
 pub mod events;
 pub mod identity;
 pub mod installed;
+pub mod interruptions;
 pub mod kazoo;
 pub mod keycloak;
 pub mod kube;

@@ -1,12 +1,13 @@
 //! Adoptions that meet killed replicas, unplanned elections and unexpected volumes.
 
-use std::time::Duration;
-
-use menagerie_core::observed::{Mode, ProbeOutcome};
 use menagerie_model::Health;
 
 use super::*;
-use crate::support::{members::srvr, node, process::ServerProcess};
+use crate::support::{
+    interruptions::{finish_with_killed_replicas, wait_for_leader},
+    node,
+    process::ServerProcess,
+};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn adoption_survives_a_killed_replica_at_every_step_and_an_election() {
@@ -18,52 +19,16 @@ async fn adoption_survives_a_killed_replica_at_every_step_and_an_election() {
     drop(server);
     let variables = [("MENAGERIE_BACKUP__FOLDER", backups.path().display().to_string())];
     let replica = || ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &variables);
-    let load = async || database.store.find_operation(&id).await.unwrap().unwrap();
-    let steps = load().await.steps;
+    let steps = database.store.find_operation(&id).await.unwrap().unwrap().steps;
     let commit = steps.iter().position(|record| record.step == Step::Adoption(AdoptionStep::Commit)).unwrap();
-
-    for index in 0..steps.len() {
-        let process = replica();
-        // Polls quickly, because some steps take milliseconds.
-        loop {
-            let operation = load().await;
-            assert!(operation.failure.is_none(), "{}", describe_operation(&operation));
-            let record = &operation.steps[index];
-            let is_restart = matches!(record.step, Step::RestartMember { .. });
-            let has_begun = if is_restart { record.checks.len() > 1 } else { record.state != StepState::Waiting };
-            if has_begun {
-                break;
-            }
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-        process.kill();
+    let elect = async |index: usize| {
         if index == commit - 3 || index == commit + 1 {
             let leader = wait_for_leader(&ensemble).await;
             ensemble.pods().delete(&leader, &Default::default()).await.unwrap();
         }
-    }
-    let _last = replica();
-    wait_until("the operation ends", 60, async || !load().await.row.state.is_open()).await;
-    assert_succeeded(&load().await);
-    holder.assert_nothing_lost().await;
-}
-
-/// Waits until all three members serve, and returns the leader's pod.
-async fn wait_for_leader(ensemble: &TestEnsemble) -> String {
-    let mut modes = Vec::new();
-    let all_serve = async || {
-        modes.clear();
-        for pod in ensemble.pods().list(&Default::default()).await.unwrap() {
-            if let Some(ip) = pod.status.and_then(|status| status.pod_ip).filter(|_| pod.metadata.deletion_timestamp.is_none())
-                && let ProbeOutcome::Serving { mode, .. } = srvr(format!("{ip}:2181").parse().unwrap()).await
-            {
-                modes.push((mode, pod.metadata.name.unwrap()));
-            }
-        }
-        modes.len() == 3 && modes.iter().any(|(mode, _)| *mode == Mode::Leader)
     };
-    wait_until("all members serve", 120, all_serve).await;
-    modes.into_iter().find(|(mode, _)| *mode == Mode::Leader).unwrap().1
+    finish_with_killed_replicas(&database, &id, replica, elect).await;
+    holder.assert_nothing_lost().await;
 }
 
 /// The leader of the first round stays without `reconfigEnabled`, follows a leader that has it, and is then the only one that can win.
