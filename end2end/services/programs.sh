@@ -23,7 +23,7 @@ describe() {
     mailpit) conda=mailpit=$MAILPIT_VERSION debian='' ;;
     # The package of conda-forge lacks promtool.
     prometheus) executables=(prometheus promtool) conda='' ;;
-    python-kazoo) conda=kazoo debian=python3-kazoo ;;
+    python-kazoo) conda='kazoo pure-sasl' debian='python3-kazoo python3-pure-sasl' ;;
     pgbouncer) conda='' ;;
     cargo-nextest) conda=cargo-nextest=$NEXTEST_VERSION debian='' ;;
     actionlint) conda=actionlint=$ACTIONLINT_VERSION debian='' ;;
@@ -53,18 +53,18 @@ link_from() {
   return 1
 }
 
-# link_python INTERPRETER...: links the first one that has the kazoo client.
+# link_python INTERPRETER...: links the first one that has the kazoo client and its SASL.
 link_python() {
   local python
   for python in "$@"; do
-    if "$python" -c 'import kazoo' 2>/dev/null; then ln -sfn "$python" "$BIN/python-kazoo" && return; fi
+    if "$python" -c 'import kazoo, puresasl' 2>/dev/null; then ln -sfn "$python" "$BIN/python-kazoo" && return; fi
   done
   return 1
 }
 
 conda_prefix() {
   # Postgres refuses to run as root, and other users can't enter root's home.
-  if is_root && [ "$1" = postgres ]; then echo /var/cache/menagerie/postgres; else echo "$PROGRAMS/conda/${conda//=/-}"; fi
+  if is_root && [ "$1" = postgres ]; then echo /var/cache/menagerie/postgres; else echo "$PROGRAMS/conda/${conda//[= ]/-}"; fi
 }
 
 # link NAME: links what is installed, or what an earlier run fetched.
@@ -83,13 +83,17 @@ link() {
 install_from_conda() {
   [ -n "$conda" ] && command -v micromamba >/dev/null || return 1
   echo "Installing $conda from conda-forge" >&2
-  micromamba create --quiet --yes --prefix "$(conda_prefix "$1")" --override-channels --channel conda-forge "$conda" >&2 && link "$1"
+  local packages
+  read -ra packages <<<"$conda"
+  micromamba create --quiet --yes --prefix "$(conda_prefix "$1")" --override-channels --channel conda-forge "${packages[@]}" >&2 && link "$1"
 }
 
 install_from_apt() {
   [ -n "$debian" ] && is_root && command -v apt-get >/dev/null || return 1
   echo "Installing $debian with apt" >&2
   apt-get update -qq >&2 || return 1
+  local packages
+  read -ra packages <<<"$debian"
   case $1 in
     etcd | prometheus)
       # Unpacked only: installing them would start a system service.
@@ -97,7 +101,7 @@ install_from_apt() {
       mkdir -p "$folder"
       (cd "$folder" && apt-get download "$debian" >&2 && dpkg-deb -x "$debian"_*.deb .) && link "$1"
       ;;
-    *) DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600 install -y --no-install-recommends "$debian" >&2 && link "$1" ;;
+    *) DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600 install -y --no-install-recommends "${packages[@]}" >&2 && link "$1" ;;
   esac
 }
 
@@ -108,7 +112,9 @@ flock 9
 missing=()
 for name in "$@"; do
   describe "$name"
-  has_all "$BIN" || link "$name" || install_from_conda "$name" || install_from_apt "$name" || missing+=("${executables[@]/#python-kazoo/python3 (with kazoo)}")
+  # An interpreter that was linked earlier may lack a module that is needed now.
+  if [ "$name" = python-kazoo ] && has_all "$BIN"; then link_python "$(readlink "$BIN/$name")" || rm "$BIN/$name"; fi
+  has_all "$BIN" || link "$name" || install_from_conda "$name" || install_from_apt "$name" || missing+=("${executables[@]/#python-kazoo/python3 (with kazoo and pure-sasl)}")
 done
 if ((${#missing[@]})); then
   echo "The tests need these programs in PATH: ${missing[*]}." >&2

@@ -22,6 +22,9 @@ const PUBLIC_PERMISSIONS: [Permission; 2] = [
 const NON_RESOURCE_URLS: [&str; 5] =
     ["/apis", "/apis/middleware.cn/v1", "/apis/zookeeper.pravega.io/v1beta1", "/apis/zookeeper.stackable.tech/v1alpha1", "/version"];
 
+/// The same for the kinds that are looked up only when someone asks for their feature.
+const OPTIONAL_URLS: [&str; 2] = ["/apis/cert-manager.io/v1", "/apis/monitoring.coreos.com/v1"];
+
 fn all_granted_permissions() -> BTreeSet<Permission> {
     ["read.yaml", "reach.yaml", "act.yaml", "packages.yaml", "operators.yaml"].into_iter().flat_map(granted_permissions).collect()
 }
@@ -43,7 +46,7 @@ fn requests_use_only_granted_permissions() {
     assert!(not_granted.is_empty(), "used but not granted by the roles: {not_granted:?}");
     let urls: BTreeSet<_> =
         requests.iter().filter(|request| request.permissions().is_empty()).map(|request| request.uri.as_str()).collect();
-    assert_eq!(urls, BTreeSet::from(NON_RESOURCE_URLS), "non-resource URLs");
+    assert_eq!(&urls - &BTreeSet::from(OPTIONAL_URLS), BTreeSet::from(NON_RESOURCE_URLS), "non-resource URLs");
     println!("{} requests, none refused; {} of {} permissions used", requests.len(), granted.intersection(&used).count(), granted.len());
 }
 

@@ -34,6 +34,7 @@ mod operation_refused;
 mod operation_repair;
 mod operation_replace;
 mod operation_resume;
+mod operation_security;
 mod operation_stop;
 mod operation_trigger;
 mod operation_upgrade;
@@ -49,11 +50,12 @@ mod traps;
 mod wild;
 mod zk_reconfig;
 
-/// Create, scale, restart and delete: the tests of this binary that `.ci/run` runs.
+/// Create, scale, restart, secure and delete: the tests of this binary that `.ci/run` runs.
 mod smoke {
     mod operation_delete;
     mod operation_lifecycle;
     mod operation_restart;
+    mod operation_security;
 }
 
 /// Tests that disturb a whole cluster, and so get a node of their own.

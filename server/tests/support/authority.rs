@@ -40,6 +40,12 @@ impl Authority {
         self.issue("loopback")
     }
 
+    /// Like [`Self::issue`], for a server with this name. Later certificates have that name too.
+    pub fn issue_for_host(&self, host: &str) -> String {
+        fs::write(self.dir.path().join("leaf"), format!("basicConstraints=CA:FALSE\nsubjectAltName=DNS:{host}\n")).expect("a file");
+        self.issue("host")
+    }
+
     /// Completes a TLS handshake with a server, as a client that this authority has certified.
     pub fn shake_hands(&self, address: &str) {
         fs::write(self.dir.path().join("visitor.bundle"), self.issue("visitor")).expect("a file");
