@@ -52,6 +52,8 @@ const pages = {
   'pod template reviewed': '/ensembles/alpha/events/zk-events/pod-template?labels=team%3Devents&review=yes',
   'expand volumes': '/ensembles/alpha/events/zk-events/expand-volumes?storage=20GB&review=yes',
   'expand volumes reviewed': '/ensembles/alpha/events/zk-events/expand-volumes?storage=1Ti&review=yes',
+  security: '/ensembles/alpha/events/zk-events/security?addUsers=Solr&review=yes',
+  'security reviewed': '/ensembles/alpha/events/zk-events/security?tls=menagerie&memberSasl=yes&addUsers=solr&review=yes',
   create: '/create',
   operations: '/operations',
   audit: '/audit',

@@ -1,0 +1,43 @@
+// Creates an ensemble of its own, so that the other stories still find theirs in plaintext.
+import { kubectl } from '../support/node.ts';
+import { expect, more, test } from '../support/story.ts';
+
+const ensemble = '/ensembles/alpha/secured/zk';
+const sizes = 'members=1&version=3.9.4&cpu=20m&memory=384Mi&heapMb=96&storage=100Mi';
+
+test.afterEach(() => kubectl('alpha', ['delete', 'namespace', 'secured', '--ignore-not-found']));
+
+test('TLS and a user are turned on, and Connect shows how to use them', async ({ page }) => {
+  test.setTimeout(300_000);
+  const main = page.getByRole('main');
+  await page.goto(`/create?driver=stateful_set&cluster=alpha&namespace=secured&name=zk&${sizes}&review=yes`);
+  await page.locator('[name=reason]').fill('a new service');
+  await page.locator('[name=reason]').press('Enter');
+  await expect(main).toContainText('Connect string', { timeout: 120_000 });
+
+  await page.goto(ensemble);
+  await more(page);
+  await page.getByRole('link', { name: 'Security', exact: true }).click();
+  await page.getByLabel('TLS', { exact: true }).selectOption('menagerie');
+  const users = page.getByLabel('New SASL users');
+  await users.fill('solr, super');
+  await users.press('Enter');
+  await expect(page.locator('#addUsers-note')).toContainText('super');
+  await expect(page.getByLabel('TLS', { exact: true })).toHaveValue('menagerie');
+  await users.fill('solr');
+  await users.press('Enter');
+  await expect(main).toContainText('Secret secured/zk-user-solr-1');
+  await page.locator('[name=typed]').fill('zk');
+  await page.locator('[name=reason]').fill('encrypt');
+  await page.locator('[name=reason]').press('Enter');
+  await expect(main).toContainText('Stayed steady', { timeout: 150_000 });
+
+  await expect(async () => {
+    await page.goto(`${ensemble}/security`);
+    await expect(page.getByRole('link', { name: 'Rotate: solr' })).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await expect(main).toContainText('No client is connected to the plaintext port');
+  await page.goto(ensemble);
+  await expect(main).toContainText('zk-tls.secured.svc:2281');
+  await expect(main).toContainText('zk-user-solr-1');
+});
