@@ -187,7 +187,7 @@ reads! {
     /// Loads the page for TLS and SASL, with its plan on review.
     "get_security" => fn get_security(name: EnsembleName, form: SecurityForm) -> Result<SecurityPage, AppError>;
     /// Plans scaling an ensemble.
-    "plan_scale" => fn plan_scale(name: EnsembleName, to: u16) -> Result<Plan, AppError>;
+    "plan_scale" => fn plan_scale(name: EnsembleName, to: u16, observers: Option<u16>) -> Result<Plan, AppError>;
     /// Plans a version change. The image comes from Menagerie's configuration.
     "plan_upgrade" => fn plan_upgrade(name: EnsembleName, version: String) -> Result<Plan, AppError>;
     /// Lists the versions that an ensemble can change to.

@@ -63,6 +63,8 @@ pub struct PlanMessages {
     pub running: &'static str,
     pub choose_size: &'static str,
     pub choose_size_note: &'static str,
+    pub observers_hint: &'static str,
+    pub change_observers: &'static str,
     pub voters: fn(u16) -> String,
     pub size_note: fn(u16, u16) -> &'static str,
     pub review: &'static str,
@@ -223,10 +225,12 @@ impl Impact {
     }
 
     fn without_outage(plan: &Plan) -> Self {
-        match plan.intent {
-            Intent::Scale { to } if usize::from(to) < plan.now.voters.len() => Self::Shrink,
-            Intent::Scale { .. } => Self::Grow,
-            _ => Self::NoDowntime,
+        let has_fewer_observers =
+            matches!(plan.intent, Intent::ScaleWithObservers { observers, .. } if usize::from(observers) < plan.now.observers.len());
+        match plan.intent.target_voters() {
+            Some(to) if usize::from(to) < plan.now.voters.len() || has_fewer_observers => Self::Shrink,
+            Some(_) => Self::Grow,
+            None => Self::NoDowntime,
         }
     }
 

@@ -42,6 +42,7 @@ pub enum Field {
     /// The settings of a new ensemble, as lines.
     Settings,
     Metrics,
+    Observers,
     Reason,
     /// When a change should start.
     StartAt,
@@ -146,6 +147,7 @@ impl Field {
             Field::NetworkPolicy => "networkPolicy",
             Field::Settings => "settings",
             Field::Metrics => "metrics",
+            Field::Observers => "observers",
             Field::Reason => "reason",
             Field::StartAt => "startAt",
             Field::Emergency => "emergency",
@@ -389,6 +391,9 @@ pub enum FieldError {
     },
     /// Only ensembles that Menagerie runs itself have the feature.
     NeedsOwnDriver,
+    AtMost {
+        limit: u16,
+    },
     /// The other fields contradict this one.
     Security(SecurityFact),
 }

@@ -163,6 +163,15 @@ pub fn scale(name: &EnsembleName, to: &str) -> Href {
     Href(format!("{}{to}", action_path(name, ActionKind::Scale)))
 }
 
+/// Like [`scale`], with a number of observers unless that is empty.
+pub fn scale_with_observers(name: &EnsembleName, to: &str, observers: &str) -> Href {
+    if observers.is_empty() {
+        return scale(name, to);
+    }
+    let query = query::encode_pairs(&[("to", to.to_owned()), ("observers", observers.to_owned())]);
+    Href(format!("{}?{query}", action_path(name, ActionKind::Scale)))
+}
+
 /// The value of the `volumes` parameter that also deletes the volumes.
 pub const DELETE_VOLUMES: &str = "delete";
 

@@ -132,6 +132,7 @@ fn hidden_fields(form: &CreateForm) -> Vec<(&'static str, String)> {
         ("zoneSpread", form.zone_spread),
         ("settings", form.settings),
         ("metrics", form.metrics),
+        ("observers", form.observers),
         ("tls", form.tls),
         ("tlsName", form.tls_name),
         ("plaintext", form.plaintext),

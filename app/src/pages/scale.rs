@@ -3,7 +3,10 @@
 mod choice;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::plan::{Plan, scale::needs_typed_name};
+use menagerie_model::{
+    action::size::parse_observers,
+    plan::{Plan, scale::needs_typed_name},
+};
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
@@ -20,6 +23,8 @@ use crate::{
 #[serde(default)]
 struct ScaleQuery {
     to: String,
+    /// Empty to keep their number.
+    observers: String,
 }
 
 #[component]
@@ -27,10 +32,10 @@ pub fn Scale() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<ScaleQuery>();
     let body = move || {
-        let input = query.get().to;
-        match input.trim().parse::<u16>() {
-            Ok(to) => Either::Left(view! { <ScalePlan to/> }),
-            Err(_) => Either::Right(view! { <SizeChoice input/> }),
+        let ScaleQuery { to: input, observers } = query.get();
+        match (input.trim().parse::<u16>(), parse_observers(&observers)) {
+            (Ok(to), Ok(observers)) => Either::Left(view! { <ScalePlan to observers/> }),
+            _ => Either::Right(view! { <SizeChoice input/> }),
         }
     };
     view! {
@@ -40,20 +45,21 @@ pub fn Scale() -> impl IntoView {
 }
 
 #[component]
-fn ScalePlan(to: u16) -> impl IntoView {
+fn ScalePlan(to: u16, observers: Option<u16>) -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
     provide_submit_input();
-    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_scale(name, to));
+    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_scale(name, to, observers));
     let replan = Callback::new(move |()| plan.refetch());
     let body = move |plan: Plan| {
+        let observers = observers.map(|count| count.to_string()).unwrap_or_default();
         let plan_form = PlanForm {
             action: routes::scale(&plan.ensemble, ""),
-            replan: routes::scale(&plan.ensemble, &to.to_string()),
+            replan: routes::scale_with_observers(&plan.ensemble, &to.to_string(), &observers),
             cancel: routes::ensemble(&plan.ensemble),
             confirm_name: needs_typed_name(&plan.now, to).then(|| plan.ensemble.name.clone()),
-            hidden: vec![("to", to.to_string())],
+            hidden: vec![("to", to.to_string()), ("observers", observers)],
         };
         view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> }
     };

@@ -58,7 +58,7 @@ pub(super) async fn scale(
     headers: HeaderMap,
     ApiJson(request): ApiJson<ScaleTo>,
 ) -> Result<Response, ApiError> {
-    let intent = Intent::Scale { to: request.members };
+    let intent = Intent::scale(request.members, request.observers);
     plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 

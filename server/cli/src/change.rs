@@ -49,6 +49,9 @@ pub struct Scale {
     /// The number of voters.
     #[arg(long)]
     pub members: u16,
+    /// The number of observers. Without this option, it is kept.
+    #[arg(long)]
+    pub observers: Option<u16>,
     #[command(flatten)]
     pub confirm: Confirm,
 }

@@ -18,7 +18,7 @@ pub struct Create {
     pub members: u16,
     /// `field=value` with REST field names: cpu, memory, heapMb, storage, storageClass, driver, volumes, networkPolicy, nodeSelector,
     /// tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions, nodeAffinity, zoneSpread, settings, metrics, tls,
-    /// plaintext, memberSasl, requireSasl, addUsers; `\n` between lines.
+    /// plaintext, memberSasl, requireSasl, addUsers, observers; `\n` between lines.
     #[arg(value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]
@@ -56,7 +56,7 @@ fn parse_field(key: &str, value: Option<&str>) -> Result<Value, Failure> {
     let Some(text) = value else { return Ok(Value::Null) };
     let invalid = |expected: &str| Failure::Usage(format!("{key}: `{text}` is not {expected}"));
     match key {
-        "heapMb" => text.parse::<u32>().map(Value::from).map_err(|_| invalid("a whole number")),
+        "heapMb" | "observers" => text.parse::<u32>().map(Value::from).map_err(|_| invalid("a whole number")),
         "networkPolicy" | "takeOver" | "metrics" | "plaintext" | "memberSasl" | "requireSasl" => {
             text.parse::<bool>().map(Value::from).map_err(|_| invalid("true or false"))
         }

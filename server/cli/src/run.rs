@@ -55,7 +55,7 @@ impl ClientCommand {
                 actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, &args.confirm).await
             }
             Self::Scale(args) | Self::Plan(Change::Scale(args)) => {
-                let body = |reason, plan| wire::ScaleTo { members: args.members, reason, plan };
+                let body = |reason, plan| wire::ScaleTo { members: args.members, observers: args.observers, reason, plan };
                 actions.submit(&args.ensemble, "scale", &args.confirm, body).await
             }
             Self::Restart(args) | Self::Plan(Change::Restart(args)) => {

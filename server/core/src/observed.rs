@@ -312,6 +312,8 @@ pub struct Startup {
     pub adoption: Option<Box<Adoption>>,
     /// Set if the template or a pod has TLS or SASL from Menagerie.
     pub security: Option<Box<SecurityState>>,
+    /// The members that Menagerie has made observers, in order.
+    pub observers: Vec<MyId>,
 }
 
 impl Startup {
@@ -326,6 +328,7 @@ impl Startup {
             listed_voters: Vec::new(),
             adoption: None,
             security: self.security.or(other.security),
+            observers: if self.observers.is_empty() { other.observers } else { self.observers },
             tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }

@@ -104,7 +104,10 @@ pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: 
     if !spec.security.is_default() {
         template::apply(&mut stateful_set["spec"]["template"], &ensemble.name, &spec.security);
     }
-    let stateful_set = bundle.namespaced::<StatefulSet>(&ensemble.name, stateful_set);
+    let mut stateful_set = bundle.namespaced::<StatefulSet>(&ensemble.name, stateful_set);
+    if let Some(observers) = mark::format_observers(spec.members + 1..=spec.replicas()) {
+        stateful_set.value["metadata"]["annotations"][mark::OBSERVERS] = observers.into();
+    }
     namespace.into_iter().chain(objects).chain(policy).chain([stateful_set]).collect()
 }
 

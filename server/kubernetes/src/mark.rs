@@ -1,8 +1,10 @@
 //! The names, labels and annotations that mark Menagerie's objects. No other module spells them out.
 
+use std::collections::BTreeSet;
+
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
-    Timestamp,
+    MyId, Timestamp,
     action::{adoption::Adoption, setting::SettingChange},
 };
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
@@ -45,6 +47,21 @@ pub fn is_adopted(meta: &ObjectMeta) -> bool {
 
 /// The annotation on a pod template, and so on its pods, with their TLS and SASL configuration as JSON.
 pub const SECURITY: &str = "menagerie.dev/security";
+
+/// The annotation on a managed StatefulSet with the IDs of its observers, which the members can't tell while they are stopped.
+pub const OBSERVERS: &str = "menagerie.dev/observers";
+
+/// Returns them in order, and none for a StatefulSet that isn't managed.
+pub fn observers(meta: &ObjectMeta) -> Vec<MyId> {
+    let annotation = meta.annotations.as_ref().and_then(|annotations| annotations.get(OBSERVERS)).filter(|_| is_managed(meta));
+    let ids: BTreeSet<MyId> = annotation.into_iter().flat_map(|text| text.split(',')).filter_map(|id| id.trim().parse().ok()).collect();
+    Vec::from_iter(ids)
+}
+
+/// Returns the value for [`OBSERVERS`], or `None` without any.
+pub(crate) fn format_observers(ids: impl IntoIterator<Item = u16>) -> Option<String> {
+    ids.into_iter().map(|id| id.to_string()).reduce(|all, id| format!("{all},{id}"))
+}
 
 /// The annotation on a managed StatefulSet whose ensemble has served. From then on, a member with an empty volume joins and never
 /// bootstraps a new ensemble.

@@ -21,6 +21,7 @@ mod settings;
 mod stop;
 mod trigger;
 
+use menagerie_model::MyId;
 use std::time::Duration;
 
 pub(crate) use delete::is_part_of;
@@ -113,6 +114,19 @@ impl Cluster {
         let patch = json!({"metadata": {"resourceVersion": resource_version}, "spec": {"replicas": replicas}});
         let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         with_timeout(format!("StatefulSet {name}"), sets.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+    }
+
+    /// Records the observers on the StatefulSet with this UID.
+    pub async fn record_observers(&self, namespace: &str, name: &str, uid: &str, observers: &[MyId]) -> Result<(), WriteError> {
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        let object = format!("StatefulSet {name}");
+        let set = with_timeout(object.clone(), sets.get(name)).await?;
+        if self.ensemble_uid(set.metadata.uid.as_deref().unwrap_or_default()) != uid {
+            return Err(WriteError::NotFound { object });
+        }
+        let value = mark::format_observers(observers.iter().copied().map(u16::from));
+        let patch = json!({"metadata": {"uid": set.metadata.uid, "annotations": {mark::OBSERVERS: value}}});
+        with_timeout(object, sets.patch_metadata(name, &patch_params(false), &Patch::Merge(&patch))).await.map(drop)
     }
 }
 

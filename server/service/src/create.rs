@@ -143,7 +143,7 @@ impl Services {
         if !retained.is_usable_by(spec.driver) {
             return Some(InvalidField { field: Field::Driver, error: FieldError::RetainedDriverMismatch });
         }
-        (!retained.fits(spec.members))
+        (!retained.fits(spec.replicas()))
             .then_some(InvalidField { field: Field::Members, error: FieldError::RetainedSizeMismatch { members } })
     }
 
@@ -183,7 +183,7 @@ impl Services {
             _ => true,
         };
         let retained = retained
-            .map(|retained| (retained.volumes.into_iter().take(spec.members.into()).map(|volume| volume.claim).collect(), owns_volumes));
+            .map(|retained| (retained.volumes.into_iter().take(spec.replicas().into()).map(|volume| volume.claim).collect(), owns_volumes));
         let context = CreateContext {
             taken_by: if spec.reuses_volumes { cluster.name_conflict_ignoring_volumes(&name) } else { cluster.name_conflict(&name) },
             adopted_claims: retained,

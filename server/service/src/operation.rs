@@ -12,7 +12,11 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    action::{ActionKind, create::CreateForm, size::SizeError},
+    action::{
+        ActionKind,
+        create::CreateForm,
+        size::{SizeError, parse_observers},
+    },
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -43,20 +47,24 @@ impl Services {
         self.audit_refused_request(cx, action, name, reason, result).await
     }
 
-    /// Requests scaling, after parsing the number of voters from user input.
+    /// Requests scaling, after parsing the numbers of voters and observers from user input.
     pub async fn request_scale(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
         to: &str,
+        observers: &str,
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
-        match SizeError::check(to) {
-            Ok(to) => self.request(cx, name, Intent::Scale { to }, reason, fingerprint).await,
+        let to = SizeError::check(to).map_err(|error| invalid(Field::Members, FieldError::Members(error)));
+        let observers =
+            parse_observers(observers).map_err(|_| invalid(Field::Observers, FieldError::NotOffered { value: observers.into() }));
+        match to.and_then(|to| Ok(Intent::scale(to, observers?))) {
+            Ok(intent) => self.request(cx, name, intent, reason, fingerprint).await,
             Err(error) => {
                 let result = match cx.authorize(Verb::Scale, name) {
-                    Ok(()) => Err(invalid(Field::Members, FieldError::Members(error))),
+                    Ok(()) => Err(error),
                     Err(denied) => Err(denied),
                 };
                 self.audit_refused_request(cx, ActionKind::Scale, name, reason, result).await

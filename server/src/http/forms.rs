@@ -11,6 +11,7 @@ pub mod submit;
 mod znode_import;
 mod znodes;
 
+use menagerie_model::action::size::parse_observers;
 use std::sync::Arc;
 
 use axum::{
@@ -189,6 +190,8 @@ pub(crate) async fn delete(
 pub struct ConfirmScale {
     #[serde(default)]
     typed: String,
+    #[serde(default)]
+    observers: String,
     #[serde(flatten)]
     form: ConfirmForm,
 }
@@ -198,15 +201,18 @@ pub(crate) async fn scale(
     State(services): State<Arc<Services>>,
     Extension(cx): Extension<RequestContext>,
     Path(name): EnsemblePath,
-    WithSubmit(ConfirmScale { typed, form }, submit): WithSubmit<ConfirmScale>,
+    WithSubmit(ConfirmScale { typed, observers, form }, submit): WithSubmit<ConfirmScale>,
 ) -> Response {
-    let change = async |cx: RequestContext| match form.to.trim().parse() {
-        Ok(to) if services.scale_needs_typed_name(&name, to) => {
-            services.request_with_confirmation(&cx, &name, Intent::Scale { to }, &typed, &form.reason, Some(&form.fingerprint)).await
+    let change = async |cx: RequestContext| match (form.to.trim().parse(), parse_observers(&observers)) {
+        (Ok(to), Ok(observers)) if services.scale_needs_typed_name(&name, to) => {
+            services
+                .request_with_confirmation(&cx, &name, Intent::scale(to, observers), &typed, &form.reason, Some(&form.fingerprint))
+                .await
         }
-        _ => services.request_scale(&cx, &name, &form.to, &form.reason, Some(&form.fingerprint)).await,
+        _ => services.request_scale(&cx, &name, &form.to, &observers, &form.reason, Some(&form.fingerprint)).await,
     };
-    submit_change(&cx, &submit, change, |kind| routes::scale(&name, &form.to).with_problem(kind, &form.reason)).await
+    submit_change(&cx, &submit, change, |kind| routes::scale_with_observers(&name, &form.to, &observers).with_problem(kind, &form.reason))
+        .await
 }
 
 /// The confirmation form for an upgrade.

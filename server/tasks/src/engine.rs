@@ -16,6 +16,7 @@ mod halt;
 mod heartbeat;
 mod last_known_good;
 mod margin;
+mod observers;
 mod operator_scale;
 mod outcome;
 mod pods;

@@ -40,7 +40,7 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
     let id = request("why not", &plan.fingerprint).await.unwrap().started().unwrap();
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }));
 
-    let even_size = services.request_scale(&admin(), &name, "4", "why not", Some("")).await.unwrap_err().kind;
+    let even_size = services.request_scale(&admin(), &name, "4", "", "why not", Some("")).await.unwrap_err().kind;
     assert_eq!(even_size, AppError::Invalid { field: Field::Members, error: FieldError::Members(SizeError::Even) });
     let scale_plan = services.plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
     assert!(scale_plan.guards.iter().any(|guard| guard.fact == GuardFact::ServerListFormat { understood: false }));

@@ -223,6 +223,7 @@ pub fn spec(members: u16) -> CreateSpec {
         package: None,
         network_policy: true,
         reuses_volumes: false,
+        observers: 0,
         settings: Vec::new(),
         security: Default::default(),
     }

@@ -23,7 +23,7 @@ pub struct Confirm {
     pub plan: Option<String>,
 }
 
-/// A request to change the number of voters.
+/// A request to change the number of voters or observers.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"members": 5, "reason": "CHG-1043: third zone", "plan": "3f1c9a"}))]
@@ -31,6 +31,10 @@ pub struct ScaleTo {
     /// The number of voters: 1, 3, 5, 7 or 9.
     #[schema(example = 5)]
     pub members: u16,
+    /// The number of observers, for Menagerie's own ensembles; at most 9 together with the voters. Left out, it is kept.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = 0)]
+    pub observers: Option<u16>,
     #[serde(default)]
     #[schema(example = "CHG-1043: third zone", nullable = false)]
     pub reason: String,
@@ -236,6 +240,10 @@ pub struct NewEnsemble {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = true)]
     pub metrics: Option<bool>,
+    /// For `stateful_set`: members that don't vote, in addition to `members`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = 0)]
+    pub observers: Option<u16>,
     /// `off`, or the source of the members' certificate: `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "menagerie")]
@@ -300,6 +308,7 @@ impl NewEnsemble {
             tls: or_default(&self.tls, defaults.tls),
             add_users: or_default(&self.add_users, defaults.add_users),
             metrics: SecurityForm::flag(self.metrics),
+            observers: self.observers.map(|count| count.to_string()).unwrap_or_default(),
             plaintext: SecurityForm::flag(self.plaintext),
             member_sasl: SecurityForm::flag(self.member_sasl),
             require_sasl: SecurityForm::flag(self.require_sasl),

@@ -175,7 +175,8 @@ impl SuperUser {
         .await
     }
 
-    async fn reconfig(&self, joining: &[String], leaving: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
+    /// Adds these server lines and removes these IDs in a single commit.
+    pub async fn reconfig(&self, joining: &[String], leaving: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
         let joinings = joining.iter().map(String::as_str);
         let leavings = leaving.iter().map(String::as_str);
         let update = EnsembleUpdate::Incremental { joinings, leavings };

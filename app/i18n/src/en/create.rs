@@ -62,7 +62,7 @@ pub const CREATE: CreateMessages = CreateMessages {
         Preset::Development => "Development",
         Preset::Production => "Production",
     },
-    features: "Security, metrics and settings",
+    features: "Security, metrics, observers and settings",
     features_note: "for ensembles that Menagerie runs itself",
     metrics_hint: "For Prometheus, on port 7000.",
     settings_hint: "key=value, one per line, as in zoo.cfg.",

@@ -78,6 +78,8 @@ fn fact(fact: &GuardFact) -> String {
             many => format!("{} are left from earlier members: {}.", count(many.len() as u64, "volume", "volumes"), many.join(", ")),
         },
         GuardFact::ReconfigPossible { possible: true } => "Its members allow reconfig.".into(),
+        GuardFact::ObserversUnsupported => "Only ensembles that Menagerie runs itself can get observers.".into(),
+        GuardFact::TooManyMembers { limit } => format!("An ensemble can have at most {limit} voters and observers together."),
         GuardFact::ReconfigPossible { possible: false } => "Its members do not allow reconfig.".into(),
         GuardFact::DryRun { refused: None } => "Dry run passed.".into(),
         GuardFact::DryRun { refused: Some(_) } => "Kubernetes rejected the dry run.".into(),

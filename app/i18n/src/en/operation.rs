@@ -131,6 +131,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),
+        Step::SetObservers { .. } => format!("Roles changed after {took}"),
         Step::StopMember { .. } | Step::ShrinkByOwner { .. } => format!("Stopped after {took}"),
         Step::StopAll { .. } => format!("Stopped after {took}, with all volumes kept"),
         Step::StartAll { .. } => format!("Started after {took}"),

@@ -14,6 +14,9 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::RestartMember { myid } => (format!("Restart member {myid} of"), String::new()),
         Intent::Upgrade { version, .. } => ("Upgrade".into(), format!("to {version}")),
         Intent::Scale { to } => ("Scale".into(), format!("from {} to {}", plan.now.voters.len(), count(*to, "voter", "voters"))),
+        Intent::ScaleWithObservers { to, observers } => {
+            ("Scale".into(), format!("to {} and {}", count(*to, "voter", "voters"), count(*observers, "observer", "observers")))
+        }
         Intent::Delete { volumes: false } => ("Delete".into(), String::new()),
         Intent::Delete { volumes: true } => ("Delete".into(), "with its volumes".into()),
         Intent::Configure { changes, .. } if changes.is_empty() => ("Configure".into(), String::new()),
@@ -77,6 +80,9 @@ pub const PLAN: PlanMessages = PlanMessages {
     submit: |intent| match intent {
         Intent::Create(_) => "Create ensemble".into(),
         Intent::Scale { to } => format!("Scale to {}", count(*to, "voter", "voters")),
+        Intent::ScaleWithObservers { to, observers } => {
+            format!("Scale to {} and {}", count(*to, "voter", "voters"), count(*observers, "observer", "observers"))
+        }
         Intent::Restart { by: RestartBy::Menagerie } => "Restart every member".into(),
         Intent::Restart { .. } => "Start the restart".into(),
         Intent::RestartMember { myid } => format!("Restart member {myid}"),
@@ -112,6 +118,8 @@ pub const PLAN: PlanMessages = PlanMessages {
     running: "See the running operation",
     choose_size: "Number of voters",
     choose_size_note: "more voters, more failures tolerated",
+    observers_hint: "They serve clients without voting, so they add capacity for reads but no fault tolerance.",
+    change_observers: "Change observers",
     voters: |n| count(n, "voter", "voters"),
     size_note: |size, now| match size {
         n if n == now => "Current size",
@@ -207,7 +215,7 @@ fn step(step: &Step) -> String {
         Step::RestartMember { myid, pod, leads: false, .. } => format!("Member {myid} · {pod}"),
         Step::RestartMember { myid, pod, leads: true, .. } => format!("Member {myid} · {pod}, the leader, last"),
         Step::StartMember { myid, pod } => format!("Start member {myid} · {pod}, without a vote"),
-        Step::GiveVote { .. } | Step::TakeVote { .. } => scale::step(step),
+        Step::GiveVote { .. } | Step::TakeVote { .. } | Step::SetObservers { .. } => scale::step(step),
         Step::StopMember { myid, pod } => format!("Stop member {myid} · {pod}"),
         Step::GrowByOwner { members, .. } => format!("Grow to {}", count(*members, "member", "members")),
         Step::ShrinkByOwner { pod, members, .. } => format!("Shrink to {} · removes {pod}", count(*members, "member", "members")),
@@ -254,6 +262,7 @@ fn step_note(step: &Step) -> String {
         Step::GiveVote { .. } => "One reconfig, once the leader reports them synced.".into(),
         Step::TakeVote { leads: false, .. } => "One reconfig. Votes go before pods.".into(),
         Step::TakeVote { leads: true, .. } => "One reconfig. Another member leads first.".into(),
+        Step::SetObservers { .. } => "One reconfig. Their clients reconnect and keep their sessions.".into(),
         Step::StopMember { .. } => "Decreases spec.replicas by one.".into(),
         Step::GrowByOwner { object, .. } => format!("Set in {object}; its operator starts the member and adds its vote."),
         Step::ShrinkByOwner { object, .. } => format!("Set in {object}; the member gives up its vote before it stops."),

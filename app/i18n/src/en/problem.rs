@@ -103,6 +103,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Security(field) => security::label(field),
         Field::Settings => "Settings",
         Field::Metrics => "Metrics",
+        Field::Observers => "Observers",
     },
 };
 
@@ -351,6 +352,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Reserved { value } => format!("“{value}” is reserved. Choose another name."),
         FieldError::AlsoRemoved { value } => format!("“{value}” is also to be removed. For a new password, rotate it."),
         FieldError::NeedsOwnDriver => "Only ensembles that Menagerie runs itself support this.".into(),
+        FieldError::AtMost { limit } => format!("At most {limit} are possible."),
         FieldError::Missing if field == Field::Reason => "Enter a reason; the audit log keeps it.".into(),
         FieldError::Missing => "Required.".into(),
         FieldError::Label(LabelError::Empty) => "Required.".into(),

@@ -18,6 +18,11 @@ pub fn step(step: &Step) -> String {
         Step::TakeVote { myid, leads: true, others } => {
             format!("Members {} lose their votes, the leader among them", ids(*myid, others))
         }
+        Step::SetObservers { myids } => match myids.as_slice() {
+            [] => "No member is an observer any more".into(),
+            [myid] => format!("Member {myid} is the only observer"),
+            [myid, others @ ..] => format!("Members {} are the observers", ids(*myid, others)),
+        },
         _ => String::new(),
     }
 }

@@ -55,7 +55,7 @@ pub const CREATE: CreateMessages = CreateMessages {
         Preset::Development => "开发",
         Preset::Production => "生产",
     },
-    features: "安全、指标与配置",
+    features: "安全、指标、Observer 与配置",
     features_note: "适用于 Menagerie 自己运行的集群",
     metrics_hint: "供 Prometheus 采集，端口为 7000。",
     settings_hint: "按 zoo.cfg 的写法，每行一个 key=value。",

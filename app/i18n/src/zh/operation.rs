@@ -102,6 +102,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::StartMember { .. } => format!("{took}后启动并完成同步"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("{took}后参与投票"),
         Step::TakeVote { .. } => format!("{took}后不再参与投票"),
+        Step::SetObservers { .. } => format!("{took}后角色已变更"),
         Step::StopMember { .. } | Step::ShrinkByOwner { .. } => format!("{took}后停止"),
         Step::StopAll { .. } => format!("{took}后停止，所有卷均已保留"),
         Step::StartAll { .. } => format!("{took}后启动"),

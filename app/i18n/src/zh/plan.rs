@@ -14,6 +14,9 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::RestartMember { myid } => ("重启".into(), format!("的成员 {myid}")),
         Intent::Upgrade { version, .. } => ("升级".into(), format!("到 {version}")),
         Intent::Scale { to } => ("扩缩容".into(), format!("从 {} 到 {}", plan.now.voters.len(), count(*to, "个投票成员"))),
+        Intent::ScaleWithObservers { to, observers } => {
+            ("扩缩容".into(), format!("到 {}和 {}", count(*to, "个投票成员"), count(*observers, "个 Observer")))
+        }
         Intent::Delete { volumes: false } => ("删除".into(), String::new()),
         Intent::Delete { volumes: true } => ("删除".into(), "及其卷".into()),
         Intent::Configure { changes, .. } if changes.is_empty() => ("修改配置".into(), String::new()),
@@ -59,6 +62,9 @@ pub const PLAN: PlanMessages = PlanMessages {
     submit: |intent| match intent {
         Intent::Create(_) => "创建集群".into(),
         Intent::Scale { to } => format!("调整到 {}", count(*to, "个投票成员")),
+        Intent::ScaleWithObservers { to, observers } => {
+            format!("调整到 {}和 {}", count(*to, "个投票成员"), count(*observers, "个 Observer"))
+        }
         Intent::Restart { by: RestartBy::Menagerie } => "重启所有成员".into(),
         Intent::Restart { .. } => "让其重启所有成员".into(),
         Intent::RestartMember { myid } => format!("重启成员 {myid}"),
@@ -94,6 +100,8 @@ pub const PLAN: PlanMessages = PlanMessages {
     running: "查看正在进行的操作",
     choose_size: "需要几个投票成员",
     choose_size_note: "按可承受的故障数选择",
+    observers_hint: "它们为客户端提供服务但不参与投票，因此能提升读能力，但不提高容错能力。",
+    change_observers: "更改 Observer",
     voters: |n| count(n, "个投票成员"),
     size_note: |size, now| match size {
         n if n == now => "与现在相同",
@@ -182,7 +190,7 @@ fn step(step: &Step) -> String {
         Step::RestartMember { myid, pod, leads: false, .. } => format!("成员 {myid} · {pod}"),
         Step::RestartMember { myid, pod, leads: true, .. } => format!("成员 {myid} · {pod}，Leader，最后"),
         Step::StartMember { myid, pod } => format!("启动成员 {myid} · {pod}，暂无投票权"),
-        Step::GiveVote { .. } | Step::TakeVote { .. } => scale::step(step),
+        Step::GiveVote { .. } | Step::TakeVote { .. } | Step::SetObservers { .. } => scale::step(step),
         Step::StopMember { myid, pod } => format!("停止成员 {myid} · {pod}"),
         Step::GrowByOwner { members, .. } => format!("扩容到 {}", count(*members, "个成员")),
         Step::ShrinkByOwner { pod, members, .. } => format!("缩容到 {} · {pod} 离开", count(*members, "个成员")),
@@ -228,6 +236,7 @@ fn step_note(step: &Step) -> String {
         Step::GiveVote { .. } => "Leader 认为它们都已同步后，执行一次 reconfig。".into(),
         Step::TakeVote { leads: false, .. } => "执行一次 reconfig。先去掉投票权，再去掉 Pod。".into(),
         Step::TakeVote { leads: true, .. } => "执行一次 reconfig。先由另一个成员担任 Leader。".into(),
+        Step::SetObservers { .. } => "执行一次 reconfig。这些成员的客户端会重连，会话保持。".into(),
         Step::StopMember { .. } => "spec.replicas 减一。".into(),
         Step::GrowByOwner { object, .. } => format!("写入 {object}；其 Operator 启动成员并给予投票权。"),
         Step::ShrinkByOwner { object, .. } => format!("写入 {object}；成员先放弃投票权，再停止。"),

@@ -103,6 +103,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Security(field) => security::label(field),
         Field::Settings => "配置项",
         Field::Metrics => "指标",
+        Field::Observers => "Observer 数量",
     },
 };
 
@@ -322,6 +323,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::Reserved { value } => format!("“{value}”是保留名称，请换一个。"),
         FieldError::AlsoRemoved { value } => format!("“{value}”同时在删除之列。如需新密码，请使用轮换。"),
         FieldError::NeedsOwnDriver => "仅 Menagerie 自己运行的集群支持此项。".into(),
+        FieldError::AtMost { limit } => format!("最多 {limit} 个。"),
         FieldError::Missing if field == Field::Reason => "请说明原因；审计会保存。".into(),
         FieldError::Missing => "请填写。".into(),
         FieldError::Label(LabelError::Empty) => "请填写。".into(),

@@ -13,6 +13,10 @@ pub fn step(step: &Step) -> String {
         Step::TakeVote { myid, leads: false, others } => format!("成员 {} 失去投票权", ids(*myid, others)),
         Step::TakeVote { myid, leads: true, others } if others.is_empty() => format!("成员 {myid}（Leader）失去投票权"),
         Step::TakeVote { myid, leads: true, others } => format!("成员 {}（包括 Leader）失去投票权", ids(*myid, others)),
+        Step::SetObservers { myids } => match myids.as_slice() {
+            [] => "不再有 Observer".into(),
+            [myid, others @ ..] => format!("成员 {} 作为 Observer", ids(*myid, others)),
+        },
         _ => String::new(),
     }
 }

@@ -88,6 +88,8 @@ pub struct CreateForm {
     pub settings: String,
     /// `yes` for ZooKeeper's Prometheus provider, `no` for none, or empty.
     pub metrics: String,
+    /// Empty for none.
+    pub observers: String,
     /// TLS and SASL, as in [`SecurityForm`].
     pub tls: String,
     #[serde(rename = "tlsName")]
@@ -137,6 +139,7 @@ impl Default for CreateForm {
             zone_spread: text(""),
             settings: text(""),
             metrics: text(""),
+            observers: text(""),
             tls: text(""),
             tls_name: text(""),
             plaintext: text("yes"),
@@ -194,6 +197,8 @@ pub struct CreateSpec {
     pub driver: DriverKind,
     /// Voters: 1, 3, 5, 7 or 9.
     pub members: u16,
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub observers: u16,
     /// ZooKeeper's version.
     pub version: String,
     /// The image to run.
@@ -230,7 +235,16 @@ pub struct CreateSpec {
     pub security: Security,
 }
 
+const fn is_zero(count: &u16) -> bool {
+    *count == 0
+}
+
 impl CreateSpec {
+    /// Returns the number of voters and observers.
+    pub const fn replicas(&self) -> u16 {
+        self.members.saturating_add(self.observers)
+    }
+
     /// Returns what each pod requires of a node.
     pub fn pod_requirements(&self) -> PodRequirements {
         PodRequirements { cpu: Some(self.cpu.clone()), memory: Some(self.memory.clone()), ..PodRequirements::default() }

@@ -1,10 +1,13 @@
 //! Validates a requested number of voters, regardless of the current size.
 
+use std::num::ParseIntError;
+
 use serde::{Deserialize, Serialize};
 
 /// The allowed sizes. Every write waits for a majority, so more voters make writes slower, not safer.
 pub const SIZES: [u16; 5] = [1, 3, 5, 7, 9];
-const MAX_SIZE: u16 = SIZES[SIZES.len() - 1];
+/// The limit on voters, and on voters and observers together.
+pub const MAX_SIZE: u16 = SIZES[SIZES.len() - 1];
 
 /// The reason that a number of voters is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,6 +49,11 @@ impl SizeError {
         let voters = digits.parse().unwrap_or(u16::MAX);
         Self::for_size(voters).map_or(Ok(voters), Err)
     }
+}
+
+/// Parses a number of observers from a form. An empty field keeps their number.
+pub fn parse_observers(input: &str) -> Result<Option<u16>, ParseIntError> {
+    Some(input.trim()).filter(|input| !input.is_empty()).map(str::parse).transpose()
 }
 
 #[cfg(test)]

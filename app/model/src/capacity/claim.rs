@@ -40,7 +40,7 @@ impl Allocation {
     /// Returns the size of a new ensemble with new volumes.
     pub fn of_spec(spec: &CreateSpec) -> Self {
         let volume = Quantity::parse(&spec.storage).filter(|_| spec.volumes != VolumePolicy::Ephemeral).map_or(0, Quantity::units);
-        Self::new(spec.members, &spec.pod_requirements(), volume.saturating_mul(spec.members.into()))
+        Self::new(spec.replicas(), &spec.pod_requirements(), volume.saturating_mul(spec.replicas().into()))
     }
 
     /// Returns the smallest size that holds both.

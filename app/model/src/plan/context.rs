@@ -41,6 +41,8 @@ pub struct PlanContext<'a> {
     pub adoption: Option<&'a Adoption>,
     /// `None` if neither the template nor any pod has TLS or SASL from Menagerie.
     pub security: Option<&'a SecurityState>,
+    /// The members that Menagerie has made observers. Any other member without a vote is joining or leaving.
+    pub observers: &'a [MyId],
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: &'a str,
     /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.

@@ -58,7 +58,7 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, cx: CreateContext) -> Plan {
         verdict: verdict(&guards),
         guards,
         now: QuorumBar::new(Vec::new(), Vec::new()),
-        after: all_serving(voters),
+        after: QuorumBar { observers: vec![VoterState::Follower; spec.observers.into()], ..all_serving(voters) },
         steps: steps(spec.driver, voters, cx.objects.len() as u16, cx.pace),
         writes: cx.objects,
         intent: Intent::Create(Box::new(spec)),
@@ -126,7 +126,7 @@ fn check_scheduling(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
     let affects_scheduling = |key| matches!(key, PodKey::NodeSelector | PodKey::Tolerations | PodKey::AntiAffinity | PodKey::NodeAffinity);
     match nodes {
         _ if !spec.pods.iter().any(|change| affects_scheduling(change.key)) => Vec::new(),
-        Some(nodes) => scheduling::check_pods(&spec.pod_requirements(), spec.members, nodes),
+        Some(nodes) => scheduling::check_pods(&spec.pod_requirements(), spec.replicas(), nodes),
         None => vec![Guard::warns(GuardFact::NodesNotSeen)],
     }
 }
@@ -200,6 +200,7 @@ mod tests {
             package: None,
             network_policy: true,
             reuses_volumes: false,
+            observers: 0,
             settings: Vec::new(),
             security: Default::default(),
         }

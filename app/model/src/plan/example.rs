@@ -72,6 +72,7 @@ pub fn ensemble(voters: MyId) -> Example {
         stopped: None,
         last_good: LastKnownGood::default(),
         adoption: None,
+        observers: Vec::new(),
         update_strategy: "RollingUpdate",
         rollout_blocker: None,
         membership: Membership { grace_s: Some(90), restarts_on_list_change: true },
@@ -123,6 +124,7 @@ pub struct Example {
     stopped: Option<Stopped>,
     last_good: LastKnownGood,
     adoption: Option<Adoption>,
+    observers: Vec<MyId>,
     update_strategy: &'static str,
     rollout_blocker: Option<RolloutBlocker>,
     membership: Membership,
@@ -162,6 +164,11 @@ impl Example {
         self
     }
 
+    /// Makes these members observers, as Menagerie does.
+    pub fn with_observers(self, observers: &[MyId]) -> Self {
+        Self { observers: observers.to_vec(), ..observers.iter().copied().fold(self, Self::observer) }
+    }
+
     pub fn with_nodes(mut self, nodes: Vec<Node>) -> Self {
         self.nodes = Some(nodes);
         self
@@ -175,6 +182,7 @@ impl Example {
     pub fn context(&self) -> PlanContext<'_> {
         PlanContext {
             security: None,
+            observers: &self.observers,
             adoption: self.adoption.as_ref(),
             status: &self.status,
             stateful_set: &self.status.name.name,

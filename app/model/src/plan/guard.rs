@@ -423,6 +423,12 @@ pub enum GuardFact {
     VolumesDeletedOnScale {
         object: String,
     },
+    /// Only Menagerie's own ensembles can get observers.
+    ObserversUnsupported,
+    /// Voters and observers together exceed the limit.
+    TooManyMembers {
+        limit: u16,
+    },
     /// These members have no vote, so a scaling hasn't finished.
     MembersWithoutVote {
         members: Vec<MyId>,

@@ -20,6 +20,11 @@ pub enum Intent {
     Scale {
         to: u16,
     },
+    /// Like `Scale`, for an ensemble that has or gets observers. It is a variant of its own, so that an older replica can't ignore them.
+    ScaleWithObservers {
+        to: u16,
+        observers: u16,
+    },
     /// Restart every member, either directly with the leader last or through the owner.
     Restart {
         #[serde(default)]
@@ -82,10 +87,23 @@ impl Intent {
         }
     }
 
+    /// Returns a scaling to `to` voters. Without a number of `observers`, the plan keeps it.
+    pub const fn scale(to: u16, observers: Option<u16>) -> Self {
+        match observers {
+            Some(observers) => Intent::ScaleWithObservers { to, observers },
+            None => Intent::Scale { to },
+        }
+    }
+
+    /// Returns the number of voters that a scaling leads to.
+    pub const fn target_voters(&self) -> Option<u16> {
+        if let Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } = self { Some(*to) } else { None }
+    }
+
     pub const fn action(&self) -> ActionKind {
         match self {
             Intent::Create(_) => ActionKind::Create,
-            Intent::Scale { .. } => ActionKind::Scale,
+            Intent::Scale { .. } | Intent::ScaleWithObservers { .. } => ActionKind::Scale,
             Intent::Restart { .. } | Intent::RestartMember { .. } => ActionKind::Restart,
             Intent::Delete { .. } => ActionKind::Delete,
             Intent::Upgrade { .. } => ActionKind::Upgrade,

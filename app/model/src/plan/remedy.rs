@@ -118,7 +118,9 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         }
         Finding::EvenVoters { voters } => vec![Remedy::ScaleTo(voters.saturating_add(1))],
         Finding::VotersScaledAway { voters, .. } => vec![Remedy::ScaleTo(*voters)],
-        Finding::NotInVotingView { .. } => vec![Remedy::ScaleTo(cx.status.replicas), Remedy::Action(ActionKind::Scale)],
+        Finding::NotInVotingView { .. } => {
+            vec![Remedy::ScaleTo(cx.status.replicas.saturating_sub(cx.observers.len() as u16)), Remedy::Action(ActionKind::Scale)]
+        }
         Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }
         | Finding::OomKilled { .. }

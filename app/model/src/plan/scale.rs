@@ -3,6 +3,8 @@
 //! New servers join without a vote, and one `reconfig` promotes them all once they are synced. When scaling down, one `reconfig` removes
 //! all votes before any pod stops. Scaling therefore never introduces an even number of voters.
 //!
+//! Observers have the ordinals after the voters, so a change of voters moves them.
+//!
 //! If an operator manages the ensemble, the size is written to its object instead.
 //!
 //! # Invariants
@@ -10,6 +12,7 @@
 //! - Lost voters don't block a change that removes or restores them.
 
 mod by_owner;
+mod observers;
 mod recovery;
 mod steps;
 
@@ -30,19 +33,26 @@ use crate::{
 /// Time for which writes stop while a removed leader hands over (measured: a new leader within 0.5 s).
 const HANDOVER_S: u16 = 1;
 
-/// Plans scaling to `to` voters.
+/// Plans scaling to `to` voters, and keeps the number of observers.
 pub fn plan(cx: &PlanContext<'_>, to: u16) -> Plan {
-    let error = SizeError::for_size(to).or_else(|| is_settled_at(cx, to).then_some(SizeError::Same));
+    plan_with_observers(cx, to, cx.observers.len() as u16)
+}
+
+/// Plans scaling to `to` voters and this many observers.
+pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Plan {
+    let error = SizeError::for_size(to).or_else(|| is_settled_at(cx, to, observers).then_some(SizeError::Same));
     let mut guards = preconditions(cx, to);
+    let refusal = observers::check(cx, to, observers);
     let target = GuardFact::TargetSize { to, error };
     guards.push(if error.is_some() { Guard::blocks(target) } else { Guard::passes(target) });
     let mut sim = QuorumSimulation::new(cx);
     guards.extend(check_owner_limits(cx, to));
     guards.extend(data_loss::check_scaling(cx, to));
-    if error.is_none() && cx.status.scaling != ScalingMethod::Other {
+    if error.is_none() && refusal.is_none() && cx.status.scaling != ScalingMethod::Other {
+        let members = to + observers;
         sim.push(Step::Recheck, 1);
         steps::remove_orphaned_votes(&mut sim, cx);
-        let stale = steps::stale_claims(cx, to);
+        let stale = steps::stale_claims(cx, members);
         if !stale.is_empty() {
             guards.push(Guard::warns(GuardFact::StaleVolumes { claims: stale.clone() }));
         }
@@ -50,16 +60,23 @@ pub fn plan(cx: &PlanContext<'_>, to: u16) -> Plan {
         match cx.size {
             Some(size) => by_owner::simulate(&mut sim, cx, size, to),
             None => {
-                steps::grow(&mut sim, cx, to);
-                steps::shrink(&mut sim, cx, to);
+                let wanted = observers::ids(cx, to, observers);
+                let kept = observers::release(&mut sim, cx, &wanted);
+                steps::grow(&mut sim, cx, to, members, &kept);
+                steps::demote(&mut sim, cx, to);
+                observers::appoint(&mut sim, cx, &wanted);
+                steps::shrink(&mut sim, cx, members);
             }
         }
         sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     }
     let simulated = sim.finish();
+    guards.extend(refusal);
     guards.extend(check_transitions(cx, &simulated.steps));
     guards.extend(check_losses(cx, &simulated.steps, to));
-    Plan::new(cx, Intent::Scale { to }, guards, simulated)
+    // Policies and ceilings read the size from the intent.
+    let intent = Intent::scale(to, (observers > 0 || !cx.observers.is_empty()).then_some(observers));
+    Plan::new(cx, intent, guards, simulated)
 }
 
 /// Returns whether scaling to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which
@@ -117,11 +134,15 @@ fn check_owner_limits(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
     guards
 }
 
-/// Returns whether exactly the first `to` members exist and vote.
-fn is_settled_at(cx: &PlanContext<'_>, to: u16) -> bool {
+/// Returns whether exactly the first `to` members vote, and the only others are this many observers.
+fn is_settled_at(cx: &PlanContext<'_>, to: u16, observers: u16) -> bool {
     let mut voters: Vec<u16> = cx.voters().map(|voter| cx.status.position(voter.myid)).collect();
     voters.sort_unstable();
-    cx.status.replicas == to && voters.iter().copied().eq(1..=to)
+    let wanted = observers::ids(cx, to, observers);
+    cx.status.replicas == to.saturating_add(observers)
+        && voters.iter().copied().eq(1..=to)
+        && cx.observers == wanted
+        && observers::are_appointed(cx, &wanted)
 }
 
 /// Warns of even voter counts that an operator passes through, and of a leader that loses its vote.

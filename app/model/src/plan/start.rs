@@ -30,7 +30,7 @@ pub fn plan(cx: &PlanContext<'_>) -> Plan {
         }
         sim.set_all(Step::StartAll { object: stop::object_title(cx), members }, VoterState::Syncing, WRITE_S);
         sim.record_write(stop::qualified_title(cx), stop::diff_lines(cx, false, members));
-        sim.serve_all(Step::AwaitServing { voters: members }, SERVE_S + cx.pace.steady_s);
+        sim.serve_all(Step::AwaitServing { voters: voter_count(cx, stopped) }, SERVE_S + cx.pace.steady_s);
         sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     }
     Plan::new(cx, Intent::Start, guards, sim.finish())
@@ -57,6 +57,10 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
         guards.extend(rollback_revision(cx).map(|_| Guard::warns(GuardFact::TemplateRolledBack)));
     }
     guards
+}
+
+fn voter_count(cx: &PlanContext<'_>, stopped: &Stopped) -> u16 {
+    stopped.members - cx.observers.iter().filter(|myid| (1..=stopped.members).contains(&cx.status.position(**myid))).count() as u16
 }
 
 /// Returns the last known good revision if the template has changed since the stop. Otherwise all pods would get the unverified one at
@@ -89,7 +93,9 @@ fn check_missing_volumes(cx: &PlanContext<'_>, stopped: &Stopped) -> Option<Guar
     };
     let starting = cx.status.members.iter().filter(|member| cx.status.position(member.myid) <= stopped.members);
     let members: Vec<MyId> = starting.filter(|member| !has_volumes(member)).map(|member| member.myid).collect();
-    let with_data = Quorum { voters: stopped.members, serving: stopped.members.saturating_sub(members.len() as u16) };
+    let voters = voter_count(cx, stopped);
+    let empty_voters = members.iter().filter(|myid| !cx.observers.contains(myid)).count() as u16;
+    let with_data = Quorum { voters, serving: voters.saturating_sub(empty_voters) };
     let fact = || GuardFact::VolumesMissing { members: members.clone() };
     (!members.is_empty()).then(|| if with_data.has_majority() { Guard::warns(fact()) } else { Guard::blocks(fact()) })
 }

@@ -49,6 +49,8 @@ pub enum Step {
         #[serde(default, rename = "also")]
         others: Vec<MyId>,
     },
+    /// Make exactly these members, which have no vote, the observers: in one `reconfig`, and on the StatefulSet.
+    SetObservers { myids: Vec<MyId> },
     /// Write `spec.replicas` so that the highest member's pod terminates.
     StopMember { myid: MyId, pod: String },
     /// Raise the operator's size to include this member, and wait until each new member votes and the operator has caught up.

@@ -122,9 +122,15 @@ fn check_volumes_retained(cx: &PlanContext<'_>) -> Option<Guard> {
     cx.deletes_volumes_on_scale.map(|object| Guard::blocks(GuardFact::VolumesDeletedOnScale { object: object.to_owned() }))
 }
 
-/// Blocks if a member has no vote. All members start at once, and one that was joining or leaving would have a different server list.
+/// Blocks if a member is neither a voter nor an observer. All members start at once, and one that was joining or leaving would have a different server list.
 fn check_all_vote(cx: &PlanContext<'_>) -> Option<Guard> {
-    let members: Vec<MyId> = cx.status.members.iter().filter(|member| !member.votes()).map(|member| member.myid).collect();
+    let members: Vec<MyId> = cx
+        .status
+        .members
+        .iter()
+        .filter(|member| !member.votes() && !cx.observers.contains(&member.myid))
+        .map(|member| member.myid)
+        .collect();
     (!members.is_empty()).then(|| Guard::blocks(GuardFact::MembersWithoutVote { members }))
 }
 

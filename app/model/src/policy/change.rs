@@ -71,6 +71,10 @@ impl<'a> ProposedChange<'a> {
             }
             Intent::Scale { to } if *to < current.members => Self { size: Some(SizeChange::ShrinksTo(*to)), ..change },
             Intent::Scale { to } => Self { size: growth(EnsembleSize { members: *to, ..current }), ..change },
+            Intent::ScaleWithObservers { to, observers } => {
+                let size = growth(EnsembleSize { members: to.saturating_add(*observers), ..current }).unwrap_or(SizeChange::ShrinksTo(*to));
+                Self { size: Some(size), ..change }
+            }
             Intent::PodTemplate { changes } => Self { size: growth(current.with_changes(changes)), pods: changes, ..change },
             Intent::Upgrade { version, .. } => Self { version: Some(version), ..change },
             Intent::Configure { later, .. } => Self { restarts_members: !later, ..change },
@@ -99,7 +103,7 @@ impl<'a> ProposedChange<'a> {
                 change.version = Some(to);
             }
         }
-        if matches!(plan.intent, Intent::Scale { .. } | Intent::UndoAdoption) {
+        if plan.intent.target_voters().is_some() || plan.intent == Intent::UndoAdoption {
             change.restarts_members = plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
         }
         if plan.steps.iter().any(|planned| matches!(planned.step, Step::RecoverMembers { .. })) {
@@ -157,7 +161,9 @@ impl From<Preset> for EnsembleSize {
 /// Returns the preset with the same amounts, however they are written. The heap is part of the memory, so it may differ.
 fn preset_of(spec: &CreateSpec) -> Option<Preset> {
     let size = EnsembleSize::new(spec.members, Some(&spec.cpu), Some(&spec.memory)).with_changes(&spec.pods);
-    Preset::ALL.into_iter().find(|&preset| size == EnsembleSize::from(preset) && Quantity::parse(&spec.storage) == preset_storage(preset))
+    Preset::ALL.into_iter().find(|&preset| {
+        spec.observers == 0 && size == EnsembleSize::from(preset) && Quantity::parse(&spec.storage) == preset_storage(preset)
+    })
 }
 
 pub(super) fn preset_storage(preset: Preset) -> Option<Quantity> {

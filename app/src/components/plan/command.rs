@@ -51,6 +51,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
         Intent::ExpandVolumes { volume, storage } => into_object(json!({ "storage": storage, "log": *volume == VolumePurpose::Log })),
         Intent::Upgrade { version, .. } => into_object(json!({ "version": version })),
         Intent::Scale { to } => into_object(json!({ "members": to })),
+        Intent::ScaleWithObservers { to, observers } => into_object(json!({ "members": to, "observers": observers })),
         Intent::Delete { volumes } => into_object(json!({ "volumes": volumes })),
         Intent::Configure { changes, later } => {
             let settings: Map<String, Value> = changes.iter().map(|change| (change.key.key().to_owned(), json!(change.after))).collect();
@@ -78,6 +79,9 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
             }));
             if spec.driver == DriverKind::StatefulSet {
                 body.insert("networkPolicy".into(), spec.network_policy.into());
+            }
+            if spec.observers > 0 {
+                body.insert("observers".into(), spec.observers.into());
             }
             if spec.reuses_volumes {
                 body.insert("takeOver".into(), true.into());

@@ -81,7 +81,8 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
             return;
         };
         let replanned = match intent {
-            Intent::Scale { to } => server_fns::plan_scale(name, to).await,
+            Intent::Scale { to } => server_fns::plan_scale(name, to, None).await,
+            Intent::ScaleWithObservers { to, observers } => server_fns::plan_scale(name, to, Some(observers)).await,
             Intent::Configure { changes, later } => {
                 server_fns::get_configure(name, ConfigureForm::from_changes(&changes, later)).await.and_then(|page| require_plan(page.plan))
             }

@@ -137,7 +137,7 @@ fn StorageClassField(clusters: Vec<ClusterOffer>, value: String, error: Option<S
 /// The height of a multi-line field.
 const ROWS: u8 = 3;
 
-/// Renders TLS, SASL, metrics and settings.
+/// Renders TLS, SASL, metrics, observers and settings.
 fn features(page: &CreatePage) -> AnyView {
     let text = messages();
     let form = &page.form;
@@ -152,14 +152,16 @@ fn features(page: &CreatePage) -> AnyView {
     let security = Vec::from(inputs.map(|(key, value)| security::field(key, value, &page.errors, true)));
     let switch = |value: &str| Choice { value: value.into(), label: (text.security.choice)(SecurityField::MemberSasl, value).into() };
     let choices = Vec::from(["", "no", "yes"].map(switch));
-    let [metrics, settings] = [form.metrics.clone(), form.settings.clone()];
-    let [metrics_error, settings_error] = [FieldName::Metrics, FieldName::Settings].map(|field| field_error(&page.errors, field));
+    let [metrics, observers, settings] = [form.metrics.clone(), form.observers.clone(), form.settings.clone()];
+    let [metrics_error, observers_error, settings_error] =
+        [FieldName::Metrics, FieldName::Observers, FieldName::Settings].map(|field| field_error(&page.errors, field));
     let label = text.problem.field;
     erased(view! {
         <Panel id="features" title=text.create.features note=text.create.features_note>
             <div class="body g3">
                 {security}
                 <Field name="metrics" label=label(FieldName::Metrics) value=metrics choices hint=text.create.metrics_hint error=metrics_error/>
+                <Field name="observers" label=label(FieldName::Observers) value=observers hint=text.plan.observers_hint error=observers_error/>
                 <Field name="settings" label=label(FieldName::Settings) value=settings rows=ROWS hint=text.create.settings_hint error=settings_error/>
             </div>
         </Panel>

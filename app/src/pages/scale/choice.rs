@@ -1,13 +1,13 @@
-//! The available sizes, with the failures that each tolerates.
+//! The available sizes, with the failures that each tolerates, and the number of observers.
 
 use leptos::prelude::*;
 use menagerie_model::{
-    QuorumBar, VoterState,
+    EnsembleStatus, QuorumBar, VoterState,
     action::{
         ActionKind,
-        size::{SIZES, SizeError},
+        size::{MAX_SIZE, SIZES, SizeError},
     },
-    ensemble::page::EnsembleSummary,
+    ensemble::{driver::ScalingMethod, page::EnsembleSummary},
     error::AppError,
     form_field::{Field, FieldError},
 };
@@ -18,7 +18,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::use_ensemble_name,
-    ui::{Loaded, Note, Panel, Shape},
+    ui::{self, Choice, Loaded, Note, Panel, Shape, erased},
 };
 
 /// The choice of size, below an error if `input` is neither empty nor a valid size.
@@ -59,8 +59,28 @@ fn Sizes(page: EnsembleSummary, input: String) -> impl IntoView {
                 </div>
             </form>
         </Panel>
+        {(page.status.scaling == ScalingMethod::Menagerie).then(|| observers_form(&page.status))}
     }
     .into_any()
+}
+
+fn observers_form(status: &EnsembleStatus) -> AnyView {
+    let text = &messages().plan;
+    let label = (messages().problem.field)(Field::Observers);
+    let voters = status.quorum.voters;
+    let choice = |count: u16| Choice { value: count.to_string(), label: count.to_string() };
+    let choices: Vec<Choice> = (0..=MAX_SIZE.saturating_sub(voters)).map(choice).collect();
+    let value = status.quorum_bar.observers.len().to_string();
+    let action = routes::scale(&status.name, "").to_string();
+    erased(view! {
+        <Panel id="observer-count" title=label>
+            <form class="body stack" method="get" action=action>
+                <input type="hidden" name="to" value=voters.to_string()/>
+                <div class="g3"><ui::Field name="observers" label value choices hint=text.observers_hint/></div>
+                <div class="row"><button class="btn">{text.change_observers}</button></div>
+            </form>
+        </Panel>
+    })
 }
 
 /// A size's radio button and quorum bar.

@@ -194,6 +194,7 @@ fn to_spec(new: &NewEnsemble, pods: Vec<PodChange>) -> CreateSpec {
         package: None,
         network_policy: false,
         reuses_volumes: false,
+        observers: 0,
         settings: Vec::new(),
         security: Default::default(),
     }

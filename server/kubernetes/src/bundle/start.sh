@@ -31,7 +31,9 @@ await_own_name() {
 # without it an empty member waits for one that has the data, so that lost volumes can never outvote it.
 first_list() {
   local i
-  for ((i = 0; i < INITIAL_SIZE; i++)); do line "$i" participant; done
+  for ((i = 0; i < INITIAL_SIZE; i++)); do
+    if ((i < INITIAL_SIZE - ${INITIAL_OBSERVERS:-0})); then line "$i" participant; else line "$i" observer; fi
+  done
   if [[ ! -d $data/version-2 ]]; then touch "$data/initialize"; fi
 }
 

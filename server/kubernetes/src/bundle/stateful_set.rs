@@ -17,7 +17,7 @@ pub(super) fn body(bundle: &Bundle, assigns_uids: bool) -> Value {
     let spec = bundle.spec;
     json!({"spec": {
         "serviceName": bundle.headless_service(),
-        "replicas": spec.members,
+        "replicas": spec.replicas(),
         "podManagementPolicy": "Parallel",
         // Scaling down never deletes data, whatever the deletion policy.
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": spec.volumes.reclaim_policy(), "whenScaled": "Retain"},
@@ -57,7 +57,10 @@ fn security_context(assigns_uids: bool) -> Value {
 
 fn container(bundle: &Bundle) -> Value {
     let spec = bundle.spec;
-    let mut container = server_container(bundle.ensemble, &spec.image, spec.members, spec.heap_mb);
+    let mut container = server_container(bundle.ensemble, &spec.image, spec.replicas(), spec.heap_mb);
+    if let Some(variables) = container["env"].as_array_mut().filter(|_| spec.observers > 0) {
+        variables.push(json!({"name": "INITIAL_OBSERVERS", "value": spec.observers.to_string()}));
+    }
     container["resources"] = json!({"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}});
     container["securityContext"] = json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
     container["volumeMounts"] =

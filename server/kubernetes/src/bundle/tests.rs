@@ -26,6 +26,7 @@ pub(super) fn spec() -> CreateSpec {
         package: None,
         network_policy: true,
         reuses_volumes: false,
+        observers: 0,
         settings: Vec::new(),
         security: Default::default(),
     }

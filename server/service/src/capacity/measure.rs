@@ -37,6 +37,7 @@ impl Services {
             Intent::Create(spec) => return Some(self.new_allocation(&plan.ensemble, spec)),
             Intent::ExpandVolumes { .. } => return self.expanded_allocation(plan),
             Intent::Scale { to } => (Some(*to), [].as_slice()),
+            Intent::ScaleWithObservers { to, observers } => (Some(to.saturating_add(*observers)), [].as_slice()),
             Intent::PodTemplate { changes } => (None, changes.as_slice()),
             // A stopped ensemble counts in full, and no ceiling may stand in the way of a recovery.
             Intent::Start | Intent::Repair | Intent::Replace { .. } => return None,

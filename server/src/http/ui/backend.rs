@@ -299,8 +299,8 @@ impl Backend for UserBackend {
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Replace { myid }).await)
     }
-    async fn plan_scale(&self, name: EnsembleName, to: u16) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Scale { to }).await)
+    async fn plan_scale(&self, name: EnsembleName, to: u16, observers: Option<u16>) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::scale(to, observers)).await)
     }
     async fn plan_upgrade(&self, name: EnsembleName, version: String) -> Result<Plan, AppError> {
         self.map_error(self.services.plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)

@@ -112,7 +112,7 @@ fn initial_steps(plan: &Plan) -> Vec<StepRecord> {
 /// Returns the voter counts before and after a scaling plan.
 fn sizes(plan: &Plan) -> (Option<i16>, Option<i16>) {
     match plan.intent {
-        Intent::Scale { to } => (i16::try_from(plan.now.voters.len()).ok(), i16::try_from(to).ok()),
+        Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => (i16::try_from(plan.now.voters.len()).ok(), i16::try_from(to).ok()),
         _ => (None, None),
     }
 }

@@ -7,7 +7,7 @@ use menagerie_model::{
     ensemble::member::PodFacts,
     operation::FailureReason,
     plan,
-    plan::{GuardFact, Intent, Step},
+    plan::{GuardFact, Step},
 };
 use tokio::time::Instant;
 
@@ -88,10 +88,7 @@ impl Run<'_> {
         // Without a quorum no member serves. The plan announced that, and the user confirmed it.
         let loses_quorum = matches!(step, Step::RestartMember { myid, .. } if snapshot.member(*myid).is_some_and(|member| self.plan.expects_outage_for(member)));
         let tolerated = if loses_quorum { ToleratedOutage::All } else { ToleratedOutage::for_step(step) };
-        let healed = match &self.plan.intent {
-            Intent::Scale { to } => plan::scale::fixed_by_scaling(&snapshot.status, *to),
-            _ => Vec::new(),
-        };
+        let healed = self.plan.intent.target_voters().map(|to| plan::scale::fixed_by_scaling(&snapshot.status, to)).unwrap_or_default();
         let mut lost = snapshot.status.members.iter().filter(|member| {
             let is_tolerated =
                 tolerated == ToleratedOutage::All || tolerated == ToleratedOutage::One(member.myid) || healed.contains(&member.myid);

@@ -181,6 +181,7 @@ impl<'a> Run<'a> {
             Step::StartMember { myid, .. } => scale::start_member(self, myid).await,
             Step::GiveVote { .. } => votes::promote(self).await,
             Step::TakeVote { .. } => votes::demote(self).await,
+            Step::SetObservers { myids } => super::observers::set(self, &myids).await,
             Step::StopMember { myid, pod } => scale::stop_member(self, myid, &pod).await,
             Step::GrowByOwner { myid, members, .. } => operator_scale::grow(self, myid, members).await,
             Step::ShrinkByOwner { myid, pod, members, .. } => operator_scale::shrink(self, myid, &pod, members).await,

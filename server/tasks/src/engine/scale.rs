@@ -7,7 +7,6 @@ use menagerie_model::{
     MyId,
     operation::{Check, Condition, FailureReason},
     plan,
-    plan::Intent,
 };
 pub(super) use volume::delete_volume;
 
@@ -57,9 +56,9 @@ pub(super) async fn await_guards(run: &mut Run<'_>) -> Result<(), Halt> {
 
 /// Returns a voter that is down and that this scaling removes or brings back. Such a voter isn't a blocker.
 pub(super) fn healed_voter(run: &Run<'_>) -> Option<MyId> {
-    let Intent::Scale { to } = &run.plan.intent else { return None };
+    let to = run.plan.intent.target_voters()?;
     let snapshot = Snapshot::take(run.services, &run.name)?;
-    plan::scale::fixed_by_scaling(&snapshot.status, *to).first().copied()
+    plan::scale::fixed_by_scaling(&snapshot.status, to).first().copied()
 }
 
 /// Evaluates [`joined`] for several members, and merges the checks by condition.
@@ -93,9 +92,11 @@ pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
     ]
 }
 
-/// Checks that the leader counts all non-voting members as synced. If the leader can't be queried, relies on their own responses.
+/// Checks that the leader counts all joining members as synced. If the leader can't be queried, relies on their own responses.
 fn non_voters_synced(snapshot: &Snapshot) -> Check {
-    let non_voters = snapshot.status.members.iter().filter(|member| !member.votes() && member.facts.is_some());
+    let observers = &snapshot.observed.startup.observers;
+    let non_voters =
+        snapshot.status.members.iter().filter(|member| !member.votes() && member.facts.is_some() && !observers.contains(&member.myid));
     let total = non_voters.clone().count() as u16;
     let serving_count = non_voters.filter(|member| serving_srvr(member).is_some()).count() as u16;
     let synced = match snapshot.leader_counts() {

@@ -153,7 +153,7 @@ async fn await_agreement(run: &mut Run<'_>, change: &VoteChange, voters: u16) ->
 
 /// Waits briefly after a lost response or another client's concurrent `reconfig`. Fails the step if its deadline has passed or ZooKeeper
 /// refused.
-async fn wait_to_retry(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt> {
+pub(super) async fn wait_to_retry(run: &mut Run<'_>, error: ReconfigError) -> Result<(), Halt> {
     let refused = || Halt::Failed(FailureReason::ReconfigRefused { error: error.code().to_owned() });
     if !error.is_retryable() {
         return Err(refused());
@@ -169,7 +169,7 @@ fn voting_view_check(config: &EnsembleConfig, run: &Run<'_>) -> Check {
 }
 
 /// Builds a joining member's `server.N` line from that of an existing member. Their hosts differ only in the pod name.
-fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
+pub(super) fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
     config.servers.iter().find_map(|server| {
         let (ordinal, rest) = server.address.strip_prefix(ensemble)?.strip_prefix('-')?.split_once('.')?;
         let ordinal = (u16::from(ordinal.parse::<u8>().ok()?) + u16::from(myid)).checked_sub(server.myid.into())?;
@@ -178,7 +178,7 @@ fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<St
 }
 
 /// The credentials for changing the configuration.
-enum Credentials {
+pub(super) enum Credentials {
     /// The superuser's password.
     Password(SecretString),
     /// No authentication. The pravega operator disables ACL checks on its members (`skipACL=yes`).
@@ -187,13 +187,13 @@ enum Credentials {
 
 /// A session that can change the configuration, the configuration read through it, and the routes to the members that must stay open for
 /// it.
-struct ReconfigSession {
-    user: SuperUser,
-    config: EnsembleConfig,
+pub(super) struct ReconfigSession {
+    pub user: SuperUser,
+    pub config: EnsembleConfig,
     hosts: Hosts,
 }
 
-async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSession, ReconfigError> {
+pub(super) async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSession, ReconfigError> {
     let hosts = run.services.hosts_of(&run.name).await;
     let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
     let user = match credentials {
@@ -207,7 +207,7 @@ async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSes
 /// Reads the superuser's password if one is needed. An ensemble with Menagerie's layout can't be reconfigured without it.
 ///
 /// The password is read from its Secret on demand, and held only for the step.
-async fn load_credentials(run: &mut Run<'_>) -> Result<Credentials, Halt> {
+pub(super) async fn load_credentials(run: &mut Run<'_>) -> Result<Credentials, Halt> {
     let cluster = run.cluster()?;
     let secret = loop {
         match run.snapshot().await? {

@@ -56,6 +56,9 @@ pub fn check(
         errors.add(Field::Name, FieldError::Taken { by });
     }
     let members = errors.record(Field::Members, SizeError::check(&form.members).map_err(FieldError::Members));
+    let observers = members
+        .zip(driver)
+        .and_then(|(voters, driver)| errors.record(Field::Observers, features::check_observers(&form.observers, voters, driver)));
     let version = errors.record(Field::Version, check_version(form, offer, driver));
     let cpu = errors.record(Field::Cpu, check_quantity(&form.cpu, MIN_CPU));
     let memory = errors.record(Field::Memory, check_quantity(&form.memory, MIN_MEMORY));
@@ -82,6 +85,7 @@ pub fn check(
         Some(CreateSpec {
             driver: driver?,
             members: members?,
+            observers: observers?,
             version: version.version.clone(),
             image: version.image.clone(),
             cpu: cpu?.0,
@@ -290,8 +294,8 @@ fn check_placement(spec: &CreateSpec, nodes: &[Node]) -> Option<InvalidField> {
         return Some(InvalidField { field: error_field(&fit), error: FieldError::NoNode { fit } });
     }
     let zones = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone)?;
-    let domains = fit.domain_count(zones).filter(|domains| *domains < spec.members)?;
-    let error = FieldError::TooFewTopologyDomains { members: spec.members, available: domains, zones };
+    let domains = fit.domain_count(zones).filter(|domains| *domains < spec.replicas())?;
+    let error = FieldError::TooFewTopologyDomains { members: spec.replicas(), available: domains, zones };
     Some(InvalidField { field: Field::Pod(PodKey::AntiAffinity), error })
 }
 

@@ -1,14 +1,28 @@
-//! Validates the settings, metrics, TLS and SASL of a new ensemble. Only Menagerie's own ensembles get them at their creation.
+//! Validates the observers, settings, metrics, TLS and SASL of a new ensemble. Only Menagerie's own ensembles get them at their creation.
 
 use super::CreateForm;
 use crate::{
     action::{
         security::{SecurityFact, SecurityField},
         setting::{ConfigureForm, PROMETHEUS_PROVIDER, SettingChange, SettingInput, SettingKey, SettingValues, SettingsSource},
+        size::MAX_SIZE,
     },
     ensemble::{driver::DriverKind, security::Security},
     form_field::{Field, FieldError, InvalidField},
 };
+
+pub(super) fn check_observers(input: &str, voters: u16, driver: DriverKind) -> Result<u16, FieldError> {
+    let limit = MAX_SIZE.saturating_sub(voters);
+    match input.trim() {
+        "" | "0" => Ok(0),
+        _ if driver != DriverKind::StatefulSet => Err(FieldError::NeedsOwnDriver),
+        text => match text.parse() {
+            Ok(observers) if observers <= limit => Ok(observers),
+            Ok(_) => Err(FieldError::AtMost { limit }),
+            Err(_) => Err(FieldError::NotOffered { value: text.into() }),
+        },
+    }
+}
 
 pub(super) fn check_security(form: &CreateForm, driver: DriverKind) -> Result<Security, Vec<InvalidField>> {
     let invalid = |field, error| vec![InvalidField { field: Field::Security(field), error }];
@@ -95,6 +109,13 @@ mod tests {
         assert_eq!(Vec::from_iter(changes.iter().map(|change| change.after.as_deref().unwrap())), ["1000", "4194304"]);
         assert_eq!(check("dataDir=/tmp").unwrap_err()[0].error, FieldError::NotOffered { value: "dataDir=/tmp".into() });
         assert!(matches!(check("tickTime=2s").unwrap_err()[0].error, FieldError::InSetting { key: SettingKey::TickTime, .. }));
+    }
+
+    #[test]
+    fn observers_fill_the_room_that_the_voters_leave() {
+        let check = |input| check_observers(input, 3, DriverKind::StatefulSet);
+        assert_eq!([check(""), check(" 6 "), check("7")], [Ok(0), Ok(6), Err(FieldError::AtMost { limit: 6 })]);
+        assert_eq!(check_observers("1", 3, DriverKind::Pravega), Err(FieldError::NeedsOwnDriver));
     }
 
     #[test]

@@ -190,7 +190,7 @@ fn parse_users(text: &str, reserved: &[&str]) -> Result<Vec<String>, FieldError>
         }
         // One more for the super-user.
         if users.len() > usize::from(MAX_USERS) + 1 {
-            return Err(FieldError::TooMany { limit: MAX_USERS });
+            return Err(FieldError::AtMost { limit: MAX_USERS });
         }
     }
     Ok(users)

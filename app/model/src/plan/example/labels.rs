@@ -14,6 +14,7 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::GiveVote { .. } => format!("give {}", voters(step)),
         Step::TakeVote { leads, .. } => format!("take {}{}", voters(step), if *leads { " with the leader" } else { "" }),
         Step::StopMember { myid, .. } => format!("stop {myid}"),
+        Step::SetObservers { myids } => format!("observers {myids:?}"),
         Step::GrowByOwner { members, .. } => format!("grow to {members}"),
         Step::ShrinkByOwner { members, .. } => format!("shrink to {members}"),
         Step::DeleteVolume { claim } => format!("delete {claim}"),

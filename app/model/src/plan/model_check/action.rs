@@ -29,6 +29,8 @@ pub enum Action {
     /// A change to a working or a broken pod template.
     Template(Template),
     Scale(u16),
+    /// Scales to this many voters and observers.
+    Observers(u16, u16),
     Repair,
     Replace(MyId),
     Stop,
@@ -48,6 +50,7 @@ pub enum Effect {
     StopMember(MyId),
     GiveVotes(Vec<MyId>),
     TakeVotes(Vec<MyId>),
+    SetObservers(Vec<MyId>),
     DeleteVolume(usize),
     WriteTemplate(Template),
     ReplacePods(Vec<usize>),
@@ -75,7 +78,9 @@ impl Action {
         let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
         let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
         let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
-        others.into_iter().chain(adoptions).chain(security).chain(templates).chain(sizes).chain(members)
+        let fits = move |(to, observers): &(u16, u16)| usize::from(to + observers) <= max_servers;
+        let observers = [(1, 0), (1, 2), (3, 0), (3, 1)].into_iter().filter(fits).map(|(to, observers)| Self::Observers(to, observers));
+        others.into_iter().chain(observers).chain(adoptions).chain(security).chain(templates).chain(sizes).chain(members)
     }
 
     pub fn plan(self, example: &Example) -> Plan {
@@ -85,6 +90,7 @@ impl Action {
             Self::RestartMember(myid) => restart::member::plan(&example.context(), myid),
             Self::Template(_) => example.pod_template(&[PodChange { key: PodKey::HeapMb, before: None, after: Some("300".into()) }]),
             Self::Scale(to) => example.scale(to),
+            Self::Observers(to, observers) => scale::plan_with_observers(&example.context(), to, observers),
             Self::Repair => example.repair(),
             Self::Replace(myid) => example.replace(myid),
             Self::Stop => example.stop(),
@@ -109,7 +115,7 @@ impl Action {
         match self {
             Self::Restart | Self::RestartByOwner | Self::RestartMember(_) => self.plan(example).blocker().cloned(),
             Self::Template(_) => pod_template::blocker(&cx),
-            Self::Scale(to) => scale::blocker_for_size(&cx, to),
+            Self::Scale(to) | Self::Observers(to, _) => scale::blocker_for_size(&cx, to),
             Self::Repair => repair::blocker(&cx),
             Self::Replace(myid) => replace::blocker(&cx, myid),
             Self::Stop => stop::blocker(&cx),
@@ -130,6 +136,7 @@ impl Action {
             Step::StopMember { myid, .. } => Effect::StopMember(*myid),
             Step::GiveVote { myid, others } => Effect::GiveVotes(all(myid, others)),
             Step::TakeVote { myid, others, .. } => Effect::TakeVotes(all(myid, others)),
+            Step::SetObservers { myids } => Effect::SetObservers(myids.clone()),
             Step::DeleteVolume { claim } => Effect::DeleteVolume(ordinal(claim)),
             Step::WritePodTemplate { .. } => {
                 Effect::WriteTemplate(if self == Self::Template(Template::Bad) { Template::Bad } else { Template::New })

@@ -22,6 +22,7 @@ impl Effect {
             Self::StopMember(id) => next.replicas = write_replicas(world.replicas, usize::from(*id), to_ordinal(*id))?,
             Self::GiveVotes(members) => members.iter().for_each(|id| next.servers[to_ordinal(*id)].votes = true),
             Self::TakeVotes(members) => members.iter().for_each(|id| next.servers[to_ordinal(*id)].votes = false),
+            Self::SetObservers(members) => next.observers.clone_from(members),
             Self::DeleteVolume(ordinal) => wipe_data(&mut next.servers[*ordinal]),
             Self::WriteTemplate(template) => next.write_template(*template),
             Self::ReplacePods(members) => {

@@ -34,6 +34,8 @@ pub struct Engine {
     pub adopts: bool,
     /// Off in most searches, because its rounds repeat the states of a template change three times.
     pub changes_security: bool,
+    /// Off in most searches, because it multiplies the sizes.
+    pub has_observers: bool,
     pub bug: Option<Bug>,
 }
 
@@ -67,6 +69,7 @@ impl Engine {
         restarts_single_members: false,
         adopts: false,
         changes_security: false,
+        has_observers: false,
         bug: None,
     };
 
@@ -75,6 +78,7 @@ impl Engine {
             && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
             && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
             && (self.changes_security || !matches!(action, Action::Security(_)))
+            && (self.has_observers || !matches!(action, Action::Observers(..)))
     }
 
     /// Returns the world as this engine sees it, which differs if a bug miscounts the voters.

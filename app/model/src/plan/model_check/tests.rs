@@ -119,6 +119,15 @@ fn security_rounds_are_safe_and_need_their_guards() {
 }
 
 #[test]
+fn observers_are_safe_with_scaling_stops_and_repairs() {
+    // A plain scaling keeps the observers, and could then need more servers than the world has.
+    let omits_action = |action| matches!(action, Action::Scale(_) | Action::RestartByOwner | Action::Template(Template::New));
+    let engine = Engine { has_observers: true, omits_action, ..Engine::CORRECT };
+    assert_safe([("three", native(3), 1, 10_000), ("three and room for one", World::new(Owner::Menagerie, 3, 4), 0, 1_000)], engine);
+    assert!(StateGraph::explore(native(3), 0, engine).worlds().any(|world| world.observers == [2, 3] && world.is_healthy()));
+}
+
+#[test]
 fn recovery_never_requires_resizing() {
     let same_size = Engine { omits_action: |action| matches!(action, Action::Scale(to) if to != 3), ..Engine::CORRECT };
     assert_safe([("three", native(3), 1, 1_000), ("three with their data in the pods", native(3).ephemeral(), 1, 100)], same_size);

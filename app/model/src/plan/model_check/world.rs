@@ -29,6 +29,8 @@ pub struct World {
     /// Whether servers without data can elect each other, and so start an empty ensemble.
     pub empty_can_elect: bool,
     pub replicas: usize,
+    /// The members that Menagerie has made observers.
+    pub observers: Vec<MyId>,
     /// The previous size, while the ensemble is deliberately stopped.
     pub stopped: Option<usize>,
     pub newest: Template,
@@ -54,6 +56,7 @@ impl World {
             weights: &[],
             empty_can_elect,
             replicas: voters,
+            observers: Vec::new(),
             stopped: None,
             newest: template,
             adoption: None,
@@ -87,10 +90,10 @@ impl World {
         self.is_majority(|server| runs(server) && (self.empty_can_elect || server.data != Data::Empty))
     }
 
-    /// Returns whether all desired servers serve and vote, and no others do.
+    /// Returns whether all desired servers serve as voters or observers, and no others do.
     pub fn is_healthy(&self) -> bool {
         let is_as_desired = |(ordinal, server): (usize, &Server)| match ordinal < self.replicas {
-            true => server.votes && server.pod == Pod::Running,
+            true => (server.votes || self.observers.contains(&myid(ordinal))) && server.pod == Pod::Running,
             false => !server.votes && server.pod == Pod::Missing,
         };
         self.has_quorum(false) && self.servers.iter().enumerate().all(is_as_desired)

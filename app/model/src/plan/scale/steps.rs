@@ -38,31 +38,43 @@ pub(super) fn remove_orphaned_votes(sim: &mut QuorumSimulation, cx: &PlanContext
     orphaned.into_iter().for_each(|myid| sim.forget(myid));
 }
 
-/// Starts the new servers one by one without a vote, then promotes them all in one `reconfig`.
+/// Starts servers without a vote until there are `members`, then promotes the first `to` in one `reconfig`.
 ///
 /// The number of voters stays odd, and an operation that stops halfway leaves the original voters.
-pub(super) fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
+pub(super) fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16, members: u16, observers: &[MyId]) {
     let is_voter = |myid: MyId| find_member(cx, myid).is_some_and(|member| member.votes());
-    let all = (1..=to).filter_map(|position| cx.status.id_at(position));
-    for myid in all.clone().filter(|myid| !is_voter(*myid) || cx.status.position(*myid) > cx.status.replicas) {
+    let all = (1..=members).filter_map(|position| cx.status.id_at(position));
+    let has_role = |myid: MyId| is_voter(myid) || observers.contains(&myid);
+    for myid in all.clone().filter(|myid| !has_role(*myid) || cx.status.position(*myid) > cx.status.replicas) {
         start(sim, cx, myid);
     }
-    let joiners: Vec<MyId> = all.filter(|myid| !is_voter(*myid)).collect();
+    let joiners: Vec<MyId> = all.take(to.into()).filter(|myid| !is_voter(*myid)).collect();
     if let Some((first, rest)) = joiners.split_first() {
         sim.give_votes(Step::GiveVote { myid: *first, others: rest.to_vec() }, &joiners, RECONFIG_S);
         sim.record_write("reconfig".into(), joiners.iter().map(|myid| DiffLine::Added(format!("server.{myid} participant"))).collect());
     }
 }
 
-/// Removes all votes in one `reconfig`, then each member's pod and volume. Goes from the highest ordinal down, as a StatefulSet does.
-pub(super) fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
-    let mut leaving: Vec<MyId> = cx.status.members.iter().map(|member| member.myid).filter(|myid| cx.status.position(*myid) > to).collect();
-    leaving.sort_unstable_by(|a, b| b.cmp(a));
-    let voters: Vec<MyId> = leaving.iter().copied().filter(|myid| find_member(cx, *myid).is_some_and(|member| member.votes())).collect();
+/// Removes the votes of all members after the first `to`, in one `reconfig`.
+pub(super) fn demote(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
+    let mut voters = members_after(cx, to);
+    voters.retain(|myid| find_member(cx, *myid).is_some_and(|member| member.votes()));
     take_votes(sim, cx, &voters);
-    for myid in leaving {
+}
+
+/// Removes the pod and volume of each member after the first `members`.
+pub(super) fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, members: u16) {
+    for myid in members_after(cx, members) {
         stop(sim, cx, myid);
     }
+}
+
+/// Goes from the highest ordinal down, as a StatefulSet does.
+fn members_after(cx: &PlanContext<'_>, count: u16) -> Vec<MyId> {
+    let mut later: Vec<MyId> =
+        cx.status.members.iter().map(|member| member.myid).filter(|myid| cx.status.position(*myid) > count).collect();
+    later.sort_unstable_by(|a, b| b.cmp(a));
+    later
 }
 
 /// Adds a step that starts a member. If an interrupted operation left it running without a vote, the step only waits for it.

@@ -1,4 +1,5 @@
 mod by_owner;
+mod observers;
 mod recovery;
 
 use crate::{

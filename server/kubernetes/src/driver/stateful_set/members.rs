@@ -12,12 +12,13 @@ use menagerie_model::{
     Timestamp,
     ensemble::{
         driver::{DriverKind, ScalingMethod},
-        member::{SpareVolume, Volume},
+        member::{PeerType, SpareVolume, Volume},
         storage::StorageLocation,
     },
 };
 
 use super::{Container, StatefulSetObjects, layout, replicas, stopped, storage};
+use crate::mark;
 use crate::{driver::pod_facts, pod::Pod};
 
 /// Member IDs go up to 255.
@@ -39,6 +40,7 @@ pub(super) fn members(
     let ordinals: BTreeSet<u16> =
         desired.clone().chain(stopped_ordinals(objects, spec)).chain(pods.iter().map(|(ordinal, _)| *ordinal)).collect();
     let origin = storage::Origin { driver, is_managed: layout::scaling(&objects.stateful_set.metadata) == ScalingMethod::Menagerie };
+    let observers = mark::observers(&objects.stateful_set.metadata);
     let member = |ordinal: u16| {
         let myid = layout::myid(container, ordinal)?;
         let pod = pods.iter().find(|(pod_ordinal, _)| *pod_ordinal == ordinal).map(|(_, pod)| pod);
@@ -58,7 +60,7 @@ pub(super) fn members(
             ordinal,
             pod: format!("{name}-{ordinal}"),
             is_desired: desired.contains(&ordinal),
-            peer_type: layout::peer_type(container, myid),
+            peer_type: if observers.contains(&myid) { PeerType::Observer } else { layout::peer_type(container, myid) },
             facts: pod.map(|pod| Arc::new(pod_facts::from_pod(pod, container.map(|c| c.name.as_str()), &objects.events))),
             volume,
             mounts,

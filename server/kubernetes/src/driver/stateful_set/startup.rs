@@ -45,6 +45,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
             secure_port: has_tls.then_some(TLS_PORT),
             tls_candidates: Vec::from_iter(configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT)),
             security,
+            observers: mark::observers(&set.stateful_set.metadata),
             ..Startup::default()
         };
     }
@@ -73,6 +74,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         tls_candidates: tls_candidates(container, configured_port),
         adoption: mark::adoption(&set.stateful_set.metadata).map(Box::new),
         security: None,
+        observers: Vec::new(),
     }
 }
 

@@ -57,7 +57,7 @@ pub(in crate::engine) async fn delete_volume(run: &mut Run<'_>, claim: &str) -> 
 /// Checks that the volume's data is still redundant, since the plan may be old. All voters must be serving, the leader must have as much
 /// data, and the volume's member must not be a voter.
 async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
-    if !matches!(run.plan.intent, Intent::Scale { .. }) {
+    if run.plan.intent.target_voters().is_none() {
         return Ok(());
     }
     await_guards(run).await?;

@@ -1,0 +1,99 @@
+//! Makes members without a vote observers, and back, with `reconfig`.
+//!
+//! # Invariants
+//!
+//! - No voter loses its vote here.
+//! - The StatefulSet records every observer of the configuration, also after an interruption, so that the next plan releases it.
+
+use std::collections::BTreeSet;
+
+use menagerie_model::{
+    MemberState, MyId,
+    ensemble::member::PeerType,
+    operation::{Check, Condition, FailureReason},
+    plan::Step,
+};
+use menagerie_zookeeper::{config::EnsembleConfig, reconfig::ReconfigError};
+
+use super::{
+    conditions::{self, check},
+    halt::Halt,
+    run::Run,
+    scale,
+    snapshot::{Snapshot, serving_srvr},
+    votes,
+};
+
+pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> {
+    scale::await_guards(run).await?;
+    let recorded = run.await_snapshot().await?.observed.startup.observers.clone();
+    let both: BTreeSet<MyId> = recorded.into_iter().chain(wanted.iter().copied()).collect();
+    let credentials = votes::load_credentials(run).await?;
+    loop {
+        let error = match votes::connect(run, &credentials).await {
+            Ok(session) if listed(&session.config) == wanted => break,
+            Ok(session) if session.config.voters().iter().any(|voter| wanted.contains(voter)) => {
+                return Err(Halt::Failed(FailureReason::Conflict { object: "/zookeeper/config".into() }));
+            }
+            Ok(session) => {
+                record(run, &Vec::from_iter(both.iter().copied())).await?;
+                let config = &session.config;
+                let leaving = Vec::from_iter(listed(config).iter().filter(|myid| !wanted.contains(myid)).map(ToString::to_string));
+                let result = match joining_lines(config, &run.name.name, wanted) {
+                    Some(joining) => session.user.reconfig(&joining, &leaving, config.version).await,
+                    None => Err(ReconfigError::NoConfig),
+                };
+                match result {
+                    Ok(_) => break,
+                    Err(error) => error,
+                }
+            }
+            Err(error) => error,
+        };
+        votes::wait_to_retry(run, error).await?;
+    }
+    record(run, wanted).await?;
+    // An older observer that is down doesn't hold up the change.
+    let started: Vec<MyId> = wanted.iter().copied().filter(|myid| has_joined(run, *myid)).collect();
+    run.wait_until(0, |snapshot| vec![roles_taken(snapshot, wanted, &started), conditions::synced(snapshot)]).await
+}
+
+/// Returns whether an earlier step has started the member or taken its vote.
+fn has_joined(run: &Run<'_>, member: MyId) -> bool {
+    run.progress.steps[..run.step_index].iter().any(|record| match &record.step {
+        Step::StartMember { myid, .. } => *myid == member,
+        step => step.vote_change().is_some_and(|(_, myids)| myids.contains(&member)),
+    })
+}
+
+/// Checks that the members in `started` serve as observers, and that no serving member has a role that it shouldn't.
+fn roles_taken(snapshot: &Snapshot, wanted: &[MyId], started: &[MyId]) -> Check {
+    let serving = || snapshot.status.members.iter().filter(|member| serving_srvr(member).is_some());
+    let observing: Vec<MyId> = serving().filter(|member| member.state == MemberState::Observer).map(|member| member.myid).collect();
+    let is_met = snapshot.observed.startup.observers == wanted
+        && serving().all(|member| observing.contains(&member.myid) == wanted.contains(&member.myid))
+        && started.iter().all(|myid| observing.contains(myid));
+    let ids: Vec<String> = observing.iter().map(ToString::to_string).collect();
+    check(
+        Condition::RespondsToSrvr,
+        is_met,
+        format!("observers: {}", if ids.is_empty() { "none".into() } else { ids.join(", ") }),
+        snapshot.at,
+    )
+}
+
+async fn record(run: &mut Run<'_>, observers: &[MyId]) -> Result<(), Halt> {
+    let cluster = run.cluster()?;
+    let (namespace, set, uid) = (run.name.namespace.clone(), scale::stateful_set(run), run.plan.uid.clone());
+    run.with_retry(|| cluster.record_observers(&namespace, &set, &uid, observers)).await
+}
+
+fn listed(config: &EnsembleConfig) -> Vec<MyId> {
+    config.hosts(PeerType::Observer).into_iter().map(|(myid, _)| myid).collect()
+}
+
+fn joining_lines(config: &EnsembleConfig, ensemble: &str, wanted: &[MyId]) -> Option<Vec<String>> {
+    let listed = listed(config);
+    let line = |myid: &MyId| Some(votes::server_line(config, ensemble, *myid)?.replacen(":participant", ":observer", 1));
+    wanted.iter().filter(|myid| !listed.contains(myid)).map(line).collect()
+}
