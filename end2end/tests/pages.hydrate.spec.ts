@@ -40,6 +40,8 @@ const pages = {
   restart: '/ensembles/beta/payments/zk-payments/restart',
   scale: '/ensembles/beta/payments/zk-payments/scale',
   'scale down': '/ensembles/beta/shop/zk-shop/scale?to=1',
+  observers: '/ensembles/alpha/events/zk-events/scale',
+  'observers reviewed': '/ensembles/alpha/events/zk-events/scale?to=3&observers=2',
   'restart with a fault': '/ensembles/beta/inventory/zk-inventory/restart',
   delete: '/ensembles/beta/payments/zk-payments/delete?volumes=delete',
   stop: '/ensembles/beta/payments/zk-payments/stop',

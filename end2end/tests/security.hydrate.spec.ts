@@ -7,8 +7,8 @@ const sizes = 'members=1&version=3.9.4&cpu=20m&memory=384Mi&heapMb=96&storage=10
 
 test.afterEach(() => kubectl('alpha', ['delete', 'namespace', 'secured', '--ignore-not-found']));
 
-test('TLS and a user are turned on, and Connect shows how to use them', async ({ page }) => {
-  test.setTimeout(300_000);
+test('an ensemble gets TLS and a user, which Connect shows, and then an observer', async ({ page }) => {
+  test.setTimeout(420_000);
   const main = page.getByRole('main');
   await page.goto(`/create?driver=stateful_set&cluster=alpha&namespace=secured&name=zk&${sizes}&review=yes`);
   await page.locator('[name=reason]').fill('a new service');
@@ -40,4 +40,12 @@ test('TLS and a user are turned on, and Connect shows how to use them', async ({
   await page.goto(ensemble);
   await expect(main).toContainText('zk-tls.secured.svc:2281');
   await expect(main).toContainText('zk-user-solr-1');
+
+  await page.goto(`${ensemble}/scale`);
+  await page.getByRole('combobox', { name: 'Observers' }).selectOption('1');
+  await page.getByRole('button', { name: 'Change observers' }).click();
+  await page.locator('[name=reason]').fill('more reads');
+  await page.getByRole('button', { name: 'Scale to 1 voter and 1 observer' }).click();
+  await expect(main).toContainText('Roles changed', { timeout: 150_000 });
+  await expect(main).toContainText('Stayed steady', { timeout: 60_000 });
 });
