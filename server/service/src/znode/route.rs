@@ -166,7 +166,9 @@ impl Services {
         let mut endpoints = Vec::new();
         let members = self.connectable_members(name);
         let secured = self.secured_access(name, &members).await;
-        for transport in tls_policy.transports() {
+        // A stored certificate may be for other ensembles of its scope, with another CA.
+        let own_tls = if tls_policy.is_used() { self.own_tls_transport(name).await } else { None };
+        for transport in tls_policy.transports().into_iter().chain(own_tls.map(Some)) {
             for member in &members {
                 let access = secured.for_pod(&member.pod);
                 if let Some((host, endpoint)) = self.resolve_host(name, member, transport.clone().or(access.transport)).await {

@@ -60,6 +60,12 @@ impl Services {
         SecuredAccess(by_pod)
     }
 
+    /// Returns the TLS port and its CA, if Menagerie has given the ensemble TLS.
+    pub(super) async fn own_tls_transport(&self, name: &EnsembleName) -> Option<(u16, Tls)> {
+        let source = self.state.observed(name)?.startup.security.as_ref()?.template.certificate_source()?.clone();
+        tls_transport(&*self.clusters.find(&name.cluster)?, name, &source).await
+    }
+
     /// Connects to a member as clients would. Returns each expectation, and whether the member meets it.
     ///
     /// Of the users' passwords, it tries those that `before` lacks.
