@@ -79,6 +79,9 @@ fn fact(fact: &GuardFact) -> String {
         },
         GuardFact::ReconfigPossible { possible: true } => "Its members allow reconfig.".into(),
         GuardFact::ObserversUnsupported => "Only ensembles that Menagerie runs itself can get observers.".into(),
+        GuardFact::ZonesUneven => {
+            "The members' volumes aren't spread evenly over the zones, so some pods couldn't start. Choose preferred.".into()
+        }
         GuardFact::TooManyMembers { limit } => format!("An ensemble can have at most {limit} voters and observers together."),
         GuardFact::ReconfigPossible { possible: false } => "Its members do not allow reconfig.".into(),
         GuardFact::DryRun { refused: None } => "Dry run passed.".into(),

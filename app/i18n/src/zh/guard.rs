@@ -67,6 +67,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::StaleVolumes { claims } => format!("以前的成员留下了 {}：{}。", count(claims.len() as u64, "个卷"), claims.join("、")),
         GuardFact::ReconfigPossible { possible: true } => "其成员允许 reconfig。".into(),
         GuardFact::ObserversUnsupported => "仅 Menagerie 自己运行的集群可以添加 Observer。".into(),
+        GuardFact::ZonesUneven => "成员的卷在各可用区分布不均，部分 Pod 将无法启动。请选择 preferred。".into(),
         GuardFact::TooManyMembers { limit } => format!("一个集群的投票成员和 Observer 合计最多 {limit} 个。"),
         GuardFact::ReconfigPossible { possible: false } => "其成员不允许 reconfig。".into(),
         GuardFact::DryRun { refused: None } => "Kubernetes 的试运行通过。".into(),

@@ -423,6 +423,8 @@ pub enum GuardFact {
     VolumesDeletedOnScale {
         object: String,
     },
+    /// A required spread over zones would have to move members, whose volumes may be bound to their zones.
+    ZonesUneven,
     /// Only Menagerie's own ensembles can get observers.
     ObserversUnsupported,
     /// Voters and observers together exceed the limit.

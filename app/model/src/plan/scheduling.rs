@@ -5,6 +5,8 @@
 //! - Pods that fit on no node are rejected at the field that causes it. If nodes can be added, this is only a warning.
 //! - If nodes can't be read, the plan says so and rejects nothing.
 
+use std::collections::BTreeMap;
+
 use super::{Guard, GuardFact, PlanContext};
 use crate::{
     action::pod_template::{AntiAffinity, PodChange, PodKey},
@@ -23,7 +25,24 @@ pub(super) fn check_template(cx: &PlanContext<'_>, changes: &[PodChange], nodes:
     if !is_tighter && anti_affinity.is_none() {
         return Vec::new();
     }
-    check_pods(&cx.requirements.clone().with_changes(changes), cx.status.members.len() as u16, nodes)
+    let requirements = cx.requirements.clone().with_changes(changes);
+    let mut guards = check_pods(&requirements, cx.status.members.len() as u16, nodes);
+    let requires_spread = changes.iter().any(|change| change.key == PodKey::ZoneSpread && tightens_scheduling(change));
+    guards.extend((requires_spread && zone_skew(cx, &requirements, nodes) > 1).then(|| Guard::blocks(GuardFact::ZonesUneven)));
+    guards
+}
+
+/// Returns how many more members with a volume the fullest zone has than the emptiest one that could run them.
+fn zone_skew(cx: &PlanContext<'_>, requirements: &PodRequirements, nodes: &[Node]) -> usize {
+    let eligible = nodes.iter().filter(|node| NodeFit::evaluate(std::slice::from_ref(node), requirements).fit > 0);
+    let mut members: BTreeMap<&String, usize> = eligible.filter_map(|node| Some((node.zone()?, 0))).collect();
+    for member in cx.status.members.iter().filter(|member| member.volume.is_some()) {
+        let name = member.facts.as_ref().and_then(|facts| facts.node.as_ref());
+        if let Some(zone) = nodes.iter().find(|node| Some(&node.name) == name).and_then(Node::zone) {
+            *members.entry(zone).or_default() += 1;
+        }
+    }
+    members.values().max().zip(members.values().min()).map_or(0, |(most, fewest)| most - fewest)
 }
 
 /// Checks that `members` pods can be scheduled.
@@ -66,4 +85,25 @@ fn check_current_spread(cx: &PlanContext<'_>, zones: bool) -> Guard {
     let nodes = nodes.len() as u16;
     let fact = GuardFact::AntiAffinityNodes { members, nodes, zones };
     if nodes >= members && !zones { Guard::passes(fact) } else { Guard::warns(fact) }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::{kubernetes::pod::ZONE, plan::example::ensemble};
+
+    #[test]
+    fn required_spread_is_blocked_if_volumes_are_in_the_wrong_zones() {
+        let nodes = ["a", "b", "c"].map(|zone| Node { name: zone.into(), ..Node::labelled(&[(ZONE, zone)]) });
+        let change = [PodChange { key: PodKey::ZoneSpread, before: None, after: Some("required".into()) }];
+        for (zones, expected) in [(["a", "b", "c"], None), (["a", "a", "b"], Some(GuardFact::ZonesUneven))] {
+            let place = |member: &mut crate::Member| {
+                Arc::make_mut(member.facts.as_mut().unwrap()).node = Some(zones[usize::from(member.myid) - 1].into());
+            };
+            let example = ensemble(3).update_members(|_| true, place);
+            assert_eq!(Guard::first_blocker(check_template(&example.context(), &change, Some(&nodes))), expected);
+        }
+    }
 }

@@ -42,7 +42,8 @@ impl SetContext<'_> {
         // A plan that changes the affinity brings its own.
         let planned = &self.request.requirements.affinity;
         let current = required.map(|required| to_node_terms(&required.node_selector_terms));
-        let node_affinity = if planned.is_empty() { Vec::from_iter(current) } else { planned.clone() };
+        let keeps_current = planned.iter().all(|terms| *terms == NodeTerms::any_zone());
+        let node_affinity = planned.iter().cloned().chain(current.filter(|_| keeps_current)).collect();
         let spread_by_zone = self.request.requirements.anti_affinity.and_then(AntiAffinity::required_by_zone);
         let occupied = spread_by_zone
             .zip(self.nodes.as_ref())

@@ -21,7 +21,7 @@ impl PodRequirements {
                 PodKey::AntiAffinity => self.anti_affinity = AntiAffinity::from_key(text),
                 PodKey::NodeAffinity => self.affinity.push(to_terms(text)),
                 // A required constraint rules out the nodes without a zone.
-                PodKey::ZoneSpread if text == "required" => self.affinity.push(to_terms(ZONE)),
+                PodKey::ZoneSpread if text == "required" => self.affinity.push(NodeTerms::any_zone()),
                 PodKey::HeapMb
                 | PodKey::Labels
                 | PodKey::Annotations
@@ -32,6 +32,13 @@ impl PodRequirements {
             }
         }
         self
+    }
+}
+
+impl NodeTerms {
+    /// Matches the nodes that have a zone.
+    pub fn any_zone() -> Self {
+        to_terms(ZONE)
     }
 }
 
