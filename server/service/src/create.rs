@@ -78,6 +78,10 @@ impl Services {
     /// Plans the creation from a complete form. Fails with the first validation error.
     pub async fn plan_creation(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
         cx.authorize(Verb::Create, &requested_name(form))?;
+        // Such users get whatever the ACLs in the kept data grant to their names.
+        if form.reuses_volumes() && !form.add_users.trim().is_empty() {
+            cx.authorize(ActionKind::Security.descriptor().verb, &requested_name(form))?;
+        }
         self.validate_and_plan(form).await
     }
 

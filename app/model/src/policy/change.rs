@@ -3,12 +3,14 @@
 use super::{PolicyAction, TimeLimits};
 use crate::{
     Verb,
+    action::setting::SettingKey,
     action::{
         adoption::AdoptionFact,
         create::{CreateSpec, Preset},
         pod_template::{PodChange, PodKey},
     },
     direct_change::Effect,
+    ensemble::security::CertificateSource,
     kubernetes::quantity::Quantity,
     plan::{GuardFact, Intent, Plan, Step},
 };
@@ -67,6 +69,8 @@ impl<'a> ProposedChange<'a> {
         let growth = |after: EnsembleSize| after.exceeds(current).then_some(SizeChange::GrowsTo(after));
         match intent {
             Intent::Create(spec) => {
+                let mut change = Self { time_limits: Some(PolicyAction::Create.time_limits()), ..change };
+                change.actions.extend(is_configured(spec).then_some(PolicyAction::Configure));
                 Self { version: Some(&spec.version), size: Some(SizeChange::New(preset_of(spec))), pods: &spec.pods, ..change }
             }
             Intent::Scale { to } if *to < current.members => Self { size: Some(SizeChange::ShrinksTo(*to)), ..change },
@@ -156,6 +160,13 @@ impl From<Preset> for EnsembleSize {
         let [members, cpu, memory, ..] = preset.sizes();
         Self::new(members.parse().unwrap_or_default(), Some(cpu), Some(memory))
     }
+}
+
+/// Returns whether a new ensemble has settings, users or certificates that no preset gives it.
+fn is_configured(spec: &CreateSpec) -> bool {
+    spec.settings.iter().any(|change| change.key != SettingKey::MetricsProvider)
+        || spec.security.has_client_sasl()
+        || spec.security.trusted_sources().any(|source| *source != CertificateSource::Menagerie)
 }
 
 /// Returns the preset with the same amounts, however they are written. The heap is part of the memory, so it may differ.

@@ -247,3 +247,16 @@ fn wider_scope_governs_policy() {
     assert_eq!(scopes.iter().map(Scope::to_string).collect::<Vec<_>>(), ["*", "alpha", "alpha/orders", "alpha/orders/zk"]);
     assert_eq!(scopes.iter().map(|scope| governing_scope(scope).to_string()).collect::<Vec<_>>(), ["*", "*", "alpha", "alpha/orders"]);
 }
+
+#[test]
+fn creation_with_settings_or_users_also_counts_as_configuring() {
+    let actions = |extra: serde_json::Value| {
+        let mut intent = json!(create(3, "2", "4Gi", "50Gi"));
+        intent.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
+        ProposedChange::from_intent(&serde_json::from_value(intent).unwrap(), EnsembleSize::default()).actions
+    };
+    assert_eq!(actions(json!({"security": {"member_sasl": "required"}})), [PolicyAction::Create]);
+    for extra in [json!({"security": {"users": {"app": {"current": 1}}}}), json!({"settings": [{"key": "tickTime", "after": "1000"}]})] {
+        assert_eq!(actions(extra), [PolicyAction::Create, PolicyAction::Configure]);
+    }
+}
