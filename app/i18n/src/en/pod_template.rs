@@ -104,6 +104,9 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
         ReadOnlyReason::LogByOldConfigMap => "Not supported: the ensemble was created by an earlier version of Menagerie.",
         ReadOnlyReason::NotOwnEnsemble => "Menagerie changes it only for its own ensembles.",
         ReadOnlyReason::CustomAffinity => "It has alternatives or operators that this field can't show. Change it with kubectl.",
+        ReadOnlyReason::CustomJvmOptions => {
+            "JAVA_TOOL_OPTIONS has options that may hold secrets, so it isn't shown. Change it with kubectl."
+        }
     }
 }
 

@@ -102,6 +102,7 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
         ReadOnlyReason::LogByOldConfigMap => "此集群由 Menagerie 的早期版本创建；其日志设置不读取级别。",
         ReadOnlyReason::NotOwnEnsemble => "Menagerie 只为自己管理的集群修改此项。",
         ReadOnlyReason::CustomAffinity => "其中含有此字段无法表示的备选项或运算符。请使用 kubectl 修改。",
+        ReadOnlyReason::CustomJvmOptions => "JAVA_TOOL_OPTIONS 中的选项可能含有机密，因此不予显示。请使用 kubectl 修改。",
     }
 }
 

@@ -18,6 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub use error::PodFieldError;
 pub use form::{PodFieldInput, PodForm};
+pub use jvm_options::is_tuning;
 pub use pairs::{is_reserved, pairs};
 use serde::{Deserialize, Serialize};
 pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};

@@ -112,6 +112,7 @@ impl Cluster {
             (!supports_log_level, PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap),
             (image.is_some_and(|image| !release::has_logback(split(image).1)), PodKey::LogFormat, ReadOnlyReason::LogByImage),
             (read::node_affinity(&pod).is_none(), PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity),
+            (read::has_custom_options(&pod), PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions),
         ];
         Ok(unsupported.into_iter().filter(|(applies, ..)| *applies).map(|(_, key, reason)| (key, reason)).collect())
     }

@@ -8,7 +8,7 @@ const MAX_OPTIONS: usize = 40;
 const MAX_OPTION_LEN: usize = 100;
 const SIZES: [&str; 3] = ["-Xms", "-Xmn", "-Xss"];
 const GC_LOGS: [&str; 3] = ["-verbose:gc", "-Xlog:gc", "-Xlog:gc*"];
-const PROPERTIES: [&str; 4] = ["user.timezone", "file.encoding", "java.net.preferIPv4Stack", "java.net.preferIPv6Addresses"];
+const PROPERTIES: [&str; 3] = ["user.timezone", "file.encoding", "java.net.preferIPv4Stack"];
 
 /// Returns one option per line, or the first error. They may be separated by any white space.
 pub(super) fn check(input: &str) -> Result<String, PodFieldError> {
@@ -27,7 +27,7 @@ pub(super) fn check(input: &str) -> Result<String, PodFieldError> {
     Ok(options.join("\n"))
 }
 
-fn is_tuning(option: &str) -> bool {
+pub fn is_tuning(option: &str) -> bool {
     let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());
     if let Some(flag) = option.strip_prefix("-XX:") {
         return match flag.split_once('=') {

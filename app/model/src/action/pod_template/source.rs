@@ -39,6 +39,8 @@ pub enum ReadOnlyReason {
     NotOwnEnsemble,
     /// The node affinity has alternatives or operators that the field can't express.
     CustomAffinity,
+    /// The JVM options were set by hand, and may hold secrets.
+    CustomJvmOptions,
 }
 
 /// The object that stores the pod template.

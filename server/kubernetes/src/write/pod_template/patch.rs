@@ -26,7 +26,7 @@ pub(super) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> 
         }
     }
     if object.source == PodTemplateSource::StatefulSet {
-        if let Some(options) = tool_options(object, body, changes) {
+        if let Some(options) = tool_options(body, changes) {
             set_path(&mut patch, &["spec", "template", "spec", "container", "env", TOOL_OPTIONS_VAR], json!(options));
         }
         expand_container(&mut patch);
@@ -210,13 +210,14 @@ fn anti_affinity(object: &PodObject, body: &Value, after: &str) -> Value {
 }
 
 /// Builds the value of `JAVA_TOOL_OPTIONS`, if a change affects it.
-fn tool_options(object: &PodObject, body: &Value, changes: &[PodChange]) -> Option<String> {
+fn tool_options(body: &Value, changes: &[PodChange]) -> Option<String> {
     let changed = |key: PodKey| changes.iter().find(|change| change.key == key);
     changed(PodKey::LogFormat).or_else(|| changed(PodKey::JvmOptions))?;
-    let current = read::values(object, &body["spec"]["template"]);
-    let value = |key: PodKey| changed(key).map_or_else(|| current.get(&key), |change| change.after.as_ref()).map_or("", String::as_str);
-    let log = (value(PodKey::LogFormat) == "json").then_some(JSON_LOG_OPTION);
-    Some(value(PodKey::JvmOptions).lines().chain(log).collect::<Vec<_>>().join(" "))
+    let (had_json_log, current) = read::tool_options(&body["spec"]["template"]["spec"]);
+    let after = |key| changed(key).map(|change| change.after.as_deref().unwrap_or_default());
+    let mut options = after(PodKey::JvmOptions).map_or(current, |lines| lines.lines().map(str::to_owned).collect());
+    options.extend(after(PodKey::LogFormat).map_or(had_json_log, |format| format == "json").then(|| JSON_LOG_OPTION.to_owned()));
+    Some(options.join(" "))
 }
 
 fn node_affinity(after: &str) -> Value {

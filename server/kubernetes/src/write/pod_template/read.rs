@@ -3,7 +3,7 @@
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::action::pod_template::{
-    AntiAffinity, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect, is_reserved,
+    AntiAffinity, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect, is_reserved, is_tuning,
 };
 use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Value, json};
@@ -100,8 +100,7 @@ pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
 
 /// Extracts the fields that only Menagerie's own ensembles have.
 fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 4] {
-    let options = variable(container(spec), TOOL_OPTIONS_VAR).unwrap_or_default();
-    let (log, options): (Vec<&str>, Vec<&str>) = options.split_whitespace().partition(|option| *option == JSON_LOG_OPTION);
+    let (has_json_log, options) = tool_options(spec);
     let zones = spec["topologySpreadConstraints"].as_array().and_then(|all| all.iter().find(|spread| spread["topologyKey"] == ZONE));
     let zone_spread = match zones {
         None => "off",
@@ -110,11 +109,24 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 4] {
         Some(_) => "preferred",
     };
     [
-        (PodKey::LogFormat, Some(if log.is_empty() { "text" } else { "json" }.to_owned())),
-        (PodKey::JvmOptions, (!options.is_empty()).then(|| options.join("\n"))),
+        (PodKey::LogFormat, Some(if has_json_log { "json" } else { "text" }.to_owned())),
+        (PodKey::JvmOptions, (!options.is_empty() && !has_custom_options(spec)).then(|| options.join("\n"))),
         (PodKey::NodeAffinity, node_affinity(spec).filter(|lines| !lines.is_empty())),
         (PodKey::ZoneSpread, Some(zone_spread.to_owned())),
     ]
+}
+
+/// Returns whether `JAVA_TOOL_OPTIONS` turns on the JSON log, and its other options.
+pub(super) fn tool_options(spec: &Value) -> (bool, Vec<String>) {
+    let options = variable(container(spec), TOOL_OPTIONS_VAR).unwrap_or_default();
+    let (log, others): (Vec<String>, Vec<String>) =
+        options.split_whitespace().map(str::to_owned).partition(|option| option == JSON_LOG_OPTION);
+    (!log.is_empty(), others)
+}
+
+/// Returns whether it has options that Menagerie wouldn't write. They may hold secrets.
+pub(super) fn has_custom_options(spec: &Value) -> bool {
+    !tool_options(spec).1.iter().all(|option| is_tuning(option))
 }
 
 /// Formats the required node affinity as sorted lines. Returns `None` if lines can't express it.

@@ -56,6 +56,8 @@ fn read_skips_sidecars_and_reserved_labels() {
             (PodKey::AntiAffinity, text("preferred")),
             (PodKey::Labels, text("team=a\ntier=1")),
             (PodKey::LogLevel, text("INFO")),
+            (PodKey::LogFormat, text("text")),
+            (PodKey::ZoneSpread, text("off")),
         ]
     );
 }
@@ -164,4 +166,14 @@ fn foreign_anti_affinity_reads_as_other() {
     };
     assert_eq!(anti_affinity_for("zk").as_deref(), Some("required_hostname"));
     assert_eq!(anti_affinity_for("kafka").as_deref(), Some("other"));
+}
+
+#[test]
+fn jvm_options_set_by_hand_are_hidden_and_kept() {
+    let secret = "-Dzookeeper.ssl.keyStore.password=hunter2";
+    let mut set = managed_set();
+    set["spec"]["template"]["spec"]["containers"][1]["env"] = json!([{"name": "JAVA_TOOL_OPTIONS", "value": secret}]);
+    assert!(read_values(PodTemplateSource::StatefulSet, &set).iter().all(|(_, value)| !value.contains("hunter2")));
+    let patch = patch_for(PodTemplateSource::StatefulSet, &set, &[(PodKey::LogFormat, "json")]);
+    assert_eq!(patch["spec"]["template"]["spec"]["containers"][0]["env"][0]["value"], format!("{secret} {}", read::JSON_LOG_OPTION));
 }
