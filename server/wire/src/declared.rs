@@ -160,6 +160,13 @@ pub struct OnCreate {
     pub volumes: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub network_policy: Option<bool>,
+    /// For `stateful_set`, like the next two: `off`, or the source of the certificate. They override the preset.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tls: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub member_sasl: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub metrics: Option<bool>,
 }
 
 /// An ensemble's backup schedule.
