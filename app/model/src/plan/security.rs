@@ -128,7 +128,6 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, state: &SecuritySt
         restart::simulate_matching(sim, cx, |member| index > 0 || state.pods.get(&member.pod) != Some(to));
         from = to;
     }
-    sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     let mut earlier: Vec<Security> = Vec::new();
     for security in state.all().chain(rounds).filter(|security| *security != from) {
         if !earlier.contains(security) {
@@ -136,6 +135,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, state: &SecuritySt
         }
     }
     sim.push(Step::Security(SecurityStep::CleanUp { earlier }), WRITE_S);
+    sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
 }
 
 pub fn guard(fact: SecurityFact) -> Guard {
