@@ -98,8 +98,11 @@ async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &
         if iteration.is_multiple_of(10)
             && let Ok(Ok((configuration, _))) = timeout(REQUEST_TIMEOUT, client.get_config()).await
         {
-            let voters = parse_voters(&String::from_utf8_lossy(&configuration));
-            monitor.with(|timeline| timeline.record_voters(Timestamp::now(), namespace, voters));
+            let [voters, observers] = parse_servers(&String::from_utf8_lossy(&configuration));
+            monitor.with(|timeline| {
+                timeline.record_voters(Timestamp::now(), namespace, voters);
+                timeline.record_observers(namespace, observers);
+            });
         }
         let (bucket, number) = ledger.next();
         let znode = format!("{}/{number}", bucket_path(bucket));
@@ -116,11 +119,13 @@ async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &
     Ok(())
 }
 
-/// Returns the pod names of the voters in the text of `/zookeeper/config`.
-fn parse_voters(configuration: &str) -> Vec<String> {
+/// Returns the pod names of the voters and of the observers in the text of `/zookeeper/config`.
+fn parse_servers(configuration: &str) -> [Vec<String>; 2] {
     let servers = configuration.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
-    let voting = servers.filter(|(_, server)| !server.contains(":observer"));
-    voting.filter_map(|(_, server)| Some(server.split(['.', ':']).next()?.to_owned())).collect()
+    [false, true].map(|observes| {
+        let in_role = servers.clone().filter(|(_, server)| server.contains(":observer") == observes);
+        in_role.filter_map(|(_, server)| Some(server.split(['.', ':']).next()?.to_owned())).collect()
+    })
 }
 
 #[cfg(test)]
@@ -128,10 +133,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn voters_are_parsed_as_pod_names() {
+    fn servers_are_parsed_as_pod_names() {
         let text = "server.1=zk-0.zk-headless.harm-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\n\
                     server.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
-        assert_eq!(parse_voters(text), ["zk-0", "zk-1"]);
-        assert!(parse_voters("").is_empty());
+        assert_eq!(parse_servers(text), [vec!["zk-0", "zk-1"], vec!["zk-2"]]);
+        assert!(parse_servers("").iter().all(Vec::is_empty));
     }
 }

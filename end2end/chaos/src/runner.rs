@@ -31,10 +31,11 @@ pub struct Runner {
     number: u32,
     namespace: String,
     clients: Option<Clients>,
-    /// This field and the next five are the state that a user expects after the last successful operation.
+    /// This field and the next six are the state that a user expects after the last successful operation.
     exists: bool,
     is_stopped: bool,
     size: u16,
+    observers: u16,
     version: &'static str,
     heap_mb: u16,
     connections: u16,
@@ -73,6 +74,7 @@ impl Runner {
             exists: false,
             is_stopped: false,
             size,
+            observers: 0,
             version,
             heap_mb: 96,
             connections: 60,
@@ -131,6 +133,7 @@ impl Runner {
         self.exists = false;
         self.is_stopped = false;
         self.size = 3;
+        self.observers = 0;
         self.version = self.kind.initial_version();
         self.heap_mb = 96;
         self.connections = 60;

@@ -36,6 +36,8 @@ struct PodHistory {
 pub struct Timeline {
     pods: BTreeMap<(String, String), PodHistory>,
     voters: BTreeMap<String, Vec<(Timestamp, Vec<String>)>>,
+    /// The latest, by namespace.
+    observers: BTreeMap<String, Vec<String>>,
 }
 
 fn key(namespace: &str, pod: &str) -> (String, String) {
@@ -80,6 +82,10 @@ impl Timeline {
         }
     }
 
+    pub fn record_observers(&mut self, namespace: &str, observers: Vec<String>) {
+        self.observers.insert(namespace.to_owned(), observers);
+    }
+
     /// Returns the pod names of the voters at the given time.
     pub fn voters(&self, namespace: &str, at: Timestamp) -> Vec<String> {
         let history = self.voters.get(namespace).into_iter().flatten().rev();
@@ -95,7 +101,8 @@ impl Timeline {
     /// Returns whether the pods are odd in number, all serving, and exactly the voters. A standalone server has no voter list.
     pub fn is_healthy(&self, namespace: &str, at: Timestamp) -> bool {
         let pods = self.current_pods(namespace);
-        let names: BTreeSet<&str> = pods.iter().map(|(name, ..)| name.as_str()).collect();
+        let observes = |name: &&String| self.observers.get(namespace).is_some_and(|observers| observers.contains(name));
+        let names: BTreeSet<&str> = pods.iter().map(|(name, ..)| name).filter(|name| !observes(name)).map(String::as_str).collect();
         let voters = self.voters(namespace, at);
         let voting: BTreeSet<&str> = voters.iter().map(String::as_str).collect();
         let voters_match = names == voting || names.len() == 1 && voting.is_empty();

@@ -10,6 +10,8 @@ pub enum Action {
     Create,
     Restart(&'static str),
     Scale(u16),
+    /// Sets the number of observers.
+    Observers(u16),
     /// Sets `maxClientCnxns`.
     Configure(u16),
     /// Sets the heap size in MB, through the pod template.
@@ -37,7 +39,7 @@ impl Action {
         match self {
             Self::Create => "create",
             Self::Restart(_) => "restart",
-            Self::Scale(_) => "scale",
+            Self::Scale(_) | Self::Observers(_) => "scale",
             Self::Configure(_) => "configure",
             Self::Heap(_) => "pod-template",
             Self::ExpandVolumes(_) => "expand-volumes",
@@ -75,7 +77,8 @@ impl Action {
                 "version": runner.kind.initial_version(), "cpu": "20m", "memory": "384Mi", "heapMb": 96, "storage": "100Mi",
             }),
             Self::Restart(by) => json!({ "by": by }),
-            Self::Scale(members) => json!({ "members": members }),
+            Self::Scale(members) => json!({ "members": members, "observers": runner.observers }),
+            Self::Observers(observers) => json!({ "members": runner.size, "observers": observers }),
             Self::Configure(connections) => json!({ "settings": { "maxClientCnxns": connections.to_string() } }),
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
             Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),

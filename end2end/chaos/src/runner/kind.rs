@@ -60,6 +60,7 @@ impl Kind {
             (weight_if(!is_own, 3), Action::Restart("owner")),
             (weight_if(is_saola, 2), Action::Restart("annotation")),
             (if is_managed { 7 } else { 1 }, Action::Scale(size.unwrap_or(3))),
+            (if is_own { 5 } else { 1 }, Action::Observers(u16::from(runner.observers == 0))),
             (if is_managed { 4 } else { 1 }, Action::Configure(60 + rng.below(100) as u16)),
             (3, Action::Heap(96 + 4 * rng.below(5) as u16)),
             (if is_own { 6 } else { 2 }, Action::ExpandVolumes(101 + rng.below(10_000) as u16)),

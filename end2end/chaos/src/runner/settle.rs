@@ -23,6 +23,7 @@ impl Runner {
         match *action {
             Action::Create => self.exists = true,
             Action::Scale(size) => self.size = size,
+            Action::Observers(observers) => self.observers = observers,
             Action::Configure(connections) => self.connections = connections,
             Action::Heap(mb) => self.heap_mb = mb,
             Action::Upgrade(version) => self.version = version,
@@ -45,6 +46,8 @@ impl Runner {
         self.exists = false;
         self.stop_clients();
         self.harness.monitor.with(|timeline| timeline.record_voters(Timestamp::now(), &self.namespace, Vec::new()));
+        self.harness.monitor.with(|timeline| timeline.record_observers(&self.namespace, Vec::new()));
+        self.observers = 0;
         let mut remaining = 0;
         for _ in 0..10 {
             remaining = self.harness.node.kubectl(&format!("get pvc -n {} -o name", self.namespace))?.lines().count();
@@ -94,7 +97,7 @@ impl Runner {
     /// Returns whether all expected pods are serving. Used until a client session has read the list of voters.
     fn are_all_serving(&self) -> bool {
         let pods = self.harness.monitor.with(|timeline| timeline.current_pods(&self.namespace));
-        pods.len() == usize::from(self.size) && pods.iter().all(|(.., state)| *state == crate::monitor::PodState::Serving)
+        pods.len() == usize::from(self.size + self.observers) && pods.iter().all(|(.., state)| *state == crate::monitor::PodState::Serving)
     }
 
     async fn verify_writes(&mut self) -> ChaosResult {
