@@ -36,6 +36,15 @@ impl EnsembleConfig {
         voters(&self.servers).collect()
     }
 
+    /// Returns all server lines after a change, without client addresses. Returns `None` if the lines would lose weights.
+    pub(crate) fn lines_after(&self, joining: &[String], leaving: &[String]) -> Option<Vec<String>> {
+        let is_replaced =
+            |myid: MyId| leaving.contains(&myid.to_string()) || joining.iter().any(|line| line.starts_with(&format!("server.{myid}=")));
+        let staying = self.servers.iter().filter(|server| !is_replaced(server.myid));
+        let lines = staying.map(|server| format!("server.{}={}", server.myid, server.address)).chain(joining.iter().cloned());
+        self.votes.is_simple_majority().then(|| lines.map(|line| line.split(';').next().unwrap_or_default().to_owned()).collect())
+    }
+
     /// Returns the ID and peer host name of each server with this role.
     pub fn hosts(&self, role: PeerType) -> Vec<(MyId, String)> {
         self.servers.iter().filter(|server| server.peer_type == role).map(|server| (server.myid, server.host().to_owned())).collect()
@@ -96,6 +105,14 @@ fn parse_votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn whole_list_keeps_the_others_and_drops_client_addresses() {
+        let config =
+            parse("server.1=a:2888:3888:participant;2181\nserver.2=b:2888:3888:observer\nserver.3=c:2888:3888:observer\nversion=0");
+        let lines = config.unwrap().lines_after(&["server.2=b:2888:3888:participant".into()], &["3".into()]);
+        assert_eq!(lines.unwrap(), ["server.1=a:2888:3888:participant", "server.2=b:2888:3888:participant"]);
+    }
 
     #[test]
     fn parses_servers_and_version() {

@@ -177,12 +177,20 @@ impl SuperUser {
 
     /// Adds these server lines and removes these IDs in a single commit.
     pub async fn reconfig(&self, joining: &[String], leaving: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
-        let joinings = joining.iter().map(String::as_str);
-        let leavings = leaving.iter().map(String::as_str);
-        let update = EnsembleUpdate::Incremental { joinings, leavings };
+        // An incremental change requires a client port in each new line, and members that have had TLS keep theirs in `zoo.cfg`.
+        let lacks_port = joining.iter().any(|line| !line.contains(';'));
+        let whole = if lacks_port { self.config().await?.lines_after(joining, leaving) } else { None };
+        let update = match &whole {
+            Some(lines) => EnsembleUpdate::New { ensemble: as_strs(lines) },
+            None => EnsembleUpdate::Incremental { joinings: as_strs(joining), leavings: as_strs(leaving) },
+        };
         let (data, _) = with_timeout(self.client.update_ensemble(update, Some(version.0))).await?;
         parse_config(&data)
     }
+}
+
+fn as_strs(lines: &[String]) -> impl Iterator<Item = &str> + Clone {
+    lines.iter().map(String::as_str)
 }
 
 fn parse_config(data: &[u8]) -> Result<EnsembleConfig, ReconfigError> {
