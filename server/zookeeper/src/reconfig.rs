@@ -114,11 +114,11 @@ impl SuperUser {
     }
 
     /// Like [`Self::connect`], for members that may require SASL. Skips those that need another login than the first.
-    pub async fn connect_to_hosts(hosts: &[Host], password: &SecretString) -> Result<Self, ReconfigError> {
+    pub async fn connect_to_hosts(hosts: &[Host], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
         let login = |host: &Host| host.sasl.as_ref().map(|login| login.user.clone());
         let first_login = hosts.first().and_then(login);
         let members: Vec<SocketAddr> = hosts.iter().filter(|host| login(host) == first_login).map(|host| host.address).collect();
-        Self::open(hosts.first().map_or_else(Client::connector, Host::connector), &members, Some(password)).await
+        Self::open(hosts.first().map_or_else(Client::connector, Host::connector), &members, password).await
     }
 
     async fn open(connector: Connector, members: &[SocketAddr], password: Option<&SecretString>) -> Result<Self, ReconfigError> {

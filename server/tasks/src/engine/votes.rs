@@ -195,11 +195,11 @@ pub(super) struct ReconfigSession {
 
 pub(super) async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSession, ReconfigError> {
     let hosts = run.services.hosts_of(&run.name).await;
-    let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
-    let user = match credentials {
-        Credentials::Password(password) => SuperUser::connect_to_hosts(&hosts.hosts, password).await?,
-        Credentials::Anonymous => SuperUser::connect_anonymously(&addresses).await?,
+    let password = match credentials {
+        Credentials::Password(password) => Some(password),
+        Credentials::Anonymous => None,
     };
+    let user = SuperUser::connect_to_hosts(&hosts.hosts, password).await?;
     let config = user.config().await?;
     Ok(ReconfigSession { user, config, hosts })
 }
