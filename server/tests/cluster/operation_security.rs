@@ -3,6 +3,7 @@
 mod certificates;
 pub mod clients;
 mod faults;
+mod other_features;
 
 use menagerie_model::{
     EnsembleName, OperationId,
