@@ -56,7 +56,7 @@ pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
 pub use contexts::clusters_from_kubeconfigs;
 pub use custom::DEFAULT_PASSWORD;
 pub use log::{LogRequest, READ_LOG};
-pub use metrics::metrics_switch;
+pub use metrics::{MANAGE_SERVICE_MONITORS, metrics_switch};
 pub use orphans::HiddenStatefulSet;
 pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
 pub use platform::PackageStatus;

@@ -17,7 +17,7 @@ const PORT_SETTING: &str = "metricsProvider.httpPort";
 const MONITORING: &str = "monitoring.coreos.com";
 
 /// Optional: without it, the metrics have only their Service.
-pub(crate) const MANAGE_SERVICE_MONITORS: &[Permission] = &[
+pub const MANAGE_SERVICE_MONITORS: &[Permission] = &[
     Permission::new("get", MONITORING, "servicemonitors"),
     Permission::new("create", MONITORING, "servicemonitors"),
     Permission::new("delete", MONITORING, "servicemonitors"),

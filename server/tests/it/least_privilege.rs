@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_kubernetes::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
+use menagerie_kubernetes::{
+    EVICT, MANAGE_CERTIFICATES, MANAGE_LEASE, MANAGE_NETWORK_POLICY, MANAGE_SERVICE_MONITORS, required_permissions, restart_permissions,
+};
 use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
 
 use crate::support::roles::granted_permissions;
@@ -18,6 +20,8 @@ fn act_role_grants_exactly_what_actions_need() {
         .chain(restarts)
         .chain(MANAGE_NETWORK_POLICY)
         .chain(MANAGE_LEASE)
+        .chain(MANAGE_CERTIFICATES)
+        .chain(MANAGE_SERVICE_MONITORS)
         .cloned()
         .chain([EVICT])
         .collect();
