@@ -157,7 +157,9 @@ impl Attempt<'_> {
 /// Returns whether the matrix lets the caller open a page.
 fn is_open_to(caller: &Caller, url: &str) -> bool {
     let path = url.split('?').next().unwrap_or_default();
-    let listed = ROUTES.iter().find(|(method, listed, ..)| *method == "GET" && listed.starts_with(path));
+    let pages = || ROUTES.iter().filter(|(method, ..)| *method == "GET");
+    // One server function plans several actions, each with its own verb.
+    let listed = pages().find(|(_, listed, ..)| *listed == url).or_else(|| pages().find(|(_, listed, ..)| listed.starts_with(path)));
     listed.is_some_and(|(_, _, requirement, _)| requirement.expected(caller.role, caller.is_inside) == "allowed")
 }
 
