@@ -17,6 +17,7 @@ use menagerie_model::{
         setting::{SettingChange, SettingsSource},
     },
     ensemble::driver::DriverKind,
+    ensemble::member::Volume,
     error::AppError,
     form_field::{Field, FieldError, InvalidField},
     plan,
@@ -135,20 +136,36 @@ impl Services {
             if form.reuses_volumes() { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
         };
         let result = create::check(form, options, taken_by, |cluster| self.nodes(cluster));
-        let (name, spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
-        self.check_retained_volumes(&name, &spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
+        let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
+        self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
     }
 
-    /// Returns the reason, if any, why the retained volumes cannot be adopted.
-    pub(crate) async fn check_retained_volumes(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<InvalidField> {
+    /// Returns the reason, if any, why the retained volumes cannot be adopted. Gives `spec` the observers that their server lists have.
+    pub(crate) async fn check_retained_volumes(&self, name: &EnsembleName, spec: &mut CreateSpec) -> Option<InvalidField> {
         let mut retained = self.clusters.find(&name.cluster).filter(|_| spec.reuses_volumes)?.retained_volumes_for(name)?;
-        retained.last_size = self.last_size(&retained).await;
+        let roles = self.last_roles(&retained).await;
+        retained.last_size = roles.map(|(voters, _)| voters);
         let members = retained.members();
         if !retained.is_usable_by(spec.driver) {
             return Some(InvalidField { field: Field::Driver, error: FieldError::RetainedDriverMismatch });
         }
-        (!retained.fits(spec.replicas()))
-            .then_some(InvalidField { field: Field::Members, error: FieldError::RetainedSizeMismatch { members } })
+        let fits = match roles.filter(|_| !retained.by_operator) {
+            Some((_, observers)) if ![0, observers].contains(&spec.observers) => {
+                let error = FieldError::NotOffered { value: spec.observers.to_string() };
+                return Some(InvalidField { field: Field::Observers, error });
+            }
+            Some((voters, observers @ 1..)) => {
+                spec.observers = observers;
+                spec.members == voters && retained.fits(voters)
+            }
+            // Nothing records the roles, so only the number of volumes can be checked.
+            _ if spec.observers > 0 => {
+                let is_at = |(ordinal, volume): (usize, &Volume)| volume.claim.ends_with(&format!("-{ordinal}"));
+                retained.volumes.len() == usize::from(spec.replicas()) && retained.volumes.iter().enumerate().all(is_at)
+            }
+            _ => retained.fits(spec.members),
+        };
+        (!fits).then_some(InvalidField { field: Field::Members, error: FieldError::RetainedSizeMismatch { members } })
     }
 
     /// Refines a "name taken" error if only the leftovers of an earlier ensemble hold the name, so that it lists them and says how to

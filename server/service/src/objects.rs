@@ -65,7 +65,12 @@ impl Services {
 
     /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation,
     /// or can't be read.
-    pub(super) async fn last_size(&self, retained: &RetainedVolumes) -> Option<u16> {
+    async fn last_size(&self, retained: &RetainedVolumes) -> Option<u16> {
+        self.last_roles(retained).await.map(|(voters, _)| voters)
+    }
+
+    /// Like [`Self::last_size`], with the number of observers.
+    pub(super) async fn last_roles(&self, retained: &RetainedVolumes) -> Option<(u16, u16)> {
         let last = self.store.recent_operations(&retained.ensemble, 1).await.ok()?.pop()?;
         if last.action != ActionKind::Delete || retained.created_at.is_some_and(|created_at| created_at > last.requested_at) {
             return None;
@@ -73,7 +78,7 @@ impl Services {
         let deletion = self.store.find_operation(&last.id).await.ok()??;
         // Without a quorum, the voters in the plan may be a guess from the replicas.
         let is_certain = last.state == OperationState::Succeeded && deletion.plan.now.has_quorum();
-        u16::try_from(deletion.plan.now.voters.len()).ok().filter(|_| is_certain)
+        is_certain.then_some((deletion.plan.now.voters.len() as u16, deletion.plan.now.observers.len() as u16))
     }
 
     /// Lists the objects that an action would change.

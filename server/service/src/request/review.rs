@@ -102,7 +102,7 @@ impl Services {
         if offer.image != spec.image {
             return Err(refused(AppError::PlanOutdated));
         }
-        if let Some(InvalidField { field, error }) = self.check_retained_volumes(name, spec).await {
+        if let Some(InvalidField { field, error }) = self.check_retained_volumes(name, &mut spec.clone()).await {
             return Err(refused(AppError::Invalid { field, error }));
         }
         self.plan_create(name.clone(), spec.clone()).await
