@@ -1,9 +1,9 @@
 // Creates an ensemble of its own, so that the other stories still find theirs in plaintext.
 import { kubectl } from '../support/node.ts';
-import { expect, more, test } from '../support/story.ts';
+import { expect, hydrated, more, test } from '../support/story.ts';
 
 const ensemble = '/ensembles/alpha/secured/zk';
-const sizes = 'members=1&version=3.9.4&cpu=20m&memory=384Mi&heapMb=96&storage=100Mi';
+const sizes = 'members=1&version=3.9.4&cpu=20m&memory=384Mi&heap_mb=96&storage=100Mi';
 
 test.afterEach(() => kubectl('alpha', ['delete', 'namespace', 'secured', '--ignore-not-found']));
 
@@ -12,24 +12,26 @@ test('an ensemble gets TLS and a user, which Connect shows, and then an observer
   const main = page.getByRole('main');
   await page.goto(`/create?driver=stateful_set&cluster=alpha&namespace=secured&name=zk&${sizes}&review=yes`);
   await page.locator('[name=reason]').fill('a new service');
-  await page.locator('[name=reason]').press('Enter');
-  await expect(main).toContainText('Connect string', { timeout: 120_000 });
+  await page.getByRole('button', { name: 'Create ensemble' }).click();
+  await expect(main).toContainText('Stayed steady', { timeout: 120_000 });
 
   await page.goto(ensemble);
   await more(page);
   await page.getByRole('link', { name: 'Security', exact: true }).click();
+  await expect(page).toHaveURL(/\/security$/);
+  await hydrated(page);
   await page.getByLabel('TLS', { exact: true }).selectOption('menagerie');
   const users = page.getByLabel('New SASL users');
   await users.fill('solr, super');
   await users.press('Enter');
   await expect(page.locator('#addUsers-note')).toContainText('super');
   await expect(page.getByLabel('TLS', { exact: true })).toHaveValue('menagerie');
+  await hydrated(page);
   await users.fill('solr');
   await users.press('Enter');
-  await expect(main).toContainText('Secret secured/zk-user-solr-1');
-  await page.locator('[name=typed]').fill('zk');
+  await expect(main).toContainText('Secret secured/zk-user-solr-1', { timeout: 30_000 });
   await page.locator('[name=reason]').fill('encrypt');
-  await page.locator('[name=reason]').press('Enter');
+  await page.getByRole('button', { name: 'Change TLS and SASL' }).click();
   await expect(main).toContainText('Stayed steady', { timeout: 150_000 });
 
   await expect(async () => {
