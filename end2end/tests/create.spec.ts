@@ -47,7 +47,9 @@ test('a preset and a name lead to the review, and a custom size starts from the 
   await expect(page.getByRole('main')).toContainText('storage: 50Gi');
 
   await page.getByRole('link', { name: 'Back', exact: true }).click();
-  await page.locator('#advanced > summary').click();
+  // The preset's features stay chosen under another size, so they are shown.
+  await expect(page.locator('#tls')).toBeVisible();
+  await expect(page.locator('#tls')).toHaveValue('menagerie');
   await expect(page.locator('#memory')).toBeHidden();
   await page.getByRole('radio', { name: 'Custom' }).check();
   await expect(page.locator('#memory')).toBeVisible();
