@@ -2,7 +2,7 @@
 
 use menagerie_core::observed::{Mode, ProbeOutcome};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, MemberState,
     action::create::CreateForm,
     plan::{Intent, Step},
 };
@@ -11,10 +11,11 @@ use menagerie_service::Services;
 use crate::support::{
     creation::{create, create_from_form, form},
     ensemble::TestEnsemble,
+    installed::kubectl,
     interruptions::finish_with_killed_replicas,
     kazoo::{SessionHolder, kazoo},
     members::srvr,
-    operations::{assert_succeeded, start_operation, wait_for_end, wait_until_healthy},
+    operations::{assert_succeeded, start_operation, wait_for_end, wait_until, wait_until_healthy},
     postgres::TestDatabase,
     process::ServerProcess,
     test_server::{TestServer, config, test_cluster},
@@ -86,5 +87,23 @@ async fn observer_is_added_and_moved_while_replicas_are_killed_at_every_step() {
         finish_with_killed_replicas(&database, &id, replica, async |_| {}).await;
         assert_roles(&ensemble, roles).await;
     }
+    holder.assert_nothing_lost().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn dead_member_becomes_an_observer_and_leaves_while_others_get_votes() {
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    assert_succeeded(&create(services, &name, 5).await);
+    let holder = SessionHolder::start(&ensemble.client_address().await).await;
+    kubectl(&name.namespace, &["set", "image", "pod/zk-4", "zookeeper=docker.io/local/zookeeper:gone"]);
+    let is_down = async || services.state.statuses.find(&name).unwrap().status.members[4].state == MemberState::Down;
+    wait_until("member 5 is down", 120, is_down).await;
+
+    run(services, &name, Intent::scale(1, Some(4))).await;
+    run(services, &name, Intent::scale(3, Some(0))).await;
+    assert_roles(&ensemble, "vvv").await;
     holder.assert_nothing_lost().await;
 }

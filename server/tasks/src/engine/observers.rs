@@ -11,7 +11,7 @@ use menagerie_model::{
     MemberState, MyId,
     ensemble::member::PeerType,
     operation::{Check, Condition, FailureReason},
-    plan::Step,
+    plan::{GuardFact, Step},
 };
 use menagerie_zookeeper::{config::EnsembleConfig, reconfig::ReconfigError};
 
@@ -53,16 +53,17 @@ pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> 
         votes::wait_to_retry(run, error).await?;
     }
     record(run, wanted).await?;
-    // An older observer that is down doesn't hold up the change.
+    // A member that was down before the change doesn't hold it up.
     let started: Vec<MyId> = wanted.iter().copied().filter(|myid| has_joined(run, *myid)).collect();
     run.wait_until(0, |snapshot| vec![roles_taken(snapshot, wanted, &started), conditions::synced(snapshot)]).await
 }
 
-/// Returns whether an earlier step has started the member or taken its vote.
+/// Returns whether an earlier step has started the member or taken its vote while it served.
 fn has_joined(run: &Run<'_>, member: MyId) -> bool {
+    let was_down = run.plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VoterFixedByScaling { myid, .. } if myid == member));
     run.progress.steps[..run.step_index].iter().any(|record| match &record.step {
         Step::StartMember { myid, .. } => *myid == member,
-        step => step.vote_change().is_some_and(|(_, myids)| myids.contains(&member)),
+        step => !was_down && step.vote_change().is_some_and(|(_, myids)| myids.contains(&member)),
     })
 }
 

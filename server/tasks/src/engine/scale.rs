@@ -92,17 +92,17 @@ pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
     ]
 }
 
-/// Checks that the leader counts all joining members as synced. If the leader can't be queried, relies on their own responses.
+/// Checks that the leader counts every serving member without a role as synced. One that is down may be about to leave.
+///
+/// If the leader can't be queried, relies on their own responses.
 fn non_voters_synced(snapshot: &Snapshot) -> Check {
     let observers = &snapshot.observed.startup.observers;
-    let non_voters =
-        snapshot.status.members.iter().filter(|member| !member.votes() && member.facts.is_some() && !observers.contains(&member.myid));
-    let total = non_voters.clone().count() as u16;
-    let serving_count = non_voters.filter(|member| serving_srvr(member).is_some()).count() as u16;
+    let non_voters = snapshot.status.members.iter().filter(|member| !member.votes() && !observers.contains(&member.myid));
+    let total = non_voters.filter(|member| serving_srvr(member).is_some()).count() as u16;
     let synced = match snapshot.leader_counts() {
-        LeaderCounts::Current(counts) => counts.synced_non_voting.unwrap_or(serving_count),
+        LeaderCounts::Current(counts) => counts.synced_non_voting.unwrap_or(total),
         LeaderCounts::Stale => 0,
-        LeaderCounts::Unavailable => serving_count,
+        LeaderCounts::Unavailable => total,
     };
     check(Condition::SyncedWithLeader, synced >= total, format!("{synced} of {total} without a vote"), snapshot.at)
 }
