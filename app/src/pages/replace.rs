@@ -92,7 +92,7 @@ fn Members(page: EnsembleSummary) -> impl IntoView {
         return blocked_action(&name, ActionKind::Replace, &fact, None);
     }
     let is_lost = |member: &&Member| !member.state.is_serving() && !status.is_scaled_away(member);
-    let suggested = status.members.iter().find(is_lost).map(|member| member.myid).or(status.sole_diverged_voter());
+    let suggested = status.members.iter().find(is_lost).map(|member| member.myid).or(status.outlier());
     let card = |member: Member| view! { <MemberOption is_selectable=data_differs || !member.state.is_serving() is_selected=suggested == Some(member.myid) member/> };
     let cards = status.members.into_iter().map(card).collect_view();
     view! {

@@ -31,7 +31,7 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::OthersServe { serving, needed } => format!("Without it, {serving} voters are up; {needed} needed."),
         GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("Deletes the data of member {myid}: {claim}."),
         GuardFact::DataReplaced { myid, claim: None } => format!("Deletes the pod of member {myid}."),
-        GuardFact::SingleVoterDiverged { myid } => format!("Only member {myid} has other data. The others agree."),
+        GuardFact::SingleVoterDiverged { myid } => format!("Member {myid} has other data. The remaining voters agree."),
         GuardFact::NodeLost { node } => format!("Node {node} is gone or unreachable."),
         _ => String::new(),
     }

@@ -31,7 +31,7 @@ pub fn guard(fact: &GuardFact) -> String {
         GuardFact::OthersServe { serving, needed } => format!("除它之外有 {serving} 个投票成员在服务，需要 {needed} 个。"),
         GuardFact::DataReplaced { myid, claim: Some(claim) } => format!("将删除成员 {myid} 的数据：{claim}。"),
         GuardFact::DataReplaced { myid, claim: None } => format!("将删除成员 {myid} 的 Pod。"),
-        GuardFact::SingleVoterDiverged { myid } => format!("只有成员 {myid} 的数据不同，其他成员一致。"),
+        GuardFact::SingleVoterDiverged { myid } => format!("成员 {myid} 的数据不同，其余投票成员一致。"),
         GuardFact::NodeLost { node } => format!("节点 {node} 已不存在或无法访问。"),
         _ => String::new(),
     }

@@ -226,7 +226,7 @@ pub enum GuardFact {
     DataDiffers {
         myid: MyId,
     },
-    /// Only this serving voter has different data. The others agree, and form a quorum without it.
+    /// This serving member has different data. The other voters agree, and form a quorum without it.
     #[serde(rename = "OneDiffers")]
     SingleVoterDiverged {
         myid: MyId,

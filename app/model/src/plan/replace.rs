@@ -101,7 +101,7 @@ pub fn blocker(cx: &PlanContext<'_>, myid: MyId) -> Option<GuardFact> {
 /// Returns the member to suggest for replacement: the first with a problem that won't resolve itself. `None` for a healthy ensemble.
 pub fn candidate(cx: &PlanContext<'_>) -> Option<MyId> {
     let is_unverified = |member: &Member| cx.last_good.has_unverified_template(&cx.status.members, member);
-    let diverged = cx.status.sole_diverged_voter();
+    let diverged = cx.status.outlier();
     let has_bad_volume = |member: &Member| {
         let is_fixable = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid));
         has_lost_volume(member) || cx.status.findings.iter().any(is_fixable)
@@ -131,7 +131,7 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
             guards.extend(
                 cx.status.is_scaled_away(member).then(|| Guard::blocks(GuardFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
             );
-            guards.extend(check_not_serving(member).filter(|_| cx.status.sole_diverged_voter() != Some(myid)));
+            guards.extend(check_not_serving(member).filter(|_| cx.status.outlier() != Some(myid)));
             // With an unverified template the data may be intact, and a replacement would fail the same way. Only block if a repair can
             // restore the template, or a lost member could never be replaced.
             let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();
@@ -147,11 +147,7 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
 ///
 /// Blocks if another member has diverged, because a user must then decide which data is correct.
 fn data_agrees(cx: &PlanContext<'_>, myid: MyId) -> Option<Guard> {
-    if cx.status.sole_diverged_voter() == Some(myid) {
-        Some(Guard::warns(GuardFact::SingleVoterDiverged { myid }))
-    } else {
-        guards::data_agrees(cx)
-    }
+    if cx.status.outlier() == Some(myid) { Some(Guard::warns(GuardFact::SingleVoterDiverged { myid })) } else { guards::data_agrees(cx) }
 }
 
 fn find_member<'a>(cx: &PlanContext<'a>, myid: MyId) -> Option<&'a Member> {

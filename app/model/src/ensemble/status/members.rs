@@ -36,10 +36,23 @@ impl EnsembleStatus {
         first.map_or(1, |member| member.myid.into())
     }
 
+    /// Returns a member whose data differs from what the voters agree on, so that replacing it is safe.
+    pub fn outlier(&self) -> Option<MyId> {
+        self.sole_diverged_voter().or_else(|| self.diverged_observer())
+    }
+
+    /// Needs a second member that agrees with the leader. Otherwise the observer may have the only good copy.
+    fn diverged_observer(&self) -> Option<MyId> {
+        let has_diverged = |member: &&Member| self.findings.iter().any(|finding| finding.diverged_member() == Some(member.myid));
+        let (diverged, others): (Vec<&Member>, Vec<&Member>) = self.members.iter().partition(has_diverged);
+        let is_confirmed = others.iter().filter(|member| member.state.is_serving()).count() > 1;
+        diverged.first().filter(|_| is_confirmed && diverged.iter().all(|member| !member.votes())).map(|member| member.myid)
+    }
+
     /// Returns the only voter whose data differs, if the others form a quorum without it.
     ///
     /// Data is compared with the leader's, so the leader is the outlier if every other voter differs from it in the same way.
-    pub fn sole_diverged_voter(&self) -> Option<MyId> {
+    fn sole_diverged_voter(&self) -> Option<MyId> {
         self.voters(|_| true).into_iter().find(|myid| self.is_only_diverged(*myid) && self.has_quorum_without(*myid))
     }
 

@@ -118,3 +118,12 @@ fn log_claim_is_found_by_use_or_name() {
     member.storage.log = StorageLocation::External;
     assert_eq!(log_claim(&member), None);
 }
+
+#[test]
+fn diverged_observer_is_replaceable_if_two_members_agree() {
+    let differs = |myid| Finding::DigestDiffers { myid, transactions: 7 };
+    let diverged = ensemble(4).led_by(1).with_observers(&[4]).with_finding(differs(4));
+    assert_eq!((diverged.replace(4).blocker(), candidate(&diverged.context())), (None, Some(4)));
+    assert!(diverged.with_finding(differs(2)).replace(4).blocker().is_some(), "the voters disagree");
+    assert!(ensemble(2).led_by(1).with_observers(&[2]).with_finding(differs(2)).replace(2).blocker().is_some(), "either may be right");
+}
