@@ -314,6 +314,8 @@ pub struct Startup {
     pub security: Option<Box<SecurityState>>,
     /// The members that Menagerie has made observers, in order.
     pub observers: Vec<MyId>,
+    /// The number of observers that an unfinished scaling was leading to.
+    pub observer_target: Option<u16>,
 }
 
 impl Startup {
@@ -329,6 +331,7 @@ impl Startup {
             adoption: None,
             security: self.security.or(other.security),
             observers: if self.observers.is_empty() { other.observers } else { self.observers },
+            observer_target: self.observer_target.or(other.observer_target),
             tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
         }
     }

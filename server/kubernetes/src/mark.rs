@@ -58,6 +58,13 @@ pub fn observers(meta: &ObjectMeta) -> Vec<MyId> {
     Vec::from_iter(ids)
 }
 
+/// The annotation with the intended number of observers, while a scaling has released some in order to move them.
+pub const OBSERVER_TARGET: &str = "menagerie.dev/observer-target";
+
+pub fn observer_target(meta: &ObjectMeta) -> Option<u16> {
+    meta.annotations.as_ref()?.get(OBSERVER_TARGET)?.parse().ok()
+}
+
 /// Returns the value for [`OBSERVERS`], or `None` without any.
 pub(crate) fn format_observers(ids: impl IntoIterator<Item = u16>) -> Option<String> {
     ids.into_iter().map(|id| id.to_string()).reduce(|all, id| format!("{all},{id}"))

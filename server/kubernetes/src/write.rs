@@ -116,8 +116,15 @@ impl Cluster {
         with_timeout(format!("StatefulSet {name}"), sets.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 
-    /// Records the observers on the StatefulSet with this UID.
-    pub async fn record_observers(&self, namespace: &str, name: &str, uid: &str, observers: &[MyId]) -> Result<(), WriteError> {
+    /// Records the observers on the StatefulSet with this UID, and how many there are meant to be.
+    pub async fn record_observers(
+        &self,
+        namespace: &str,
+        name: &str,
+        uid: &str,
+        observers: &[MyId],
+        target: u16,
+    ) -> Result<(), WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("StatefulSet {name}");
         let set = with_timeout(object.clone(), sets.get(name)).await?;
@@ -125,7 +132,8 @@ impl Cluster {
             return Err(WriteError::NotFound { object });
         }
         let value = mark::format_observers(observers.iter().copied().map(u16::from));
-        let patch = json!({"metadata": {"uid": set.metadata.uid, "annotations": {mark::OBSERVERS: value}}});
+        let target = (usize::from(target) != observers.len()).then(|| target.to_string());
+        let patch = json!({"metadata": {"uid": set.metadata.uid, "annotations": {mark::OBSERVERS: value, mark::OBSERVER_TARGET: target}}});
         with_timeout(object, sets.patch_metadata(name, &patch_params(false), &Patch::Merge(&patch))).await.map(drop)
     }
 }

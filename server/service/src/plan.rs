@@ -197,6 +197,7 @@ impl Services {
             adoption: observed.startup.adoption.as_deref(),
             security: observed.startup.security.as_deref(),
             observers: &observed.startup.observers,
+            observer_target: observed.startup.observer_target,
             update_strategy: &observed.update_strategy,
             rollout_blocker: observed.rollout_blocker.as_ref(),
             membership: observed.membership,

@@ -43,6 +43,8 @@ pub struct PlanContext<'a> {
     pub security: Option<&'a SecurityState>,
     /// The members that Menagerie has made observers. Any other member without a vote is joining or leaving.
     pub observers: &'a [MyId],
+    /// The number of observers that an unfinished scaling was leading to.
+    pub observer_target: Option<u16>,
     /// `RollingUpdate` or `OnDelete`.
     pub update_strategy: &'a str,
     /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.
@@ -71,6 +73,11 @@ pub struct Pace {
 impl PlanContext<'_> {
     pub(super) fn voters(&self) -> impl Iterator<Item = &Member> {
         self.status.members.iter().filter(|member| member.votes())
+    }
+
+    /// Returns how many observers the ensemble is meant to have.
+    pub(super) fn observer_count(&self) -> u16 {
+        self.observer_target.unwrap_or(self.observers.len() as u16)
     }
 
     /// Returns the leader, or `None` unless exactly one member claims to lead.

@@ -183,6 +183,7 @@ impl Example {
         PlanContext {
             security: None,
             observers: &self.observers,
+            observer_target: None,
             adoption: self.adoption.as_ref(),
             status: &self.status,
             stateful_set: &self.status.name.name,

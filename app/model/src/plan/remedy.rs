@@ -119,7 +119,8 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         Finding::EvenVoters { voters } => vec![Remedy::ScaleTo(voters.saturating_add(1))],
         Finding::VotersScaledAway { voters, .. } => vec![Remedy::ScaleTo(*voters)],
         Finding::NotInVotingView { .. } => {
-            vec![Remedy::ScaleTo(cx.status.replicas.saturating_sub(cx.observers.len() as u16)), Remedy::Action(ActionKind::Scale)]
+            let voters = cx.status.replicas.saturating_sub(cx.observer_count()).max(cx.voters().count() as u16);
+            vec![Remedy::ScaleTo(voters), Remedy::Action(ActionKind::Scale)]
         }
         Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }

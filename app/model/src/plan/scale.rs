@@ -35,7 +35,7 @@ const HANDOVER_S: u16 = 1;
 
 /// Plans scaling to `to` voters, and keeps the number of observers.
 pub fn plan(cx: &PlanContext<'_>, to: u16) -> Plan {
-    plan_with_observers(cx, to, cx.observers.len() as u16)
+    plan_with_observers(cx, to, cx.observer_count())
 }
 
 /// Plans scaling to `to` voters and this many observers.
@@ -75,7 +75,7 @@ pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Pla
     guards.extend(check_transitions(cx, &simulated.steps));
     guards.extend(check_losses(cx, &simulated.steps, to));
     // Policies and ceilings read the size from the intent.
-    let intent = Intent::scale(to, (observers > 0 || !cx.observers.is_empty()).then_some(observers));
+    let intent = Intent::scale(to, (observers > 0 || cx.observer_target.is_some() || !cx.observers.is_empty()).then_some(observers));
     Plan::new(cx, intent, guards, simulated)
 }
 
@@ -142,6 +142,7 @@ fn is_settled_at(cx: &PlanContext<'_>, to: u16, observers: u16) -> bool {
     cx.status.replicas == to.saturating_add(observers)
         && voters.iter().copied().eq(1..=to)
         && cx.observers == wanted
+        && cx.observer_target.is_none()
         && observers::are_appointed(cx, &wanted)
 }
 

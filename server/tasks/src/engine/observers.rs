@@ -11,7 +11,7 @@ use menagerie_model::{
     MemberState, MyId,
     ensemble::member::PeerType,
     operation::{Check, Condition, FailureReason},
-    plan::{GuardFact, Step},
+    plan::{GuardFact, Intent, Step},
 };
 use menagerie_zookeeper::{config::EnsembleConfig, reconfig::ReconfigError};
 
@@ -86,7 +86,8 @@ fn roles_taken(snapshot: &Snapshot, wanted: &[MyId], started: &[MyId]) -> Check 
 async fn record(run: &mut Run<'_>, observers: &[MyId]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let (namespace, set, uid) = (run.name.namespace.clone(), scale::stateful_set(run), run.plan.uid.clone());
-    run.with_retry(|| cluster.record_observers(&namespace, &set, &uid, observers)).await
+    let target = if let Intent::ScaleWithObservers { observers, .. } = run.plan.intent { observers } else { 0 };
+    run.with_retry(|| cluster.record_observers(&namespace, &set, &uid, observers, target)).await
 }
 
 fn listed(config: &EnsembleConfig) -> Vec<MyId> {

@@ -44,8 +44,11 @@ pub(super) fn release(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, wanted: 
 
 pub(super) fn appoint(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, wanted: &[MyId]) {
     let new: Vec<DiffLine> = wanted.iter().filter(|myid| !are_appointed(cx, &[**myid])).map(|myid| DiffLine::Added(line(*myid))).collect();
-    if !new.is_empty() {
+    // The step also clears the target of an unfinished scaling.
+    if !new.is_empty() || cx.observer_target.is_some() {
         sim.push(Step::SetObservers { myids: wanted.to_vec() }, ROLE_CHANGE_S);
+    }
+    if !new.is_empty() {
         sim.record_write("reconfig".into(), new);
     }
 }

@@ -46,6 +46,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
             tls_candidates: Vec::from_iter(configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT)),
             security,
             observers: mark::observers(&set.stateful_set.metadata),
+            observer_target: mark::observer_target(&set.stateful_set.metadata),
             ..Startup::default()
         };
     }
@@ -75,6 +76,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         adoption: mark::adoption(&set.stateful_set.metadata).map(Box::new),
         security: None,
         observers: Vec::new(),
+        observer_target: None,
     }
 }
 

@@ -53,3 +53,11 @@ fn observers_stop_with_the_others_but_their_volumes_make_no_majority() {
     let without_two = three_and_two().update_members(|member| member.myid <= 2, |member| member.volume = None).stopped(true);
     assert_eq!(without_two.start().blocker(), Some(&GuardFact::VolumesMissing { members: vec![1, 2] }));
 }
+
+#[test]
+fn interrupted_move_remembers_the_number_of_observers() {
+    let released = ensemble(5).observer(4).observer(5);
+    let cx = crate::plan::PlanContext { observer_target: Some(2), ..released.context() };
+    assert_eq!(step_labels(&crate::plan::scale::plan(&cx, 3)), ["check", "start 4", "start 5", "observers [4, 5]", "watch"]);
+    assert!(step_labels(&plan_with_observers(&cx, 5, 0)).contains(&"observers []".to_owned()), "another number ends the target");
+}
