@@ -107,6 +107,12 @@ impl<'a> ProposedChange<'a> {
                 change.version = Some(to);
             }
         }
+        // Promoted observers add no pod, but the ensemble gets more voters.
+        if let Intent::ScaleWithObservers { to, observers } = plan.intent
+            && usize::from(to) > plan.now.voters.len()
+        {
+            change.size = Some(SizeChange::GrowsTo(EnsembleSize { members: to.saturating_add(observers), ..current }));
+        }
         if plan.intent.target_voters().is_some() || plan.intent == Intent::UndoAdoption {
             change.restarts_members = plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
         }

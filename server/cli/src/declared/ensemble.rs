@@ -137,6 +137,10 @@ pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<C
         ensemble.operations.into_iter().next().filter(|last| !is_settled && matches!(last.state.as_str(), "failed" | "aborted"));
     let mut current =
         Current { members: ensemble.voters, version: ensemble.version.unwrap_or_default(), operation, unfinished, ..Current::default() };
+    if declared.members.is_some_and(|members| members != current.members) {
+        let members = client.get::<wire::Page<wire::Member>>(&path(&["members"])?, &[]).await?.items;
+        current.observers = members.iter().filter(|member| !member.votes).count() as u16;
+    }
     if declared.pods != Pods::default() {
         current.pods = to_pods(&client.get::<PodTemplate>(&path(&["pod-template"])?, &[]).await?.items);
     }

@@ -28,6 +28,7 @@ const DEFAULT_MEMBERS: u16 = 3;
 #[derive(Default)]
 pub struct Current {
     pub members: u16,
+    pub observers: u16,
     pub version: String,
     pub pods: Pods,
     pub settings: Vec<Setting>,

@@ -85,7 +85,7 @@ impl Forecast {
         let mut after = before;
         // A new ensemble may start with the declared settings and log level, so only its creation is certain to run.
         for step in steps(declared, current)?.into_iter().filter(|step| current.is_some() || step.action == ActionKind::Create) {
-            let Some(intent) = to_intent(declared, &step) else { continue };
+            let Some(intent) = to_intent(declared, &step, current.map_or(0, |current| current.observers)) else { continue };
             let change = ProposedChange::from_intent(&intent, size);
             let mut checks = self.declared.iter().filter(|policy| policy.scope.covers(&name)).flat_map(|policy| policy.evaluate(&change));
             if let Some(check) = checks.find(|check| check.result == CheckResult::Refuses) {
@@ -126,7 +126,7 @@ fn parse_name(text: &str) -> std::result::Result<EnsembleName, Failure> {
 /// Memory can be `request/limit`, of which policies read the request.
 fn to_size(current: &Current) -> EnsembleSize {
     let memory = current.pods.memory.as_deref().and_then(|text| text.split('/').next());
-    EnsembleSize::new(current.members, current.pods.cpu.as_deref(), memory)
+    EnsembleSize::new(current.members + current.observers, current.pods.cpu.as_deref(), memory)
 }
 
 fn refusal(field: &str, check: &PolicyCheck) -> EntryError {
@@ -138,6 +138,7 @@ fn refusal(field: &str, check: &PolicyCheck) -> EntryError {
 fn resize(mut used: Footprint, intent: &Intent) -> Footprint {
     match intent {
         Intent::Create(spec) => Allocation::of_spec(spec).footprint(),
+        Intent::ScaleWithObservers { to, observers } => resize(used, &Intent::Scale { to: to.saturating_add(*observers) }),
         Intent::Scale { to } => {
             let members = u64::from(*to);
             let scale = |total: u64| (total / used.members.max(1)).saturating_mul(members);
@@ -159,14 +160,14 @@ fn resize(mut used: Footprint, intent: &Intent) -> Footprint {
 }
 
 /// Returns a step's intent, with only the values that policies read, trimmed as the server trims them.
-fn to_intent(declared: &Ensemble, step: &Step) -> Option<Intent> {
+fn to_intent(declared: &Ensemble, step: &Step, observers: u16) -> Option<Intent> {
     let changes = step.differences.iter().filter_map(to_pod_change).collect();
     Some(match step.action {
         ActionKind::Create => Intent::Create(Box::new(to_spec(&serde_json::from_value(step.body.clone()).ok()?, changes))),
         ActionKind::Upgrade => Intent::Upgrade { version: declared.version.as_deref()?.trim().into(), image: String::new() },
         ActionKind::PodTemplate => Intent::PodTemplate { changes },
         ActionKind::Configure => Intent::Configure { changes: Vec::new(), later: false },
-        ActionKind::Scale => Intent::Scale { to: declared.members? },
+        ActionKind::Scale => Intent::scale(declared.members?, (observers > 0).then_some(observers)),
         _ => return None,
     })
 }
@@ -222,6 +223,19 @@ mod tests {
             let declared = vec![file.content.policies[0].clone().parse().unwrap()];
             let mut forecast = Forecast { declared, stored: Vec::new(), usage: BTreeMap::new() };
             assert_eq!(forecast.add(&file.content.ensembles[0], Some(&current)).is_ok(), is_allowed, "{memory}: {entry}");
+        }
+    }
+
+    #[test]
+    fn kept_observers_count_towards_a_ceiling() {
+        let text = "policies: [{scope: a/b, ceilings: {members: 6}}]\nensembles: [{name: a/b/old, members: 5}]";
+        let file = File::parse(Path::new("team.yaml"), text).unwrap();
+        for (observers, is_allowed) in [(1, true), (2, false)] {
+            let used = Footprint { ensembles: 1, members: 3 + u64::from(observers), ..Footprint::default() };
+            let declared = vec![file.content.policies[0].clone().parse().unwrap()];
+            let mut forecast = Forecast { declared, stored: Vec::new(), usage: [(EnsembleName::new("a", "b", "old"), used)].into() };
+            let current = Current { members: 3, observers, ..Current::default() };
+            assert_eq!(forecast.add(&file.content.ensembles[0], Some(&current)).is_ok(), is_allowed, "{observers}");
         }
     }
 

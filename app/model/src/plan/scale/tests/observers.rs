@@ -1,5 +1,9 @@
 use super::*;
-use crate::plan::{Intent, scale::plan_with_observers};
+use crate::{
+    access::Scope,
+    plan::{Intent, scale::plan_with_observers},
+    policy::{CheckResult, EnsembleSize, Policy, PolicyAction, ProposedChange, Rule},
+};
 
 fn scale(example: &Example, to: u16, observers: u16) -> Plan {
     plan_with_observers(&example.context(), to, observers)
@@ -60,4 +64,14 @@ fn interrupted_move_remembers_the_number_of_observers() {
     let cx = crate::plan::PlanContext { observer_target: Some(2), ..released.context() };
     assert_eq!(step_labels(&crate::plan::scale::plan(&cx, 3)), ["check", "start 4", "start 5", "observers [4, 5]", "watch"]);
     assert!(step_labels(&plan_with_observers(&cx, 5, 0)).contains(&"observers []".to_owned()), "another number ends the target");
+}
+
+#[test]
+fn promoting_observers_meets_the_rule_for_custom_sizes() {
+    let policy = Policy { rules: [(PolicyAction::CustomSize, Rule::Forbidden)].into(), ..Policy::new(Scope::Everything) };
+    for (voters, is_refused) in [(5, true), (3, false)] {
+        let plan = scale(&three_and_two(), voters, 0);
+        let checks = policy.evaluate(&ProposedChange::from_plan(&plan, EnsembleSize::new(5, None, None)));
+        assert_eq!(checks.into_iter().any(|check| check.result == CheckResult::Refuses), is_refused, "{voters}");
+    }
 }
