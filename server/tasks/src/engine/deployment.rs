@@ -18,7 +18,7 @@ pub(super) async fn await_deployment(run: &mut Run<'_>, version: &str, replicas:
     let shown = recorded_revision(run);
     let snapshot = await_version(run, version).await?;
     if snapshot.status.replicas != replicas {
-        return Err(conflict(run));
+        return Err(run.conflict());
     }
     let fields = check_template(run, &snapshot).await?;
     let revision = snapshot.observed.last_known_good.newest.clone().unwrap_or_default();
@@ -37,7 +37,7 @@ pub(super) async fn ensure_unchanged(run: &mut Run<'_>) -> Result<(), Halt> {
         .steps
         .iter()
         .any(|planned| matches!(planned.step, Step::AwaitDeployment { replicas, .. } if replicas != observed.replicas));
-    if is_resized || observed.last_known_good.newest != Some(accepted) { Err(conflict(run)) } else { Ok(()) }
+    if is_resized || observed.last_known_good.newest != Some(accepted) { Err(run.conflict()) } else { Ok(()) }
 }
 
 /// Pauses if an object that the accepted template needs has been pruned since.
@@ -55,7 +55,7 @@ pub(super) async fn ensure_complete(run: &mut Run<'_>) -> Result<(), Halt> {
         Intent::Upgrade { version, .. } if run.plan.awaits_deployment() => version.clone(),
         _ => return Ok(()),
     };
-    if deployed::is_complete(&run.await_snapshot().await?.status, &version) { Ok(()) } else { Err(conflict(run)) }
+    if deployed::is_complete(&run.await_snapshot().await?.status, &version) { Ok(()) } else { Err(run.conflict()) }
 }
 
 async fn await_version(run: &mut Run<'_>, version: &str) -> Result<Snapshot, Halt> {
@@ -103,8 +103,4 @@ fn recorded_revision(run: &Run<'_>) -> Option<String> {
 
 const fn blocked(fact: GuardFact) -> Halt {
     Halt::Blocked(FailureReason::GuardFailed { fact })
-}
-
-fn conflict(run: &Run<'_>) -> Halt {
-    Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {}", run.name.name) })
 }

@@ -231,6 +231,11 @@ impl<'a> Run<'a> {
         self.services.clusters.find(&self.name.cluster).ok_or(Halt::Failed(FailureReason::EnsembleGone))
     }
 
+    /// Returns the failure for a StatefulSet that was changed during the operation.
+    pub fn conflict(&self) -> Halt {
+        Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {}", self.name.name) })
+    }
+
     /// Records the UID of the created ensemble, for this engine and any later one.
     pub fn record_created_uid(&mut self, uid: String) {
         self.progress.steps[self.step_index].created_uid = Some(uid.clone());

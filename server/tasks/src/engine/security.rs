@@ -37,7 +37,7 @@ async fn begin_round(run: &mut Run<'_>, from: &Security, to: &Security) -> Resul
             return run.save_checks(vec![check(Condition::TemplateWritten, true, revision, snapshot.at)]).await;
         }
         if ![from, to].contains(&&state.template) || !state.can_restart_with(to) {
-            return Err(conflict(run));
+            return Err(run.conflict());
         }
         run.check_deadline(Condition::TemplateWritten)?;
         let result = if is_prepared {
@@ -86,7 +86,7 @@ async fn clean_up(run: &mut Run<'_>, earlier: &[Security]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let (live, state, _) = read_settled(run).await?;
     if state.all().any(|security| Some(security) != final_configuration(run)) {
-        return Err(conflict(run));
+        return Err(run.conflict());
     }
     run.with_retry(|| cluster.delete_unused_security(&live, &state, earlier)).await
 }
@@ -95,7 +95,7 @@ async fn clean_up(run: &mut Run<'_>, earlier: &[Security]) -> Result<(), Halt> {
 pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option<String>, Halt> {
     let (live, state, snapshot) = read_settled(run).await?;
     if !live.is_effective || current_round(run).is_none_or(|(_, to)| *to != state.template) {
-        return Err(conflict(run));
+        return Err(run.conflict());
     }
     let is_outdated = state.pods.get(pod) != Some(&state.template);
     Ok(snapshot.pod(pod).filter(|facts| is_outdated && !facts.terminating).map(|facts| facts.uid.clone()))
@@ -154,7 +154,7 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState,
         let live = live.filter(|live| live.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
         let state = state_of(&snapshot);
         if state.is_unreadable {
-            return Err(conflict(run));
+            return Err(run.conflict());
         }
         let is_observed = live.is_effective || snapshot.observed.update_strategy != "OnDelete";
         if live.security.as_ref() == Some(&state.template) && is_observed && run.services.state.is_listed(&name.cluster) {
@@ -163,8 +163,4 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState,
         run.check_deadline(Condition::TemplateWritten)?;
         run.tick().await?;
     }
-}
-
-fn conflict(run: &Run<'_>) -> Halt {
-    Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {}", run.name.name) })
 }
