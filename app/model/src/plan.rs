@@ -6,6 +6,7 @@ mod context;
 pub mod create;
 pub mod data_loss;
 pub mod delete;
+pub mod deployment;
 #[cfg(test)]
 mod example;
 pub mod expand_volumes;

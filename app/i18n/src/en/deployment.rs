@@ -1,6 +1,6 @@
 //! English messages about upgrades that Helm or GitOps deploys.
 
-use menagerie_model::plan::upgrade::deployed::DeploymentFact;
+use menagerie_model::plan::deployment::DeploymentFact;
 
 pub fn guard(fact: &DeploymentFact) -> String {
     match fact {

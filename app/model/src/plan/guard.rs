@@ -4,12 +4,8 @@ use crate::action::security::SecurityFact;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    TriggerBlocker, Unverified,
-    configure::SettingRisk,
-    data_loss::DataAtRisk,
-    expand_volumes::ExpansionFact,
-    scale::StaticListRisk,
-    upgrade::{VersionChange, deployed::DeploymentFact},
+    TriggerBlocker, Unverified, configure::SettingRisk, data_loss::DataAtRisk, deployment::DeploymentFact, expand_volumes::ExpansionFact,
+    scale::StaticListRisk, upgrade::VersionChange,
 };
 use crate::{
     MyId, OperationId, Permission, ServerFault,

@@ -17,7 +17,7 @@ pub use version::VersionChange;
 use super::{
     DiffLine, Guard, GuardFact, Intent, LastKnownGood, Plan, PlanContext, Step,
     data_loss::{self, Termination},
-    guards,
+    deployment, guards,
     restart::{ELECTION_S, quorum_stops, rejoin_s, simulate_matching, writes_pause},
     rollback,
     simulation::QuorumSimulation,
@@ -86,7 +86,7 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = rollback::tolerated_voters(cx);
     let mut guards = rollback::common_guards(cx, &tolerated);
-    guards.extend(deployed::check_strategy(cx));
+    guards.extend(deployment::check_strategy(cx).filter(|_| deployed::applies(cx)));
     if !is_supported(cx) && !deployed::applies(cx) && !cx.is_foreign() {
         guards.push(Guard::blocks(GuardFact::UpgradeUnsupported { driver: cx.status.driver }));
     }

@@ -4,10 +4,7 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{
     operation::{Condition, FailureReason},
-    plan::{
-        Guard, GuardFact, Intent, Step, preflight,
-        upgrade::deployed::{self, DeploymentFact},
-    },
+    plan::{Guard, GuardFact, Intent, Step, deployment::DeploymentFact, preflight, upgrade::deployed},
 };
 use tokio::time::Instant;
 

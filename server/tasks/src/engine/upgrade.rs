@@ -8,10 +8,7 @@ use menagerie_model::{
     Member,
     ensemble::member::PodFacts,
     operation::{Check, Condition, FailureReason},
-    plan::{
-        GuardFact, Intent,
-        upgrade::deployed::{self, DeploymentFact},
-    },
+    plan::{GuardFact, Intent, deployment::DeploymentFact, upgrade::deployed},
 };
 
 use super::{

@@ -1,6 +1,6 @@
 //! The alternative to an adoption: Helm deploys a version, and Menagerie restarts the members.
 
-use menagerie_model::plan::upgrade::deployed::DeploymentFact;
+use menagerie_model::plan::deployment::DeploymentFact;
 
 use super::*;
 

@@ -2,44 +2,25 @@
 //!
 //! Its deployer would undo a patch. So the plan hands out the value to commit, waits for the new template, and then restarts the members.
 
-use serde::{Deserialize, Serialize};
-
 use crate::{
     EnsembleStatus, Member,
     ensemble::release::parse_version,
     kubernetes::image::split,
     plan::{
-        DiffLine, Guard, GuardFact, PlanContext, Step, adopt, preflight::TemplateChange, restart::simulate_matching,
+        DiffLine, Guard, GuardFact, PlanContext, Step,
+        deployment::{self, DEPLOY_S, DeploymentFact},
+        preflight::TemplateChange,
+        restart::simulate_matching,
         simulation::QuorumSimulation,
     },
 };
 
-const DEPLOY_S: u16 = 60;
 /// The label that charts derive from the image.
 const VERSION_LABEL: &str = "metadata.labels.app.kubernetes.io/version";
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum DeploymentFact {
-    /// Kubernetes would restart the members itself, regardless of the leader.
-    NeedsOnDelete,
-    /// The user has yet to deploy this image.
-    AwaitsImage {
-        image: String,
-    },
-    /// The deployed template also differs in these fields.
-    UnplannedChanges {
-        fields: Vec<String>,
-    },
-    ImageNotPulled {
-        pod: String,
-        image: String,
-    },
-}
-
 /// Returns the ensemble's image with another tag, or `None` unless a deployer owns it and its tags are ZooKeeper's versions.
 pub fn image_for(status: &EnsembleStatus, version: &str) -> Option<String> {
-    let image = status.image.as_deref().filter(|image| status.deployer.is_some() && adopt::is_adoptable(status) && !image.contains('@'))?;
+    let image = status.image.as_deref().filter(|image| deployment::is_deployed(status) && !image.contains('@'))?;
     let (repository, tag) = split(image);
     let is_versioned = repository.rsplit('/').next() == Some("zookeeper") && parse_version(release(tag)).is_some();
     is_versioned.then(|| format!("{repository}:{version}"))
@@ -73,10 +54,6 @@ pub(in crate::plan) fn has_pending_version(cx: &PlanContext<'_>) -> bool {
 /// Returns whether the template and all pods have the version. The value may have been deployed before the plan.
 pub fn is_complete(status: &EnsembleStatus, version: &str) -> bool {
     has_version(status.image.as_deref(), version) && status.members.iter().all(|member| runs_version(member, version))
-}
-
-pub(super) fn check_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
-    (applies(cx) && cx.update_strategy != "OnDelete").then(|| Guard::blocks(GuardFact::Deployment(DeploymentFact::NeedsOnDelete)))
 }
 
 /// Adds the steps, and returns the reminder to deploy the value if that is still to do.
