@@ -9,10 +9,7 @@
 //! - Whatever could change how the server starts is either understood or refused.
 //! - No Secret's data is read, and a refusal names variables and flags without their values.
 
-mod family;
-mod pod;
 mod release;
-mod script;
 mod settings;
 mod source;
 mod template;
@@ -20,10 +17,7 @@ mod template;
 mod tests;
 mod write;
 
-use std::collections::BTreeMap;
-
-use k8s_openapi::api::core::v1::{ConfigMap, Container};
-use kube::Api;
+use k8s_openapi::api::core::v1::Container;
 use menagerie_core::observed::Directories;
 use menagerie_model::{
     EnsembleName, MyId,
@@ -34,11 +28,16 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 pub use write::{LiveSet, Transition};
 
-use self::{
-    pod::{ConfigMaps, OriginalPod},
-    source::Source,
+use self::source::Source;
+use crate::{
+    Cluster, WriteError,
+    bundle::adopted::AdoptedBundle,
+    image_config::{
+        family,
+        pod::{ConfigMaps, OriginalPod},
+    },
+    template_diff::diff_lines,
 };
-use crate::{Cluster, WriteError, bundle::adopted::AdoptedBundle, template_diff::diff_lines, write::with_timeout};
 
 /// The variable with the Service through which members find each other.
 pub(crate) const SERVICE_VAR: &str = "HEADLESS_SERVICE";
@@ -93,7 +92,7 @@ impl Cluster {
     /// Works out how a StatefulSet would run `image` under Menagerie. The inner error is the reason why it can't.
     pub async fn convert(&self, live: &LiveSet, running: &Running, image: &str) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
         let EnsembleName { namespace, name, .. } = &live.name;
-        let maps = self.fetch_config_maps(live).await?;
+        let maps = self.fetch_config_maps(namespace, live.references().1).await?;
         let mut conversion = match convert(live, &maps, running, image, self.assigns_uids(namespace)) {
             Ok(conversion) => conversion,
             Err(refusal) => return Ok(Err(refusal)),
@@ -118,17 +117,6 @@ impl Cluster {
         let keeps_service = live.replicas() > 1 || self.publishes_unready_pods(live).await?.is_some();
         let service = if keeps_service { current.service.clone() } else { format!("{}-headless", live.name.name) };
         Ok(Some(PodManagement { policy: "Parallel".into(), service }).filter(|needed| *needed != current))
-    }
-
-    async fn fetch_config_maps(&self, live: &LiveSet) -> Result<ConfigMaps, WriteError> {
-        let api: Api<ConfigMap> = Api::namespaced(self.client.clone(), &live.name.namespace);
-        let mut maps = BTreeMap::new();
-        for name in live.references().1 {
-            if let Some(map) = with_timeout(format!("ConfigMap {name}"), api.get_opt(&name)).await? {
-                maps.insert(name, map.data.unwrap_or_default());
-            }
-        }
-        Ok(maps)
     }
 }
 

@@ -25,6 +25,7 @@ mod endpoint_slice;
 mod event_log;
 mod flags;
 mod gather;
+mod image_config;
 mod index;
 mod leftovers;
 mod log;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::action::adoption::{AdoptionFact, Refusal};
 
-use super::{pod::OriginalPod, source::Source};
-use crate::flags;
+use super::source::Source;
+use crate::{flags, image_config::pod::OriginalPod};
 
 pub(super) type Settings = BTreeMap<String, String>;
 

@@ -6,13 +6,17 @@ use k8s_openapi::api::core::v1::EnvVar;
 use menagerie_core::observed::Directories;
 use menagerie_model::action::adoption::{AdoptionFact, ImageFamily, Refusal};
 
-use super::{
-    family::{self, Traits},
-    pod::{OriginalPod, is_within},
-    script::{IDENTITY_VARS, Script},
-    settings::{self, Settings},
+use super::settings::{self, Settings};
+use crate::{
+    custom::HEAP_VAR,
+    flags,
+    image_config::{
+        family::{self, Traits},
+        pod::OriginalPod,
+        read_config_file,
+        script::{IDENTITY_VARS, Script},
+    },
 };
-use crate::{custom::HEAP_VAR, flags};
 
 /// Variables that only matter to the original's scripts and command-line client.
 const IGNORED_VARS: [&str; 10] = [
@@ -88,24 +92,6 @@ impl Source {
             left_behind,
         })
     }
-}
-
-/// Returns the mounted `zoo.cfg`, if there is one. Refuses mounts that change the image's behaviour in other ways.
-fn read_config_file<'a>(pod: &OriginalPod<'a>, family: ImageFamily) -> Result<Option<&'a str>, AdoptionFact> {
-    let traits = family::traits(family);
-    let changes_image = |path: &&str| {
-        traits.home.iter().chain(traits.entrypoints).chain(traits.scripts).any(|home| path.starts_with(home))
-            || family == ImageFamily::Confluent && is_within("/etc/kafka/zookeeper.properties", path)
-    };
-    if let Some(path) = pod.mounts().map(|mount| mount.mount_path.as_str()).find(changes_image) {
-        return Err(Refusal::Unsupported.of(path));
-    }
-    for name in ["java.env", "zookeeper-env.sh"] {
-        if pod.file(&format!("{}/{name}", traits.config_dir))?.is_some() {
-            return Err(Refusal::Script.of(name));
-        }
-    }
-    pod.file(&format!("{}/zoo.cfg", traits.config_dir))
 }
 
 /// Takes variables one by one, so that the ones that nothing has read remain.

@@ -7,12 +7,15 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
-use super::{
-    CONFIG_VOLUME, LiveSet, SERVICE_VAR, STATIC_LIST_VAR, family,
-    pod::{OriginalPod, is_within},
-    source::Source,
+use super::{CONFIG_VOLUME, LiveSet, SERVICE_VAR, STATIC_LIST_VAR, source::Source};
+use crate::{
+    bundle::stateful_set::server_container,
+    flags,
+    image_config::{
+        family,
+        pod::{OriginalPod, is_within},
+    },
 };
-use crate::{bundle::stateful_set::server_container, flags};
 
 pub(super) struct Target<'a> {
     pub image: &'a str,

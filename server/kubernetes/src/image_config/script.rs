@@ -8,13 +8,13 @@ use menagerie_model::action::adoption::{AdoptionFact, Refusal};
 use super::{family::Traits, pod::OriginalPod};
 
 /// The variables with a server's ID and list.
-pub(super) const IDENTITY_VARS: [&str; 5] = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOO_SERVERS", "ZOOKEEPER_SERVER_ID", "ZOOKEEPER_SERVERS"];
+pub(crate) const IDENTITY_VARS: [&str; 5] = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOO_SERVERS", "ZOOKEEPER_SERVER_ID", "ZOOKEEPER_SERVERS"];
 const HARMLESS_PATHS: [&str; 7] = ["/bin/bash", "/bin/sh", "/usr/bin/bash", "/usr/bin/env", "/dev/null", "/dev/stderr", "/etc/hostname"];
 const REFUSED_COMMANDS: [&str; 9] = ["java", "source", "eval", "cd", "ln", "mv", "cp", "rm", "mount"];
 const CONFIG_SUFFIXES: [&str; 5] = [".sh", ".cfg", ".conf", ".env", ".properties"];
 
 /// The words of a command and of the mounted scripts that it names.
-pub(super) struct Script {
+pub(crate) struct Script {
     words: Vec<String>,
     /// The paths of those scripts.
     pub files: Vec<String>,

@@ -11,9 +11,9 @@ use menagerie_model::action::adoption::{AdoptionFact, Refusal};
 use crate::driver;
 
 /// The data of each ConfigMap that the template requires.
-pub(super) type ConfigMaps = BTreeMap<String, BTreeMap<String, String>>;
+pub(crate) type ConfigMaps = BTreeMap<String, BTreeMap<String, String>>;
 
-pub(super) struct OriginalPod<'a> {
+pub(crate) struct OriginalPod<'a> {
     pub set: &'a StatefulSetSpec,
     pub spec: &'a PodSpec,
     pub server: &'a Container,
@@ -109,6 +109,6 @@ fn sub_path(mount: &VolumeMount) -> &str {
     mount.sub_path.as_deref().unwrap_or_default()
 }
 
-pub(super) fn is_within(path: &str, directory: &str) -> bool {
+pub(crate) fn is_within(path: &str, directory: &str) -> bool {
     Path::new(path).starts_with(directory)
 }

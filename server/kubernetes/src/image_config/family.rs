@@ -4,7 +4,7 @@ use menagerie_model::{action::adoption::ImageFamily, kubernetes::image::split};
 
 use super::pod::OriginalPod;
 
-pub(super) struct Traits {
+pub(crate) struct Traits {
     /// The script that writes the configuration from variables, under each of its names.
     pub entrypoints: &'static [&'static str],
     /// Other scripts of the image that a command may name.
@@ -126,7 +126,7 @@ const CONFLUENT: Traits = Traits {
     prefix: "ZOOKEEPER_",
 };
 
-pub(super) const fn traits(family: ImageFamily) -> &'static Traits {
+pub(crate) const fn traits(family: ImageFamily) -> &'static Traits {
     match family {
         ImageFamily::Official => &OFFICIAL,
         ImageFamily::Bitnami => &BITNAMI,
@@ -135,7 +135,7 @@ pub(super) const fn traits(family: ImageFamily) -> &'static Traits {
 }
 
 /// Recognizes the family. A mirror may drop Bitnami's name, but not its directory.
-pub(super) fn recognize(pod: &OriginalPod) -> Option<ImageFamily> {
+pub(crate) fn recognize(pod: &OriginalPod) -> Option<ImageFamily> {
     let (repository, _) = split(pod.server.image.as_deref()?.split('@').next()?);
     if repository.contains("bitnami") || pod.mount_at("/bitnami/zookeeper/data").is_some() {
         return Some(ImageFamily::Bitnami);
