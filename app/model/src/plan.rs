@@ -149,7 +149,7 @@ impl Plan {
 
     /// Returns whether the user deploys the change, and Menagerie only restarts the members.
     pub fn awaits_deployment(&self) -> bool {
-        self.steps.iter().any(|planned| matches!(planned.step, Step::AwaitDeployment { .. }))
+        self.steps.iter().any(|planned| planned.step.deployed_replicas().is_some())
     }
 
     /// Returns the typical duration of all steps.

@@ -2,6 +2,7 @@
 
 mod abilities;
 mod adopt;
+mod deployed;
 mod dry_run;
 mod expand_volumes;
 mod inputs;
@@ -87,7 +88,10 @@ impl Services {
                 Ok(plan::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.expansion))
             }
             Intent::Delete { volumes } => Ok(plan::delete::plan(&context, *volumes)),
-            Intent::Configure { changes, later } => Ok(plan::configure::plan(&context, changes, *later)),
+            Intent::Configure { changes, later } => Ok(match &inputs.deployed {
+                Some(deployed) => plan::configure::deployed::plan(&context, changes, *later, deployed),
+                None => plan::configure::plan(&context, changes, *later),
+            }),
             Intent::PodTemplate { changes } => Ok(plan::pod_template::plan(&context, changes, self.nodes(&name.cluster).as_deref())),
             Intent::Create(_) => Err(Error::new(AppError::BadRequest, "could not plan a creation on an ensemble that exists")),
         }

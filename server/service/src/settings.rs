@@ -10,7 +10,7 @@ use menagerie_model::{
     action::{
         ActionKind,
         forms::ConfigurePage,
-        setting::{ConfigureForm, CurrentSetting, SettingsObject, SettingsSource},
+        setting::{ConfigureForm, CurrentSetting, SettingValues, SettingsObject, SettingsSource},
     },
     error::AppError,
     form_field::InvalidField,
@@ -19,6 +19,14 @@ use menagerie_model::{
 };
 
 use super::Services;
+
+/// The settings that a form changes.
+struct Current {
+    source: SettingsSource,
+    /// The object or release that holds them.
+    title: String,
+    values: SettingValues,
+}
 
 impl Services {
     /// Reads the current settings. The page is empty if Menagerie doesn't change them for this kind of ensemble.
@@ -36,7 +44,7 @@ impl Services {
         match current {
             None => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes: Vec::new(), later }).await?),
             Some(_) if !page.form.is_review() => page.blocked_by = self.form_blocker(name, ActionKind::Configure),
-            Some((object, live)) => match page.form.changes(object.source, &live.values) {
+            Some(current) => match page.form.changes(current.source, &current.values) {
                 Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes, later }).await?),
                 Err(errors) => page.errors = errors,
             },
@@ -71,31 +79,20 @@ impl Services {
 
     async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
         let later = form.defers_restart();
-        let Some(object) = self.settings_object(name)? else { return Ok(Intent::Configure { changes: Vec::new(), later }) };
-        let live = self.read_settings(name, &object).await?;
-        let changes = form.changes(object.source, &live.values).map_err(|errors| {
+        let Some(current) = self.current_settings(name).await? else { return Ok(Intent::Configure { changes: Vec::new(), later }) };
+        let changes = form.changes(current.source, &current.values).map_err(|errors| {
             let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });
             Error::new(first.unwrap_or(AppError::BadRequest), format!("could not accept the settings of ensemble `{name}`"))
         })?;
         Ok(Intent::Configure { changes, later })
     }
 
-    async fn settings_page(
-        &self,
-        name: &EnsembleName,
-        form: ConfigureForm,
-    ) -> Result<(ConfigurePage, Option<(SettingsObject, LiveSettings)>)> {
-        let current = match self.settings_object(name)? {
-            Some(object) => {
-                let live = self.read_settings(name, &object).await?;
-                Some((object, live))
-            }
-            None => None,
-        };
+    async fn settings_page(&self, name: &EnsembleName, form: ConfigureForm) -> Result<(ConfigurePage, Option<Current>)> {
+        let current = self.current_settings(name).await?;
         let page = ConfigurePage {
             ensemble: name.clone(),
-            object: current.as_ref().map(|(object, _)| object.title()),
-            settings: current.as_ref().map(|(object, live)| CurrentSetting::all(object.source, &live.values)).unwrap_or_default(),
+            object: current.as_ref().map(|current| current.title.clone()),
+            settings: current.as_ref().map(|current| CurrentSetting::all(current.source, &current.values)).unwrap_or_default(),
             form,
             errors: Vec::new(),
             plan: None,
@@ -105,9 +102,15 @@ impl Services {
         Ok((page, current))
     }
 
-    fn settings_object(&self, name: &EnsembleName) -> Result<Option<SettingsObject>> {
-        let (status, observed) = self.ensemble_state(name)?;
-        Ok(SettingsObject::for_ensemble(&status, observed.stateful_set.as_deref().unwrap_or(&name.name)))
+    /// Returns `None` if Menagerie can neither change the settings nor hand out values for them.
+    async fn current_settings(&self, name: &EnsembleName) -> Result<Option<Current>> {
+        let status = self.status_of(name)?;
+        if let Some(object) = SettingsObject::for_ensemble(&status, &self.stateful_set(name)) {
+            let values = self.read_settings(name, &object).await?.values;
+            return Ok(Some(Current { source: object.source, title: object.title(), values }));
+        }
+        let (Some(Ok(inputs)), Some(deployer)) = (self.deployed_inputs(name, &[]).await?, &status.deployer) else { return Ok(None) };
+        Ok(Some(Current { source: SettingsSource::Deployer, title: deployer.to_string(), values: inputs.running.values }))
     }
 
     async fn read_settings(&self, name: &EnsembleName, object: &SettingsObject) -> Result<LiveSettings> {
@@ -126,7 +129,7 @@ impl Services {
 /// Returns the Kubernetes permission needed to read the settings.
 fn read_permission(source: SettingsSource) -> Permission {
     match source {
-        SettingsSource::ConfigMap => Permission::new("get", "", "configmaps"),
+        SettingsSource::ConfigMap | SettingsSource::Deployer => Permission::new("get", "", "configmaps"),
         SettingsSource::Pravega => Permission::new("get", "zookeeper.pravega.io", "zookeeperclusters"),
         SettingsSource::OpenSaola => Permission::new("get", "middleware.cn", "middlewares"),
     }

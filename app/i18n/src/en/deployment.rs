@@ -1,4 +1,4 @@
-//! English messages about upgrades that Helm or GitOps deploys.
+//! English messages about changes that Helm or GitOps deploys.
 
 use menagerie_model::plan::deployment::DeploymentFact;
 
@@ -6,6 +6,9 @@ pub fn guard(fact: &DeploymentFact) -> String {
     match fact {
         DeploymentFact::NeedsOnDelete => "Kubernetes would restart the members itself, regardless of the leader.".into(),
         DeploymentFact::AwaitsImage { image } => format!("You deploy the image {image}; Menagerie waits for it."),
+        DeploymentFact::AwaitsSettings { settings } => format!("You deploy {}; Menagerie waits for it.", settings.join(", ")),
+        DeploymentFact::SettingsUnreadable { subject } => format!("Menagerie can't tell the members' settings, because of {subject}."),
+        DeploymentFact::NotInBulk => "This change must be deployed with Helm or through Git.".into(),
         DeploymentFact::UnplannedChanges { fields } => {
             format!("The deployment also changes {}. Continuing restarts the members with these changes.", fields.join(", "))
         }
@@ -25,6 +28,9 @@ pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
         DeploymentFact::AwaitsImage { .. } => {
             "In most charts the value is image.tag, below the subchart's name if there is one. Check that the tag exists; it can have a suffix."
         }
+        DeploymentFact::AwaitsSettings { .. } => "Merge the values into your own, below the subchart's name if there is one.",
+        DeploymentFact::SettingsUnreadable { .. } => "Deploy the settings yourself with updateStrategy OnDelete, and then choose Restart.",
+        DeploymentFact::NotInBulk => "Make it on the ensemble's own page, which shows the values to commit.",
         DeploymentFact::UnplannedChanges { .. } => "No member has restarted yet.",
         DeploymentFact::ImageNotPulled { .. } => "No further member is restarted.",
     }

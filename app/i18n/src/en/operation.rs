@@ -127,7 +127,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
         Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::RecreateStatefulSet { .. } => format!("Recreated after {took}"),
-        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } => format!("Done after {took}"),
+        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => format!("Done after {took}"),
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),

@@ -247,6 +247,7 @@ fn step(step: &Step) -> String {
         Step::RecreateStatefulSet { storage, .. } => format!("Recreate the StatefulSet, so that new members get {storage}"),
         Step::Adoption(step) => adoption::step(step).into(),
         Step::Security(step) => security::step(step),
+        Step::AwaitSettings { .. } => "Wait until you have deployed the settings".into(),
         Step::AwaitDeployment { version, .. } => format!("Wait until you have deployed the image tag {version}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
         Step::AwaitRestart { pods, .. } => format!("Wait until {} restarted", count(pods.len() as u64, "member has", "members have")),
@@ -309,6 +310,9 @@ fn step_note(step: &Step) -> String {
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
         Step::Security(step) => security::step_note(step).into(),
+        Step::AwaitSettings { .. } => {
+            "With Helm or through Git. The operation pauses if that takes long, or changes more than these settings.".into()
+        }
         Step::AwaitDeployment { .. } => {
             "Through Helm or Git. The operation pauses if that takes long, or changes more than the tag.".into()
         }

@@ -1,4 +1,4 @@
-//! Chinese messages about upgrades that Helm or GitOps deploys.
+//! Chinese messages about changes that Helm or GitOps deploys.
 
 use menagerie_model::plan::deployment::DeploymentFact;
 
@@ -6,6 +6,9 @@ pub fn guard(fact: &DeploymentFact) -> String {
     match fact {
         DeploymentFact::NeedsOnDelete => "Kubernetes 会自行重启成员，而不考虑 leader。".into(),
         DeploymentFact::AwaitsImage { image } => format!("镜像 {image} 由你部署，Menagerie 会等待它生效。"),
+        DeploymentFact::AwaitsSettings { settings } => format!("{} 由你部署，Menagerie 会等待其生效。", settings.join("、")),
+        DeploymentFact::SettingsUnreadable { subject } => format!("由于 {subject}，Menagerie 无法确定成员的配置。"),
+        DeploymentFact::NotInBulk => "此更改必须通过 Helm 或 Git 部署。".into(),
         DeploymentFact::UnplannedChanges { fields } => format!("此次部署还更改了 {}。继续操作会带着这些更改重启成员。", fields.join("、")),
         DeploymentFact::ImageNotPulled { pod, image } => {
             format!(
@@ -23,6 +26,9 @@ pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
         DeploymentFact::AwaitsImage { .. } => {
             "多数 chart 中对应的值是 image.tag，子 chart 需加上其名称。请确认该标签存在，标签可以带后缀。"
         }
+        DeploymentFact::AwaitsSettings { .. } => "请把这些值合并到现有的值中，子 chart 需加上其名称。",
+        DeploymentFact::SettingsUnreadable { .. } => "请在 updateStrategy 为 OnDelete 时自行部署配置，然后选择“重启”。",
+        DeploymentFact::NotInBulk => "请在该集群自己的页面上更改，那里会给出需要提交的值。",
         DeploymentFact::UnplannedChanges { .. } => "目前尚未重启任何成员。",
         DeploymentFact::ImageNotPulled { .. } => "不会再重启其他成员。",
     }

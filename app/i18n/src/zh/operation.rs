@@ -98,7 +98,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("{took}后完成替换和同步"),
         Step::ExpandClaims { .. } => format!("{took}后完成扩容"),
         Step::RecreateStatefulSet { .. } => format!("{took}后完成重建"),
-        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } => format!("{took}后完成"),
+        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => format!("{took}后完成"),
         Step::StartMember { .. } => format!("{took}后启动并完成同步"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("{took}后参与投票"),
         Step::TakeVote { .. } => format!("{took}后不再参与投票"),

@@ -1,8 +1,9 @@
 //! Plans a settings change.
 //!
 //! One object is written, then the members restart one by one, because they only read their settings at startup. If the restart is
-//! deferred, only the object changes.
+//! deferred, only the object changes. Under Helm or GitOps the user deploys the settings (`deployed`).
 
+pub mod deployed;
 mod risk;
 mod timing;
 
@@ -12,7 +13,7 @@ pub use timing::check_timing;
 use super::{
     DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, Step,
     data_loss::{self, Termination},
-    guards, restart, rollback,
+    deployment, guards, restart, rollback,
     simulation::QuorumSimulation,
 };
 use crate::{
@@ -26,6 +27,11 @@ const OPERATOR_WRITE_S: u16 = 10;
 
 /// Plans a settings change. With `later`, no member is restarted.
 pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Plan {
+    let simulated = simulate(cx, changes, later).finish();
+    Plan::new(cx, Intent::Configure { changes: changes.to_vec(), later }, guards_for(cx, changes, later), simulated)
+}
+
+fn guards_for(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Vec<Guard> {
     let mut guards = preconditions(cx);
     guards.extend(check_changes(cx, changes));
     guards.extend(check_overridden(cx, changes));
@@ -36,8 +42,7 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Pla
         guards.extend(data_loss::guards(cx, Termination::Rolling));
         guards.extend(restart::writes_pause(cx));
     }
-    let simulated = simulate(cx, changes, later).finish();
-    Plan::new(cx, Intent::Configure { changes: changes.to_vec(), later }, guards, simulated)
+    guards
 }
 
 /// Returns the reason why no settings can be changed, if there is one.
@@ -52,7 +57,7 @@ pub(super) fn endangers_data(change: &SettingChange) -> bool {
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = rollback::tolerated_voters(cx);
-    let mut guards = vec![check_settings_source(cx)];
+    let mut guards = Vec::from_iter(if deployed::applies(cx) { deployment::check_strategy(cx) } else { Some(check_settings_source(cx)) });
     guards.extend(rollback::common_guards(cx, &tolerated));
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_settings));
     guards.extend(guards::voters_serve(cx, &tolerated));

@@ -17,6 +17,16 @@ pub enum DeploymentFact {
     AwaitsImage {
         image: String,
     },
+    /// The user has yet to deploy these `key=value` settings.
+    AwaitsSettings {
+        settings: Vec<String>,
+    },
+    /// This image, variable, file or word of a script keeps Menagerie from knowing the settings.
+    SettingsUnreadable {
+        subject: String,
+    },
+    /// A bulk change would wait for a person to deploy this ensemble.
+    NotInBulk,
     /// The deployed template also differs in these fields.
     UnplannedChanges {
         fields: Vec<String>,

@@ -553,7 +553,7 @@ impl GuardFact {
                 | Self::StopUnsupported { .. }
                 | Self::SeveralObjects { .. }
                 | Self::ListsStatic { .. }
-                | Self::Deployment(DeploymentFact::NeedsOnDelete)
+                | Self::Deployment(DeploymentFact::NeedsOnDelete | DeploymentFact::SettingsUnreadable { .. })
                 | Self::Adoption(AdoptionFact::NotAdoptable)
                 | Self::Security(SecurityFact::Unsupported)
                 | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })

@@ -4,7 +4,7 @@
 //!
 //! - A member that the quorum needs is removed only after the user has confirmed the outage.
 
-use super::{Guard, GuardFact, PlanContext, PlannedStep, upgrade::deployed};
+use super::{Guard, GuardFact, PlanContext, PlannedStep, configure, upgrade};
 use crate::{
     EnsembleName, Health, MyId, Permission,
     action::ActionKind,
@@ -49,7 +49,9 @@ pub(super) fn reverted_by_parent(cx: &PlanContext<'_>, action: ActionKind) -> Op
 
 /// Warns if the object's source still has the old state. It doesn't block, because labels stay behind when a tool lets go of an object.
 pub(super) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    let involves_deployer = action.is_adoption() || action == ActionKind::Upgrade && deployed::applies(cx);
+    let involves_deployer = action.is_adoption()
+        || action == ActionKind::Upgrade && upgrade::deployed::applies(cx)
+        || action == ActionKind::Configure && configure::deployed::applies(cx);
     let deployer = cx.status.deployer.as_deref().filter(|_| action.writes_declared_object() && !involves_deployer)?;
     Some(Guard::warns(GuardFact::DeployedBy { deployer: deployer.clone(), is_deletion: action == ActionKind::Delete }))
 }

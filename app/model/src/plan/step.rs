@@ -3,7 +3,7 @@
 use crate::action::security::SecurityStep;
 use serde::{Deserialize, Serialize};
 
-use super::{LostMember, PlannedPod, RestartTrigger, expand_volumes::GrowingClaim};
+use super::{LostMember, PlannedPod, RestartTrigger, configure::deployed::DeployedSettings, expand_volumes::GrowingClaim};
 use crate::{
     MyId, QuorumBar,
     action::{
@@ -117,9 +117,16 @@ pub enum Step {
     Security(SecurityStep),
     /// Wait until Helm or GitOps has written a template with this version, and check what else it has changed.
     AwaitDeployment { version: String, replicas: u16 },
+    /// Like `AwaitDeployment`, for the intent's settings. `before` is what the members ran at planning time.
+    AwaitSettings { before: DeployedSettings, replicas: u16 },
 }
 
 impl Step {
+    /// Returns the size that a deployment must keep, if the step waits for one.
+    pub const fn deployed_replicas(&self) -> Option<u16> {
+        if let Step::AwaitDeployment { replicas, .. } | Step::AwaitSettings { replicas, .. } = self { Some(*replicas) } else { None }
+    }
+
     /// Returns whether the step grants (`true`) or removes votes, and the affected members.
     pub fn vote_change(&self) -> Option<(bool, Vec<MyId>)> {
         let all = |myid: MyId, others: &[MyId]| [&[myid], others].concat();

@@ -155,7 +155,7 @@ impl Cluster {
     fn settings_api(&self, namespace: &str, source: SettingsSource) -> Api<DynamicObject> {
         let resource = match source {
             SettingsSource::OpenSaola => ApiResource::erase::<Custom<Middleware>>(&()),
-            SettingsSource::Pravega | SettingsSource::ConfigMap => ApiResource::erase::<Custom<Pravega>>(&()),
+            SettingsSource::Pravega | SettingsSource::ConfigMap | SettingsSource::Deployer => ApiResource::erase::<Custom<Pravega>>(&()),
         };
         Api::namespaced_with(self.client.clone(), namespace, &resource)
     }
@@ -185,6 +185,7 @@ fn build_patch(source: SettingsSource, text: &str, changes: &[SettingChange]) ->
             let text = changes.iter().fold(text.to_owned(), |text, change| zoo_cfg::set(&text, change.key, change.desired_value(source)));
             Value::String(text)
         }
+        SettingsSource::Deployer => return json!({}),
         SettingsSource::Pravega | SettingsSource::OpenSaola => {
             let to_field = |change: &SettingChange| {
                 let desired = change.desired_value(source)?;

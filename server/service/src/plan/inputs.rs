@@ -14,6 +14,8 @@ use menagerie_model::{
     plan::{
         Intent,
         adopt::AdoptionInputs,
+        configure::deployed::DeployedInputs,
+        deployment::DeploymentFact,
         expand_volumes::ExpansionInputs,
         repair,
         repair::RollbackTarget,
@@ -35,6 +37,7 @@ pub(super) struct PlanInputs {
     pub expansion: ExpansionInputs,
     pub adoption: AdoptionInputs,
     pub security: SecurityInputs,
+    pub deployed: Option<Result<DeployedInputs, DeploymentFact>>,
 }
 
 impl Services {
@@ -50,6 +53,9 @@ impl Services {
                 Ok(PlanInputs { adoption: self.adoption_inputs(name, intent).await?, ..PlanInputs::default() })
             }
             Intent::Security(change) => Ok(PlanInputs { security: self.security_inputs(name, change).await?, ..PlanInputs::default() }),
+            Intent::Configure { changes, .. } => {
+                Ok(PlanInputs { deployed: self.deployed_inputs(name, changes).await?, ..PlanInputs::default() })
+            }
             _ => Ok(PlanInputs::default()),
         }
     }

@@ -1,18 +1,21 @@
 //! Waits for a template that Helm or GitOps writes. Members restart only with the revision that this step has accepted.
 
+mod settings;
+
 use std::collections::BTreeSet;
 
 use menagerie_model::{
     operation::{Condition, FailureReason},
-    plan::{Guard, GuardFact, Intent, Step, deployment::DeploymentFact, preflight, upgrade::deployed},
+    plan::{Guard, GuardFact, Intent, deployment::DeploymentFact, preflight, upgrade::deployed},
 };
+pub(super) use settings::await_settings;
 use tokio::time::Instant;
 
 use super::{conditions::check, halt::Halt, run::Run, snapshot::Snapshot};
 
 /// Pauses if the version doesn't arrive in time. Also pauses once for each revision that has other changes; continuing accepts them.
 pub(super) async fn await_deployment(run: &mut Run<'_>, version: &str, replicas: u16) -> Result<(), Halt> {
-    let shown = recorded_revision(run);
+    let shown = recorded(run, Condition::TemplateWritten);
     let snapshot = await_version(run, version).await?;
     if snapshot.status.replicas != replicas {
         return Err(run.conflict());
@@ -27,32 +30,35 @@ pub(super) async fn await_deployment(run: &mut Run<'_>, version: &str, replicas:
 
 /// Fails if another template or size has been deployed since one was accepted.
 pub(super) async fn ensure_unchanged(run: &mut Run<'_>) -> Result<(), Halt> {
-    let Some(accepted) = recorded_revision(run) else { return Ok(()) };
+    let Some(accepted) = recorded(run, Condition::TemplateWritten) else { return Ok(()) };
     let observed = run.await_snapshot().await?.observed;
-    let is_resized = run
-        .plan
-        .steps
-        .iter()
-        .any(|planned| matches!(planned.step, Step::AwaitDeployment { replicas, .. } if replicas != observed.replicas));
+    let is_resized =
+        run.plan.steps.iter().any(|planned| planned.step.deployed_replicas().is_some_and(|replicas| replicas != observed.replicas));
     if is_resized || observed.last_known_good.newest != Some(accepted) { Err(run.conflict()) } else { Ok(()) }
 }
 
-/// Pauses if an object that the accepted template needs has been pruned since.
+/// Pauses if an object that the accepted template needs has been pruned since. Fails if the settings in a ConfigMap have changed again.
 pub(super) async fn ensure_startable(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.plan.awaits_deployment() {
         let snapshot = run.await_snapshot().await?;
         check_template(run, &snapshot).await?;
+        settings::ensure_unchanged(run).await?;
     }
     Ok(())
 }
 
-/// Fails unless the template and all pods still have the version. The deployer may have rolled back after the last restart.
+/// Fails unless the template and all pods still have the change. The deployer may have rolled back after the last restart.
 pub(super) async fn ensure_complete(run: &mut Run<'_>) -> Result<(), Halt> {
-    let version = match &run.plan.intent {
-        Intent::Upgrade { version, .. } if run.plan.awaits_deployment() => version.clone(),
-        _ => return Ok(()),
+    if !run.plan.awaits_deployment() {
+        return Ok(());
+    }
+    settings::ensure_unchanged(run).await?;
+    let snapshot = run.await_snapshot().await?;
+    let is_complete = match &run.plan.intent {
+        Intent::Upgrade { version, .. } => deployed::is_complete(&snapshot.status, version),
+        _ => snapshot.observed.outdated == 0,
     };
-    if deployed::is_complete(&run.await_snapshot().await?.status, &version) { Ok(()) } else { Err(run.conflict()) }
+    if is_complete { Ok(()) } else { Err(run.conflict()) }
 }
 
 async fn await_version(run: &mut Run<'_>, version: &str) -> Result<Snapshot, Halt> {
@@ -87,15 +93,19 @@ async fn check_template(run: &Run<'_>, snapshot: &Snapshot) -> Result<Vec<String
                 return Err(blocked(GuardFact::StateUnknown));
             }
             fields.extend(deployed::unplanned_fields(change));
-            change.image = None;
+            // Only an upgrade has checked the version, and met the policies for it.
+            if matches!(run.plan.intent, Intent::Upgrade { .. }) {
+                change.image = None;
+            }
         }
     }
     Guard::first_blocker(preflight::guards(&found)).map_or_else(|| Ok(Vec::from_iter(fields)), |fact| Err(blocked(fact)))
 }
 
-fn recorded_revision(run: &Run<'_>) -> Option<String> {
-    let record = run.progress.steps.iter().find(|record| matches!(record.step, Step::AwaitDeployment { .. }))?;
-    record.checks.iter().find(|check| check.condition == Condition::TemplateWritten).map(|check| check.evidence.clone())
+/// Returns what the wait for the deployment has last accepted or shown.
+fn recorded(run: &Run<'_>, condition: Condition) -> Option<String> {
+    let record = run.progress.steps.iter().find(|record| record.step.deployed_replicas().is_some())?;
+    record.checks.iter().find(|check| check.condition == condition).map(|check| check.evidence.clone())
 }
 
 const fn blocked(fact: GuardFact) -> Halt {

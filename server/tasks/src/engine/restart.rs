@@ -34,6 +34,15 @@ pub(super) fn put_leader_last(run: &mut Run<'_>) {
     }
 }
 
+/// Points the later restarts at the pods that exist now. Those that `is_outdated` doesn't select are only checked.
+pub(super) fn target_current_pods(run: &mut Run<'_>, snapshot: &Snapshot, is_outdated: impl Fn(&str) -> bool) {
+    for record in &mut run.progress.steps[run.step_index..] {
+        if let Step::RestartMember { pod, uid, .. } = &mut record.step {
+            *uid = snapshot.pod(pod).filter(|_| is_outdated(pod)).map(|facts| facts.uid.clone()).unwrap_or_default();
+        }
+    }
+}
+
 /// Removes the pod if it is still the planned one, and waits until its replacement is serving like the others.
 pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
     if pods::is_up_to_date(run, pod, uid).await? {

@@ -152,6 +152,7 @@ impl<'a> Run<'a> {
                 | Step::StartAll { .. }
                 | Step::AwaitServing { .. }
                 | Step::AwaitDeployment { .. }
+                | Step::AwaitSettings { .. }
                 | Step::Watch { .. }
         );
         let can_abort = only_waits && record.state == StepState::Running && self.plan.can_pause_after(self.step_index);
@@ -215,6 +216,7 @@ impl<'a> Run<'a> {
             Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
             Step::Security(step) => Box::pin(security::run_step(self, &step)).await,
             Step::AwaitDeployment { version, replicas } => deployment::await_deployment(self, &version, replicas).await,
+            Step::AwaitSettings { before, replicas } => Box::pin(deployment::await_settings(self, &before, replicas)).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,

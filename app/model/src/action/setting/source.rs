@@ -18,6 +18,8 @@ pub enum SettingsSource {
     Pravega,
     /// `spec.parameters.config` of OpenSaola's `Middleware`, which goes through the package's templates to the same operator.
     OpenSaola,
+    /// The variables and files of a StatefulSet that Helm or GitOps deploys. Menagerie only reads them, so it has no [`SettingsObject`].
+    Deployer,
 }
 
 /// The object that stores an ensemble's settings.
@@ -44,16 +46,16 @@ impl SettingsSource {
     /// Returns whether Menagerie offers the setting for such an ensemble.
     pub const fn supports(self, key: SettingKey) -> bool {
         let is_own = matches!(self, Self::ConfigMap);
+        let is_deployed = matches!(self, Self::Deployer);
         match key {
             // Members that Menagerie creates must listen on all addresses and always check ACLs.
-            SettingKey::SkipAcl | SettingKey::ListenOnAllIps => !is_own,
+            SettingKey::SkipAcl | SettingKey::ListenOnAllIps => !is_own && !is_deployed,
             SettingKey::MinSessionTimeout
             | SettingKey::MaxSessionTimeout
             | SettingKey::EnforceQuota
             | SettingKey::ExtendedTypes
-            | SettingKey::MaxBuffer
-            | SettingKey::AuthProvider
-            | SettingKey::MetricsProvider => is_own,
+            | SettingKey::MaxBuffer => is_own || is_deployed,
+            SettingKey::AuthProvider | SettingKey::MetricsProvider => is_own,
             _ => true,
         }
     }
@@ -64,7 +66,7 @@ impl SettingsSource {
     pub const fn field(self, key: SettingKey) -> Option<&'static str> {
         match (self, key) {
             _ if !self.supports(key) => None,
-            (Self::ConfigMap, key) => Some(key.key()),
+            (Self::ConfigMap | Self::Deployer, key) => Some(key.key()),
             // The pravega operator always writes `skipACL=yes`. The OpenSaola package's operator accepts either value.
             (_, SettingKey::Whitelist) | (Self::Pravega, SettingKey::SkipAcl) => None,
             (
@@ -83,6 +85,7 @@ impl SettingsSource {
     pub const fn path(self) -> &'static [&'static str] {
         match self {
             Self::ConfigMap => &["data", "zoo.cfg"],
+            Self::Deployer => &["spec", "template"],
             Self::Pravega => &["spec", "config"],
             Self::OpenSaola => &["spec", "parameters", "config"],
         }
@@ -91,7 +94,7 @@ impl SettingsSource {
     /// Returns the value that applies if the setting is unset. Operators and packages have their own defaults.
     pub const fn default(self, key: SettingKey) -> Option<&'static str> {
         match (self, key) {
-            (Self::ConfigMap, key) => key.setting().default,
+            (Self::ConfigMap | Self::Deployer, key) => key.setting().default,
             (Self::OpenSaola, SettingKey::SnapRetainCount) => Some("20"),
             (Self::OpenSaola, SettingKey::PurgeInterval) => Some("48"),
             (_, SettingKey::SkipAcl) => Some("yes"),
@@ -107,7 +110,7 @@ impl SettingsSource {
     /// Returns the minimum and maximum, or `None` for text. Operators treat 0 as unset.
     pub fn bounds(self, key: SettingKey) -> Option<(u32, u32)> {
         let (min, max) = key.setting().bounds;
-        let min = if self == Self::ConfigMap { min } else { min.max(1) };
+        let min = if matches!(self, Self::ConfigMap | Self::Deployer) { min } else { min.max(1) };
         (max > 0).then_some((min, max))
     }
 
@@ -117,13 +120,14 @@ impl SettingsSource {
             Self::ConfigMap => "ConfigMap",
             Self::Pravega => "ZookeeperCluster",
             Self::OpenSaola => "Middleware",
+            Self::Deployer => "StatefulSet",
         }
     }
 
     /// Formats an assignment: `key=value` for `zoo.cfg`, otherwise `path.field: value`.
     pub fn line(self, key: SettingKey, value: &str) -> String {
         match (self, self.field(key)) {
-            (Self::ConfigMap, _) | (_, None) => format!("{}={value}", key.key()),
+            (Self::ConfigMap | Self::Deployer, _) | (_, None) => format!("{}={value}", key.key()),
             (_, Some(field)) => format!("{}.{field}: {value}", self.path().join(".")),
         }
     }
@@ -139,6 +143,7 @@ impl SettingsObject {
                 let name = format!("{stateful_set}-start");
                 Self { source, config_map: name.clone(), name }
             }
+            SettingsSource::Deployer => return None,
             // The operator names the ConfigMap after the `ZookeeperCluster`.
             SettingsSource::Pravega | SettingsSource::OpenSaola => Self {
                 source,

@@ -40,7 +40,7 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::ExpandClaims { claims, .. } => format!("expand {} claims", claims.len()),
         Step::RecoverMembers { pods } => format!("recover {} pods", pods.len()),
         Step::RecreateStatefulSet { .. } => "recreate".into(),
-        Step::AwaitDeployment { .. } => "await deployment".into(),
+        Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => "await deployment".into(),
         Step::Adoption(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
         Step::Security(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
         Step::TriggerRestart { trigger, .. } => format!("trigger {}", trigger.object()),

@@ -4,7 +4,7 @@ use super::{Example, NOW};
 use crate::{
     Health, MemberState, MyId, VoterState,
     ensemble::{
-        deployer::Deployer,
+        deployer::{Deployer, DeployerKind},
         driver::{DriverKind, Layer, OwnerSize, RolloutBlocker, ScalingMethod},
         operator_problem::OperatorProblem,
         stopped::Stopped,
@@ -34,6 +34,10 @@ impl Example {
     pub fn deployed_by(mut self, deployer: Deployer) -> Self {
         self.status.deployer = Some(deployer.into());
         self
+    }
+
+    pub fn deployed_by_helm(self) -> Self {
+        self.third_party().deployed_by(Deployer { kind: DeployerKind::HelmRelease, namespace: None, name: "shop".into() })
     }
 
     /// Spreads the members over `count` StatefulSets.

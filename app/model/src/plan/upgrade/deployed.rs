@@ -80,14 +80,10 @@ fn release(tag: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{
-        ensemble::deployer::{Deployer, DeployerKind},
-        plan::example::{Example, ensemble},
-    };
+    use crate::plan::example::{Example, ensemble};
 
     fn with_template(image: &str) -> Example {
-        let deployer = Deployer { kind: DeployerKind::HelmRelease, namespace: None, name: "shop".into() };
-        let mut example = ensemble(3).third_party().with_version("3.8.6").deployed_by(deployer);
+        let mut example = ensemble(3).with_version("3.8.6").deployed_by_helm();
         example.status.image = Some(image.into());
         example
     }

@@ -7,9 +7,8 @@ use menagerie_model::{
     access::Scope,
     action::ActionKind,
     bulk::{BulkAction, BulkChange, BulkForm, BulkItem, BulkPlan, BulkSpec, ItemPlan},
-    ensemble::driver::DriverKind,
     error::AppError,
-    plan::{Guard, GuardFact, Intent},
+    plan::{Guard, GuardFact, Intent, deployment::DeploymentFact},
     request::{Cause, warnings},
 };
 use menagerie_store::StoredRequest;
@@ -90,7 +89,7 @@ impl Services {
         // The whole change would wait for a person to deploy this one.
         let planned = planned.map(|mut plan| {
             if plan.awaits_deployment() {
-                plan.add_guard(Guard::blocks(GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }));
+                plan.add_guard(Guard::blocks(GuardFact::Deployment(DeploymentFact::NotInBulk)));
             }
             plan
         });

@@ -1,0 +1,92 @@
+//! Reads the settings of a StatefulSet that Helm or GitOps deploys, and says where to change them. Writes nothing.
+
+mod fragment;
+mod read;
+#[cfg(test)]
+mod tests;
+
+use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
+use kube::Api;
+use menagerie_model::{
+    EnsembleStatus,
+    action::{adoption::AdoptionFact, setting::SettingChange},
+    plan::{configure::deployed::DeployedSettings, deployment::DeploymentFact},
+};
+use serde::Deserialize;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use self::read::{Place, TemplateSettings};
+use crate::{Cluster, WriteError, preflight::references::required_references, write::with_timeout};
+
+/// A deployed StatefulSet with its settings, just fetched from the API server.
+pub struct LiveDeployment {
+    set: Box<StatefulSet>,
+    template: TemplateSettings,
+}
+
+impl LiveDeployment {
+    /// Returns what new pods start with.
+    pub fn settings(&self) -> DeployedSettings {
+        self.template.summary()
+    }
+
+    /// Returns a short hash of those settings.
+    pub fn digest(&self) -> String {
+        format!("{:.12x}", Sha256::digest(json!(self.settings()).to_string()))
+    }
+
+    /// Returns the revision that new pods get, once the controller has seen the latest spec.
+    pub fn revision(&self) -> Option<&str> {
+        self.set.status.as_ref().filter(|status| status.observed_generation >= self.set.metadata.generation)?.update_revision.as_deref()
+    }
+
+    /// Returns the lines to commit, for the changes that aren't deployed yet.
+    pub fn fragment(&self, changes: &[SettingChange]) -> Vec<String> {
+        fragment::render(&self.set.metadata, &self.template, changes)
+    }
+
+    /// Returns whether the changes explain a difference in this field of the pod template.
+    pub fn explains(&self, changes: &[SettingChange], field: &str) -> bool {
+        changes.iter().any(|change| match self.template.place(change.key) {
+            Place::Variable(name) | Place::Word(name) => field.contains(&format!("[{}].env[{name}].", self.template.container)),
+            Place::File => field.starts_with("metadata.annotations.checksum/config"),
+        })
+    }
+}
+
+impl Cluster {
+    /// Fetches the StatefulSet and its ConfigMaps. The inner error says why they don't tell the settings.
+    pub async fn fetch_deployment(&self, namespace: &str, name: &str) -> Result<Result<LiveDeployment, DeploymentFact>, WriteError> {
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        let set = Box::new(with_timeout(format!("StatefulSet {name}"), sets.get(name)).await?);
+        Ok(self.read_template(namespace, &set).await?.map(|template| LiveDeployment { set, template }))
+    }
+
+    /// Returns the settings of a serving member that waits for a restart, or else those of the template.
+    ///
+    /// Kubernetes keeps earlier templates, but no earlier versions of a ConfigMap.
+    pub async fn running_settings(&self, status: &EnsembleStatus, live: &LiveDeployment) -> Result<DeployedSettings, WriteError> {
+        let namespace = &status.name.namespace;
+        let serving = status.members.iter().filter(|member| member.state.is_serving());
+        let mut revisions = serving.filter_map(|member| member.facts.as_ref()?.revision.as_deref());
+        let Some(name) = revisions.find(|revision| Some(*revision) != live.revision()) else { return Ok(live.settings()) };
+        let api: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
+        let revision = with_timeout(format!("ControllerRevision {name}"), api.get(name)).await?;
+        let template = revision.data.and_then(|data| Deserialize::deserialize(&data.0["spec"]["template"]).ok());
+        let mut earlier = live.set.clone();
+        if let Some((spec, template)) = earlier.spec.as_mut().zip(template) {
+            spec.template = template;
+        }
+        Ok(self.read_template(namespace, &earlier).await?.map_or_else(|_| live.settings(), |template| template.summary()))
+    }
+
+    async fn read_template(&self, namespace: &str, set: &StatefulSet) -> Result<Result<TemplateSettings, DeploymentFact>, WriteError> {
+        let (_, names) = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()).map(required_references).unwrap_or_default();
+        let maps = self.fetch_config_maps(namespace, names).await?;
+        Ok(TemplateSettings::read(set, &maps).map_err(|fact| {
+            let subject = if let AdoptionFact::Refused { subject, .. } = fact { subject } else { "spec.template".into() };
+            DeploymentFact::SettingsUnreadable { subject }
+        }))
+    }
+}

@@ -1,0 +1,43 @@
+//! Reads the settings of an ensemble that stays with Helm or GitOps.
+
+use menagerie_core::error::Result;
+use menagerie_kubernetes::WriteError;
+use menagerie_model::{
+    EnsembleName,
+    action::setting::SettingChange,
+    plan::{
+        configure::deployed::{self, DeployedInputs},
+        deployment::DeploymentFact,
+    },
+};
+
+use super::inputs::ignore_refusal;
+use crate::Services;
+
+impl Services {
+    /// Returns `None` for any other ensemble. The inner error says why the settings can't be read.
+    pub(crate) async fn deployed_inputs(
+        &self,
+        name: &EnsembleName,
+        changes: &[SettingChange],
+    ) -> Result<Option<Result<DeployedInputs, DeploymentFact>>> {
+        let (status, observed) = self.ensemble_state(name)?;
+        if !deployed::applies(&self.plan_context(&status, &observed, None, &[])) {
+            return Ok(None);
+        }
+        let cluster = self.cluster(&name.cluster)?;
+        let read = async {
+            let live = match cluster.fetch_deployment(&name.namespace, &self.stateful_set(name)).await? {
+                Ok(live) => live,
+                Err(fact) => return Ok(Err(fact)),
+            };
+            let running = cluster.running_settings(&status, &live).await?;
+            Ok(Ok(DeployedInputs { running, template: live.settings(), fragment: live.fragment(changes) }))
+        };
+        match Box::pin(read).await {
+            Err(WriteError::NotFound { object }) => Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: object }))),
+            Err(error) if !error.is_unreachable() => Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: error.to_string() }))),
+            result => ignore_refusal(name, result),
+        }
+    }
+}
