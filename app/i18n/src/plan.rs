@@ -28,6 +28,11 @@ pub struct PlanMessages {
     pub step: fn(&Step) -> String,
     /// Explains what a step does and waits for.
     pub step_note: fn(&Step) -> String,
+    /// The heading of the lines that the user deploys with Helm or through Git.
+    pub values: &'static str,
+    pub values_note: &'static str,
+    /// Replaces the button that would save settings.
+    pub await_settings: &'static str,
     pub writes: &'static str,
     pub writes_note: &'static str,
     pub writes_count: fn(u64) -> String,

@@ -152,6 +152,13 @@ impl Plan {
         self.steps.iter().any(|planned| planned.step.deployed_replicas().is_some())
     }
 
+    /// Returns the lines that the user has to commit, unless they were deployed before the plan.
+    pub fn values_to_deploy(&self) -> Option<String> {
+        let step = self.steps.iter().position(|planned| planned.step.deployed_replicas().is_some())?;
+        let lines = &self.writes.iter().find(|write| usize::from(write.step) == step)?.lines;
+        Some(lines.iter().flat_map(|(DiffLine::Same(line) | DiffLine::Added(line) | DiffLine::Removed(line))| [line, "\n"]).collect())
+    }
+
     /// Returns the typical duration of all steps.
     pub fn estimate_s(&self) -> u32 {
         self.steps.iter().map(|planned| u32::from(planned.estimate_s)).sum()

@@ -23,7 +23,7 @@ use crate::{
     components::{PolicyChecks, QuorumBarView},
     i18n::{messages, punctuation},
     state::use_clock,
-    ui::{Ago, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape, erased},
+    ui::{Ago, CopyButton, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape, erased},
 };
 
 /// The URLs and extra fields of a plan's confirmation form.
@@ -66,6 +66,7 @@ pub fn PlanView(
         view! {
             <div class="cols">
                 <div class="stack">
+                    {plan.values_to_deploy().map(values_to_deploy)}
                     <PlanSteps steps=plan.steps.clone()/>
                     <Writes writes=plan.writes.clone() steps=plan.steps.len() as u16/>
                 </div>
@@ -196,6 +197,21 @@ fn step_row(planned: PlannedStep) -> impl IntoView {
             <p class="sub">{(text.step_note)(&planned.step)}</p>
         </li>
     }
+}
+
+/// Renders the lines that the user has to commit.
+pub fn values_to_deploy(values: String) -> AnyView {
+    let text = &messages().plan;
+    let button = view! { <CopyButton text=values.clone()/> };
+    erased(view! {
+        <Panel id="values" title=text.values>
+            <div class="body stack">
+                <pre class="code" tabindex="0" role="group" aria-labelledby="values">{values}</pre>
+                <p class="soft">{text.values_note}</p>
+                <div class="row">{button}</div>
+            </div>
+        </Panel>
+    })
 }
 
 /// Diffs with more lines than this start collapsed.

@@ -12,13 +12,13 @@ use menagerie_model::action::ActionKind;
 use menagerie_model::{
     ensemble::{finding::Finding, operator_problem::OperatorProblem},
     live::LiveUpdate,
-    operation::{OperationState, page::OperationPage},
+    operation::{OperationState, StepState, page::OperationPage},
 };
 use menagerie_routes as routes;
 
 use self::{details::Details, header::Header, steps::Steps};
 use crate::{
-    components::{MemberCards, PageTitle, VerdictPanel},
+    components::{MemberCards, PageTitle, VerdictPanel, values_to_deploy},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_form_error, use_live, use_operation_id},
@@ -69,12 +69,26 @@ fn Body(page: OperationPage) -> impl IntoView {
             <FormErrorNote error=form_error/>
             <Verdict state/>
             <Created state/>
+            <AwaitedValues state/>
             <div class="cols">
                 <Steps state/>
                 <Details state/>
             </div>
         </div>
     }
+}
+
+/// Repeats the plan's values while the operation waits for them.
+#[component]
+fn AwaitedValues(state: PageState) -> impl IntoView {
+    let values = memo(move || {
+        state.with(|page| {
+            let operation = &page.operation;
+            let wait = operation.steps.iter().find(|record| record.step.deployed_replicas().is_some())?;
+            operation.plan.values_to_deploy().filter(|_| operation.row.state.is_open() && wait.state != StepState::Done)
+        })
+    });
+    reactive(move || values().map(values_to_deploy))
 }
 
 /// Ends a successful creation with the way to connect, as long as the ensemble exists.

@@ -70,7 +70,8 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
 }
 
 pub fn plan(plan: &Plan) -> String {
-    format!("{}\n\nTo confirm exactly this: --plan {}", plan_review(plan), plan.fingerprint)
+    let values = plan.values_to_deploy.as_ref().map(|values| format!("Values to commit:\n\n{values}\n")).unwrap_or_default();
+    format!("{}\n\n{values}To confirm exactly this: --plan {}", plan_review(plan), plan.fingerprint)
 }
 
 /// Formats a plan's verdict, checks and steps.

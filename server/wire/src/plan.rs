@@ -30,6 +30,10 @@ pub struct Plan {
     pub guards: Vec<GuardResult>,
     pub steps: Vec<PlanStep>,
     pub writes: Vec<ObjectDiff>,
+    /// The lines to commit, if Helm or GitOps must deploy the change.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub values_to_deploy: Option<String>,
     /// Send it back as `plan` to apply only this exact plan.
     pub fingerprint: String,
     #[schema(format = DateTime)]
@@ -67,6 +71,7 @@ impl From<plan::Plan> for Plan {
         Self {
             action: plan.intent.action().key().into(),
             verdict: variant_name(&plan.verdict),
+            values_to_deploy: plan.values_to_deploy(),
             guards: plan.guards.into_iter().map(GuardResult::from).collect(),
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
             writes: plan.writes.into_iter().map(ObjectDiff::from).collect(),

@@ -25,7 +25,8 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
     if plan.verdict == PlanVerdict::Blocked {
         return Either::Left(view! { <p><a class="btn" data-key="Escape" href=cancel_url.to_string()>{(text.back)(&plan.intent)}</a></p> });
     }
-    let submit = submit_label(plan.policy.as_ref(), (text.submit)(&plan.intent));
+    let awaits_settings = plan.awaits_deployment() && matches!(plan.intent, Intent::Configure { .. });
+    let submit = submit_label(plan.policy.as_ref(), if awaits_settings { text.await_settings.into() } else { (text.submit)(&plan.intent) });
     let cancel = (text.leave)(&plan.intent);
     let deletes_data = plan.intent.action().descriptor().deletes_data;
     let hint =
