@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, RestartBy, RestartTrigger, Step, TriggerBlocker,
     data_loss::{self, Termination},
-    guards,
+    deployment, guards, rollback,
     simulation::QuorumSimulation,
     trigger::triggers,
 };
@@ -158,6 +158,8 @@ fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
     let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
     match down[..] {
         [only] if may_recover(&only) => vec![only.myid],
+        // Menagerie can't repair a deployed template. The user reverts it, and the restart replaces the pod that it broke.
+        _ if deployment::is_deployed(cx.status) && cx.update_strategy == "OnDelete" => rollback::tolerated_voters(cx),
         _ => Vec::new(),
     }
 }

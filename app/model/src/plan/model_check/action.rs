@@ -4,6 +4,7 @@ use super::{
     super::{
         GuardFact, Plan, RestartBy, Step,
         adopt::{self, AdoptionInputs, PlannedConversion},
+        configure::{self, deployed::DeployedInputs},
         example::Example,
         pod_template, repair, replace, restart, scale,
         security::{self, SecurityInputs},
@@ -18,6 +19,7 @@ use crate::{
         adoption::{AdoptionStage, AdoptionStep},
         pod_template::{PodChange, PodKey},
         security::{SecurityChange, SecurityStep},
+        setting::{SettingChange, SettingKey},
     },
 };
 
@@ -40,6 +42,8 @@ pub enum Action {
     UndoAdoption,
     /// Turns on SASL between members, in three rounds whose templates work or don't.
     Security(Template),
+    /// A setting that the user deploys, with a template that works or doesn't.
+    Deploy(Template),
 }
 
 /// A plan step, reduced to what it changes or waits for.
@@ -78,9 +82,10 @@ impl Action {
         let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
         let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
         let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
+        let deployments = [Self::Deploy(Template::New), Self::Deploy(Template::Bad)];
         let fits = move |(to, observers): &(u16, u16)| usize::from(to + observers) <= max_servers;
         let observers = [(1, 0), (1, 2), (3, 0), (3, 1)].into_iter().filter(fits).map(|(to, observers)| Self::Observers(to, observers));
-        others.into_iter().chain(observers).chain(adoptions).chain(security).chain(templates).chain(sizes).chain(members)
+        others.into_iter().chain(observers).chain(adoptions).chain(security).chain(deployments).chain(templates).chain(sizes).chain(members)
     }
 
     pub fn plan(self, example: &Example) -> Plan {
@@ -101,6 +106,10 @@ impl Action {
                 let is_reverted = cx.adoption.is_some_and(|adoption| adoption.stage == AdoptionStage::Undoing);
                 adopt::plan(&cx, &AdoptionInputs { conversion, is_reverted, has_second_round: true, ..AdoptionInputs::default() })
             }
+            Self::Deploy(_) => {
+                let changes = [SettingChange { key: SettingKey::SnapCount, before: None, after: Some("500".into()) }];
+                configure::deployed::plan(&example.context(), &changes, false, &Ok(DeployedInputs::default()))
+            }
             Self::UndoAdoption => adopt::plan_undo(&example.context(), &AdoptionInputs::default()),
             Self::Security(_) => {
                 let change = SecurityChange { member_sasl: Some(true), ..SecurityChange::default() };
@@ -116,6 +125,7 @@ impl Action {
             Self::Restart | Self::RestartByOwner | Self::RestartMember(_) => self.plan(example).blocker().cloned(),
             Self::Template(_) => pod_template::blocker(&cx),
             Self::Scale(to) | Self::Observers(to, _) => scale::blocker_for_size(&cx, to),
+            Self::Deploy(_) => self.plan(example).blocker().cloned(),
             Self::Repair => repair::blocker(&cx),
             Self::Replace(myid) => replace::blocker(&cx, myid),
             Self::Stop => stop::blocker(&cx),
@@ -138,8 +148,12 @@ impl Action {
             Step::TakeVote { myid, others, .. } => Effect::TakeVotes(all(myid, others)),
             Step::SetObservers { myids } => Effect::SetObservers(myids.clone()),
             Step::DeleteVolume { claim } => Effect::DeleteVolume(ordinal(claim)),
-            Step::WritePodTemplate { .. } => {
-                Effect::WriteTemplate(if self == Self::Template(Template::Bad) { Template::Bad } else { Template::New })
+            Step::WritePodTemplate { .. } | Step::AwaitSettings { .. } => {
+                Effect::WriteTemplate(if matches!(self, Self::Template(Template::Bad) | Self::Deploy(Template::Bad)) {
+                    Template::Bad
+                } else {
+                    Template::New
+                })
             }
             Step::TriggerRestart { .. } => Effect::WriteTemplate(Template::New),
             Step::RestoreTemplate { .. } => Effect::WriteTemplate(Template::Verified),

@@ -36,6 +36,8 @@ pub struct Engine {
     pub changes_security: bool,
     /// Off in most searches, because it multiplies the sizes.
     pub has_observers: bool,
+    /// Off in most searches, because the owners there have no such action.
+    pub waits_for_others: bool,
     pub bug: Option<Bug>,
 }
 
@@ -70,6 +72,7 @@ impl Engine {
         adopts: false,
         changes_security: false,
         has_observers: false,
+        waits_for_others: false,
         bug: None,
     };
 
@@ -78,6 +81,7 @@ impl Engine {
             && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
             && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
             && (self.changes_security || !matches!(action, Action::Security(_)))
+            && (self.waits_for_others || !matches!(action, Action::Deploy(_)))
             && (self.has_observers || !matches!(action, Action::Observers(..)))
     }
 

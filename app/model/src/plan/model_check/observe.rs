@@ -48,6 +48,7 @@ fn apply_owner(world: &World, example: Example) -> Example {
     }
     let example = match world.owner {
         Owner::Menagerie => return example.on_delete().with_recorded_revision(revision(Template::Verified)),
+        Owner::Helm => return example.deployed_by_helm().on_delete(),
         Owner::Pravega => example.run_by_pravega(),
         Owner::Stackable => example.run_by_stackable(),
         Owner::Plain => example.third_party(),

@@ -51,7 +51,7 @@ impl World {
         let is_old = |ordinal: &usize| self.servers[*ordinal].template != self.newest;
         let ordinal = match self.owner {
             _ if self.adoption.is_some() => return None,
-            Owner::Menagerie => return None,
+            Owner::Menagerie | Owner::Helm => return None,
             Owner::Stackable => (0..self.replicas).rev().find(|index| is_old(index) || !self.servers[*index].is_ready()).filter(is_old)?,
             Owner::Pravega | Owner::Plain => (0..self.replicas).rev().find(is_old).filter(|_| self.are_ready(self.replicas))?,
         };
@@ -83,7 +83,7 @@ impl World {
         let newest = self.newest;
         let server = &mut self.servers[ordinal];
         server.template = newest;
-        server.pod = if owner == Owner::Plain { Pod::Starting } else { Pod::Running };
+        server.pod = if matches!(owner, Owner::Plain | Owner::Helm) { Pod::Starting } else { Pod::Running };
         let refuses_volume = self.adoption == Some(AdoptionStage::Begun) && server.data == Data::Empty;
         if newest == Template::Bad || refuses_volume || server.disk == Disk::Lost {
             server.pod = Pod::Stuck;
@@ -106,6 +106,6 @@ impl World {
     }
 
     const fn is_parallel(&self) -> bool {
-        matches!(self.owner, Owner::Menagerie | Owner::Stackable) || self.adoption.is_some()
+        matches!(self.owner, Owner::Menagerie | Owner::Stackable | Owner::Helm) || self.adoption.is_some()
     }
 }

@@ -119,6 +119,18 @@ fn security_rounds_are_safe_and_need_their_guards() {
 }
 
 #[test]
+fn deployed_changes_are_safe_and_need_their_guards() {
+    let helm = || World::new(Owner::Helm, 3, 3);
+    let omits_action = |action| !matches!(action, Action::Deploy(_) | Action::Restart | Action::Replace(_));
+    let engine = Engine { waits_for_others: true, omits_action, ..Engine::CORRECT };
+    assert_safe([("three", helm(), 0, 100)], engine);
+    assert_eq!(StateGraph::explore(helm(), 1, engine).safety_violation(), None);
+
+    let unguarded = Engine { ignores_guard: |_| true, omits_action: |action| !matches!(action, Action::Deploy(_)), ..engine };
+    assert_eq!(StateGraph::explore(helm(), 0, unguarded).safety_violation().map(|(violation, _)| violation), Some(Violation::QuorumLost));
+}
+
+#[test]
 fn observers_are_safe_with_scaling_stops_and_repairs() {
     // A plain scaling keeps the observers, and could then need more servers than the world has.
     let omits_action = |action| matches!(action, Action::Scale(_) | Action::RestartByOwner | Action::Template(Template::New));

@@ -17,6 +17,8 @@ pub enum Owner {
     Stackable,
     /// A third-party StatefulSet, whose pods are Ready as soon as their port is open.
     Plain,
+    /// Like `Plain`, but deployed by Helm with `OnDelete` and parallel pod management.
+    Helm,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,7 +51,7 @@ impl World {
             true => Server { pod: Pod::Running, data: Data::Current, disk, votes: true, template },
             false => Server { pod: Pod::Missing, data: Data::Empty, disk, votes: false, template },
         };
-        let empty_can_elect = matches!(owner, Owner::Stackable | Owner::Plain);
+        let empty_can_elect = matches!(owner, Owner::Stackable | Owner::Plain | Owner::Helm);
         Self {
             owner,
             servers: (0..max_servers).map(server).collect(),

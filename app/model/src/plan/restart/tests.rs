@@ -253,3 +253,11 @@ fn estimate_includes_pravega_start_and_stop_hook() {
     assert_eq!(first_member_s(ensemble(3).run_by_pravega().restart()), 40);
     assert_eq!(first_member_s(ensemble(3).run_by_pravega().with_clients(5).restart()), 70);
 }
+
+#[test]
+fn member_broken_by_a_deployment_restarts_first() {
+    let broken = || ensemble(3).with_revision("a").failing_on_revision(2, "b").with_newest_revision("a").on_delete();
+    let plan = broken().deployed_by_helm().restart();
+    assert_eq!((plan.blocker(), super::first_member(&plan)), (None, Some(2)));
+    assert!(broken().restart().blocker().is_some(), "an own ensemble is repaired instead");
+}
