@@ -1,8 +1,19 @@
-//! The alternative to an adoption: Helm deploys a version, and Menagerie restarts the members.
+//! The alternative to an adoption: Helm deploys a version or settings, and Menagerie restarts the members.
 
-use menagerie_model::plan::deployment::DeploymentFact;
+use menagerie_model::{
+    ensemble::finding::Finding,
+    plan::{configure::SettingRisk, deployment::DeploymentFact},
+};
+use serde_json::Value;
 
 use super::*;
+use crate::{
+    operation_configure::{settings_form, start_configure},
+    support::{
+        interruptions::{finish_with_killed_replicas, wait_for_leader},
+        process::ServerProcess,
+    },
+};
 
 fn upgrade(version: &str) -> Intent {
     Intent::Upgrade { version: version.into(), image: String::new() }
@@ -40,4 +51,91 @@ async fn upgrade_waits_for_helm_recovers_from_a_wrong_tag_and_asks_about_other_c
     assert_succeeded(&wait_for_end(fixture.services(), &id, 200).await);
     holder.assert_nothing_lost().await;
     assert_eq!(fixture.kubectl(&["get", "pods", "-o", "jsonpath={.items[*].spec.containers[0].image}"]).matches(":3.9.4").count(), 3);
+}
+
+/// Deploys the chart of the official image with `OnDelete` and this text as its values.
+fn deploy_values(namespace: &str, values: &str) {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, format!("updateStrategy: {{type: OnDelete, rollingUpdate: null}}\n{values}")).unwrap();
+    let mut helm = cluster_client("helm");
+    helm.args(["upgrade", "--install", "zk", "-n", namespace, "-f"]).arg(file.path());
+    run_checked(helm.arg(repository("server/tests/charts/official-image")));
+}
+
+async fn from_values(values: &str) -> Fixture {
+    let fixture = Fixture::new().await;
+    deploy_values(&fixture.name.namespace, values);
+    fixture.wait_until_ready().await;
+    fixture
+}
+
+/// Starts a change, and returns the values that its plan hands out once it waits for them.
+async fn configure(fixture: &Fixture, settings: &[(SettingKey, &str)]) -> (OperationId, String) {
+    let id = start_configure(fixture.services(), &fixture.name, &settings_form(settings, false)).await;
+    let operation = wait_for_state(fixture.services(), &id, 60, |operation| !operation.steps[1].checks.is_empty()).await;
+    (id, operation.plan.values_to_deploy().unwrap_or_default())
+}
+
+/// Asks each member's AdminServer for one field of a command's answer.
+async fn reported(ensemble: &TestEnsemble, command: &str, field: &str) -> Vec<Value> {
+    let client = reqwest::Client::builder().no_proxy().build().unwrap();
+    let mut values = Vec::new();
+    for pod in ensemble.pods().list(&Default::default()).await.unwrap() {
+        let url = format!("http://{}:8080/commands/{command}", pod.status.unwrap().pod_ip.unwrap());
+        values.push(client.get(url).send().await.unwrap().json::<Value>().await.unwrap()[field].take());
+    }
+    values
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn handed_out_settings_reach_every_member_despite_killed_replicas_and_an_election() {
+    let fixture = from_values("env: [{name: JVMFLAGS, value: -Djute.maxbuffer=4000000}]").await;
+    let holder = fixture.hold_session().await;
+    let (id, values) = configure(&fixture, &[(SettingKey::MaxClientCnxns, "77"), (SettingKey::SnapCount, "2000000")]).await;
+    let Fixture { server, ensemble, database, .. } = fixture;
+    drop(server);
+    // Its new pod still has the old settings.
+    kubectl(&ensemble.namespace, &["delete", "pod", &wait_for_leader(&ensemble).await]);
+    wait_for_leader(&ensemble).await;
+    deploy_values(&ensemble.namespace, &values);
+    let replica = || ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &[]);
+    finish_with_killed_replicas(&database, &id, replica, async |_| {}).await;
+
+    holder.assert_nothing_lost().await;
+    assert_eq!(reported(&ensemble, "configuration", "max_client_cnxns").await, [77; 3]);
+    assert_eq!(reported(&ensemble, "system_properties", "zookeeper.snapCount").await, ["2000000"; 3]);
+    assert_eq!(reported(&ensemble, "system_properties", "jute.maxbuffer").await, ["4000000"; 3]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn wrong_settings_stop_before_or_at_the_first_member_and_a_restart_leads_back() {
+    let flags = |flags: &str| format!("env: [{{name: JVMFLAGS, value: {flags}}}]");
+    let fixture = from_values(&flags("-Djute.maxbuffer=4000000")).await;
+    let (services, namespace) = (fixture.services(), &fixture.name.namespace);
+    let holder = fixture.hold_session().await;
+    let pods = fixture.ensemble.pod_uids().await;
+    let (id, values) = configure(&fixture, &[(SettingKey::EnforceQuota, "true")]).await;
+    let control = async |request| services.control_operation(&admin(), &id, request).await.unwrap();
+
+    deploy_values(namespace, &flags("-Dzookeeper.enforceQuota=true"));
+    let lowered = Some(FailureReason::GuardFailed { fact: GuardFact::Setting(SettingRisk::MaxBufferLowered) });
+    assert_eq!(fixture.wait_until_halted(&id).await.failure, lowered);
+    let status = || services.state.statuses.find(&fixture.name).unwrap().status;
+    assert!(status().findings.contains(&Finding::RestartNeeded { waiting: 3 }));
+
+    deploy_values(namespace, &flags("-Dzookeeper.enforceQuota=true -Djute.maxbuffer=4000000 -XX:+Typo"));
+    control(ControlRequest::Continue).await;
+    let paused = wait_for_state(services, &id, 60, |operation| operation.failure.is_some() && operation.failure != lowered).await;
+    assert_eq!(*reason(&paused), DeploymentFact::UnplannedChanges { fields: vec!["JVMFLAGS".into()] });
+    assert_eq!(fixture.ensemble.pod_uids().await, pods);
+    control(ControlRequest::Continue).await;
+    let has_crashed = async || status().members.iter().any(|member| member.facts.as_ref().is_some_and(|facts| facts.restarts > 0));
+    wait_until("the first member crashes", 120, has_crashed).await;
+    control(ControlRequest::Abort).await;
+    wait_for_end(services, &id, 60).await;
+
+    deploy_values(namespace, &values);
+    fixture.run(Intent::RESTART).await;
+    holder.assert_nothing_lost().await;
+    assert_eq!(reported(&fixture.ensemble, "system_properties", "zookeeper.enforceQuota").await, ["true"; 3]);
 }

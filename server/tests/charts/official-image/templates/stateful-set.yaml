@@ -28,6 +28,9 @@ spec:
             - {name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true}
             - name: ZOO_SERVERS
               value: "{{ range until (int .Values.replicaCount) }}server.{{ add1 . }}={{ $.Release.Name }}-{{ . }}.{{ $.Release.Name }}-headless:2888:3888;2181 {{ end }}"
+            {{- range .Values.env }}
+            - {{ toJson . }}
+            {{- end }}
           ports:
             - {name: client, containerPort: 2181}
             - {name: follower, containerPort: 2888}
