@@ -18,9 +18,12 @@ test('a downgrade is blocked, and its plan says why', async ({ page }) => {
   await expect(page.locator('#reason')).toHaveCount(0);
 });
 
-test('what was not made here is not upgraded here, and the page says where it is', async ({ page }) => {
+test("OpenSaola's versions are planned as a change of the Middleware", async ({ page }) => {
   await page.goto('/ensembles/beta/ledger/zk-ledger/upgrade');
-  await expect(page.getByRole('main')).toContainText('Change the version in the Middleware');
+  await page.check('input[name=version][value="3.7.1"]');
+  await page.getByRole('button', { name: 'Review plan' }).click();
+  await expect(page.getByRole('main')).toContainText('Middleware zk-ledger');
+  await expect(page.locator('#reason')).toBeVisible();
 });
 
 test('an ensemble of our own is upgraded step by step to its end', { tag: '@long' }, async ({ page }, info) => {

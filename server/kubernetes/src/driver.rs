@@ -229,7 +229,7 @@ fn last_known_good(objects: &EnsembleObjects, top: &ObjectMeta) -> LastKnownGood
         recorded: recorded.filter(|_| objects.owners.is_empty()).cloned(),
         settings: mark::settings_before(top),
         settings_at: mark::settings_written_at(top),
-        image: objects.owners.first().and_then(|owner| driver(owner).previous_image(owner)),
+        image: objects.owners.iter().find_map(|owner| driver(owner).previous_image(owner)),
     }
 }
 

@@ -58,7 +58,7 @@ const fn managed_elsewhere(driver: DriverKind) -> &'static str {
 
 const fn pull_advice(failure: &FailureReason) -> &'static str {
     match failure {
-        FailureReason::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::StatefulSet, .. } => {
+        FailureReason::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::OpenSaola | DriverKind::StatefulSet, .. } => {
             "The other members were not touched. Repair the ensemble to go back to the previous image."
         }
         FailureReason::ImageNotPulled { .. } => "The other members were not touched. Correct the image where it is defined.",

@@ -58,7 +58,7 @@ const fn managed_elsewhere(driver: DriverKind) -> &'static str {
 
 const fn pull_advice(failure: &FailureReason) -> &'static str {
     match failure {
-        FailureReason::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::StatefulSet, .. } => {
+        FailureReason::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::OpenSaola | DriverKind::StatefulSet, .. } => {
             "其他成员没有被触碰。请修复集群以恢复之前的镜像。"
         }
         FailureReason::ImageNotPulled { .. } => "其他成员没有被触碰。请在定义镜像的地方更正它。",

@@ -19,6 +19,7 @@ use super::{
     DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, Step, data_loss, guards,
     restart::{ELECTION_S, rejoin_s},
     simulation::QuorumSimulation,
+    upgrade::middleware_diff,
 };
 use crate::{
     MyId,
@@ -60,7 +61,7 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 pub fn is_needed(cx: &PlanContext<'_>) -> bool {
     let has_failed = || cx.problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::UpgradeFailed { .. }));
     match cx.status.driver {
-        DriverKind::Pravega => has_failed() || stuck_members(cx).any(cannot_start),
+        DriverKind::Pravega | DriverKind::OpenSaola => has_failed() || stuck_members(cx).any(cannot_start),
         _ => native::is_native(cx) && native::is_needed(cx),
     }
 }
@@ -129,12 +130,13 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, object: &str, imag
         DiffLine::Added(format!("    repository: {repository}")),
         DiffLine::Added(format!("    tag: {tag}")),
     ];
-    sim.record_write(title.clone(), image_lines);
-    sim.push(Step::ClearUpgrade { object: object.to_owned(), image: image.to_owned() }, RECONCILE_S);
+    sim.record_write(title, if cx.status.driver == DriverKind::OpenSaola { middleware_diff(cx, image) } else { image_lines });
+    // OpenSaola gives the `ZookeeperCluster` the name of its `Middleware`.
+    sim.push(Step::ClearUpgrade { object: format!("ZookeeperCluster {name}"), image: image.to_owned() }, RECONCILE_S);
     let conditions = ["Error", "Upgrading"].map(|kind| DiffLine::Added(format!("    {kind}: \"False\"")));
     let status =
         [text("status:"), text("  conditions:")].into_iter().chain(conditions).chain([DiffLine::Removed("  targetVersion".into())]);
-    sim.record_write(format!("{title}, status"), status.collect());
+    sim.record_write(format!("ZookeeperCluster {}/{name}, status", cx.status.name.namespace), status.collect());
     for member in stuck_members(cx) {
         let Some(facts) = member.facts.as_deref().filter(|facts| facts.image.as_deref() != Some(image)) else { continue };
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads: false };

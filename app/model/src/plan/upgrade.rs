@@ -1,7 +1,7 @@
 //! Plans a change of the ZooKeeper version.
 //!
 //! For its own StatefulSets, Menagerie writes the image and replaces the pods, the leader last. For the pravega operator it writes the tag,
-//! and the operator replaces them. Under Helm or GitOps the user deploys the tag (`deployed`). Other ensembles aren't supported.
+//! and for OpenSaola the version; the operator replaces them. Under Helm or GitOps the user deploys the tag (`deployed`).
 //!
 //! # Invariants
 //!
@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{
     EnsembleStatus, Member,
-    action::create::VersionOffer,
+    action::create::{VersionOffer, platform::image_parameters},
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         operator_problem::OperatorProblem,
@@ -93,12 +93,16 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_upgrade));
     guards.extend(guards::voters_serve(cx, &tolerated));
     guards.extend(data_loss::guards(cx, Termination::Rolling));
-    guards.extend(if cx.status.driver == DriverKind::Pravega { operator_pause(cx) } else { writes_pause(cx) });
+    guards.extend(if is_rolled_by_operator(cx) { operator_pause(cx) } else { writes_pause(cx) });
     guards
 }
 
+fn is_rolled_by_operator(cx: &PlanContext<'_>) -> bool {
+    matches!(cx.status.driver, DriverKind::Pravega | DriverKind::OpenSaola)
+}
+
 fn is_supported(cx: &PlanContext<'_>) -> bool {
-    cx.status.driver == DriverKind::Pravega || cx.status.driver == DriverKind::StatefulSet && cx.status.scaling == ScalingMethod::Menagerie
+    is_rolled_by_operator(cx) || cx.status.driver == DriverKind::StatefulSet && cx.status.scaling == ScalingMethod::Menagerie
 }
 
 /// Warns of the write outage in an operator's rollout. It goes by ordinal, so each member may be the leader when its turn comes.
@@ -191,7 +195,21 @@ fn stateful_set_diff(cx: &PlanContext<'_>, version: &str, image: &str) -> Vec<Di
     lines
 }
 
+pub(super) fn middleware_diff(cx: &PlanContext<'_>, image: &str) -> Vec<DiffLine> {
+    let (old_repository, old_version) = cx.status.image.as_deref().map(image_parameters).unzip();
+    let (repository, version) = image_parameters(image);
+    let mut lines = vec![DiffLine::Same("spec:".into()), DiffLine::Same("  necessary:".into())];
+    if let Some(repository) = repository.filter(|_| old_repository != Some(repository)) {
+        lines.extend(value_diff("    repository", old_repository.flatten(), repository));
+    }
+    lines.extend(value_diff("    version", old_version, version));
+    lines
+}
+
 fn owner_diff(cx: &PlanContext<'_>, image: &str) -> Vec<DiffLine> {
+    if cx.status.driver == DriverKind::OpenSaola {
+        return middleware_diff(cx, image);
+    }
     let current = cx.status.image.as_deref().map(split);
     let (repository, tag) = split(image);
     let mut lines = vec![DiffLine::Same("spec:".into()), DiffLine::Same("  image:".into())];

@@ -221,6 +221,14 @@ const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
+const REPAIR_OPEN_SAOLA: &[Permission] = &[
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters/status"),
+    Permission::new("delete", "", "pods"),
+];
+
 /// Updates the ConfigMap, records the time, and restarts the members, which read it at start-up.
 const CONFIGURE: &[Permission] = &[
     Permission::new("get", "", "configmaps"),
@@ -260,7 +268,7 @@ const TRIGGER_OPEN_SAOLA: &[Permission] = &[
     Permission::new("patch", PRAVEGA, "zookeeperclusters"),
 ];
 
-const ANNOTATE_OPEN_SAOLA: &[Permission] =
+const PATCH_MIDDLEWARE: &[Permission] =
     &[Permission::new("get", "middleware.cn", "middlewares"), Permission::new("patch", "middleware.cn", "middlewares")];
 
 /// Returns the permissions needed to restart an ensemble with this method.
@@ -269,7 +277,7 @@ pub const fn restart_permissions(method: RestartBy, driver: DriverKind) -> &'sta
         (RestartBy::Menagerie, _) => RESTART,
         (RestartBy::Owner, DriverKind::Pravega) => TRIGGER_PRAVEGA,
         (RestartBy::Owner, DriverKind::OpenSaola) => TRIGGER_OPEN_SAOLA,
-        (RestartBy::Annotation, DriverKind::OpenSaola) => ANNOTATE_OPEN_SAOLA,
+        (RestartBy::Annotation, DriverKind::OpenSaola) => PATCH_MIDDLEWARE,
         (RestartBy::Owner, DriverKind::StatefulSet | DriverKind::Stackable) => TRIGGER,
         // Blocked by another guard.
         (RestartBy::Owner, DriverKind::Foreign) | (RestartBy::Annotation, _) => &[],
@@ -322,9 +330,11 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Delete, DriverKind::StatefulSet | DriverKind::Foreign) => DELETE,
         (ActionKind::Upgrade, DriverKind::Pravega) => UPGRADE_PRAVEGA,
         (ActionKind::Upgrade, DriverKind::StatefulSet) => UPGRADE,
+        (ActionKind::Upgrade, DriverKind::OpenSaola) => PATCH_MIDDLEWARE,
         (ActionKind::Upgrade, _) => &[],
         (ActionKind::Repair, DriverKind::Pravega) => REPAIR_PRAVEGA,
         (ActionKind::Repair, DriverKind::StatefulSet) => REPAIR,
+        (ActionKind::Repair, DriverKind::OpenSaola) => REPAIR_OPEN_SAOLA,
         (ActionKind::Repair, _) => &[],
         (ActionKind::Replace, DriverKind::StatefulSet) => REPLACE,
         (ActionKind::Replace, DriverKind::Foreign) => &[],

@@ -1,5 +1,5 @@
-//! Sets the members' image in a Menagerie-managed StatefulSet or a pravega resource, with the resource version as a precondition. Unrelated
-//! fields are left unchanged.
+//! Sets the members' image in a Menagerie-managed StatefulSet, a pravega resource or a `Middleware`, with the resource version as a
+//! precondition. Unrelated fields are left unchanged.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
@@ -8,6 +8,7 @@ use kube::{
 };
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
+    action::create::platform::image_parameters,
     ensemble::driver::{DriverKind, ScalingMethod},
     kubernetes::image::split,
 };
@@ -29,6 +30,8 @@ pub enum ImageTarget {
     StatefulSet(String),
     /// The pravega `ZookeeperCluster` with this name.
     Pravega(String),
+    /// The OpenSaola `Middleware` with this name.
+    Middleware(String),
 }
 
 /// The state of an image change, just fetched from the API server.
@@ -45,6 +48,7 @@ impl ImageTarget {
     pub fn from_ensemble(observed: &ObservedEnsemble) -> Option<Self> {
         match (observed.driver, observed.scaling, &observed.size) {
             (DriverKind::Pravega, _, Some(size)) => Some(ImageTarget::Pravega(size.name.clone())),
+            (DriverKind::OpenSaola, _, Some(size)) => Some(ImageTarget::Middleware(size.name.clone())),
             (DriverKind::StatefulSet, ScalingMethod::Menagerie, _) => observed.stateful_set.clone().map(ImageTarget::StatefulSet),
             _ => None,
         }
@@ -55,6 +59,7 @@ impl ImageTarget {
         match self {
             ImageTarget::StatefulSet(name) => format!("StatefulSet {name}"),
             ImageTarget::Pravega(name) => format!("ZookeeperCluster {name}"),
+            ImageTarget::Middleware(name) => format!("Middleware {name}"),
         }
     }
 }
@@ -74,6 +79,14 @@ impl Cluster {
                 Ok(live.map(|set| {
                     let is_written = stateful_set_has_image(&set, image);
                     to_live(set.metadata, is_written)
+                }))
+            }
+            ImageTarget::Middleware(name) => {
+                let live = with_timeout(target.title(), self.owners_api(namespace, DriverKind::OpenSaola).get_opt(name)).await?;
+                Ok(live.map(|object| {
+                    let spec = &object.data["spec"];
+                    let is_written = contains(spec, &middleware_patch(spec, image));
+                    to_live(object.metadata, is_written)
                 }))
             }
             ImageTarget::Pravega(name) => {
@@ -103,6 +116,12 @@ impl Cluster {
                 // A strategic merge patch matches the container by name. A plain merge patch would replace the entire list.
                 with_timeout(target.title(), sets.patch_metadata(name, &params, &Patch::Strategic(&patch))).await.map(|_| ())
             }
+            ImageTarget::Middleware(name) => {
+                let api = self.owners_api(namespace, DriverKind::OpenSaola);
+                let live = with_timeout(target.title(), api.get(name)).await?;
+                let patch = json!({"metadata": {"resourceVersion": resource_version}, "spec": middleware_patch(&live.data["spec"], image)});
+                with_timeout(target.title(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+            }
             ImageTarget::Pravega(name) => {
                 let patch = pravega_patch(image, resource_version);
                 let api = self.owners_api(namespace, DriverKind::Pravega);
@@ -126,6 +145,30 @@ fn stateful_set_patch(image: &str, version: &str, resource_version: &str) -> Val
 fn pravega_patch(image: &str, resource_version: &str) -> Value {
     let (repository, tag) = split(image);
     json!({"metadata": {"resourceVersion": resource_version}, "spec": {"image": {"repository": repository, "tag": tag}}})
+}
+
+/// Builds the patch for a `Middleware`'s spec. A value under `parameters` overrides the package's template, so it must follow too.
+fn middleware_patch(spec: &Value, image: &str) -> Value {
+    let (repository, tag) = split(image);
+    let (project, version) = image_parameters(image);
+    let overrides = &spec["parameters"];
+    let mut patch = json!({"necessary": {"version": version}});
+    match project.filter(|_| overrides["image"]["repository"].is_null()) {
+        Some(project) => patch["necessary"]["repository"] = json!(project),
+        None => patch["parameters"]["image"]["repository"] = json!(repository),
+    }
+    if !overrides["image"]["tag"].is_null() {
+        patch["parameters"]["image"]["tag"] = json!(tag);
+    }
+    if !overrides["version"].is_null() {
+        patch["parameters"]["version"] = json!(version);
+    }
+    patch
+}
+
+/// Returns whether a merge patch would leave the value unchanged.
+fn contains(value: &Value, patch: &Value) -> bool {
+    patch.as_object().map_or_else(|| value == patch, |fields| fields.iter().all(|(key, field)| contains(&value[key], field)))
 }
 
 fn stateful_set_has_image(set: &StatefulSet, image: &str) -> bool {
@@ -166,6 +209,16 @@ mod tests {
         assert!(stateful_set_has_image(&set("zookeeper:3.9.4", "OnDelete"), "zookeeper:3.9.4"));
         assert!(!stateful_set_has_image(&set("zookeeper:3.9.4", "RollingUpdate"), "zookeeper:3.9.4"));
         assert!(!stateful_set_has_image(&set("zookeeper:3.8.4", "OnDelete"), "zookeeper:3.9.4"));
+    }
+
+    #[test]
+    fn middleware_patch_also_updates_an_overriding_tag() {
+        let image = "registry:443/middleware/zookeeper:3.7.1-2";
+        let mut spec = json!({"necessary": {"version": "3.7.1", "repository": "registry:443/middleware"}});
+        assert_eq!(middleware_patch(&spec, image), spec);
+        spec["parameters"] = json!({"image": {"tag": "3.7.1-hotfix"}});
+        let patch = middleware_patch(&spec, image);
+        assert_eq!((&patch["parameters"], contains(&spec, &patch)), (&json!({"image": {"tag": "3.7.1-2"}}), false));
     }
 
     #[test]

@@ -14,11 +14,14 @@ const BLOCKING_CONDITIONS: [&str; 2] = ["Error", "Upgrading"];
 /// A resource's upgrade status, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LiveUpgrade {
-    pub uid: String,
+    /// The UIDs of the resource and of its owners.
+    pub uids: Vec<String>,
     pub resource_version: String,
     /// Whether an upgrade has failed or is in progress.
     pub is_blocked: bool,
     conditions: Value,
+    /// The status field that holds them.
+    field: &'static str,
 }
 
 impl Cluster {
@@ -27,11 +30,14 @@ impl Cluster {
         let api = self.owners_api(namespace, DriverKind::Pravega);
         let object = with_timeout(title(cluster), api.get_opt(cluster)).await?;
         Ok(object.map(|object| {
-            let conditions = object.data["status"]["conditions"].clone();
+            // HarmonyCloud's fork uses `conditions` for its pods.
+            let field = if object.data["status"]["k8sConditions"].is_array() { "k8sConditions" } else { "conditions" };
+            let conditions = object.data["status"][field].clone();
             LiveUpgrade {
+                field,
                 is_blocked: is_blocked(&conditions),
                 conditions,
-                uid: object.metadata.uid.unwrap_or_default(),
+                uids: object.metadata.owner_references.into_iter().flatten().map(|owner| owner.uid).chain(object.metadata.uid).collect(),
                 resource_version: object.metadata.resource_version.unwrap_or_default(),
             }
         }))
@@ -82,7 +88,7 @@ fn clear_upgrade_patch(live: &LiveUpgrade) -> Value {
             fields.insert("status".into(), json!("False"));
         }
     }
-    json!({"metadata": {"resourceVersion": live.resource_version}, "status": {"conditions": conditions, "targetVersion": null}})
+    json!({"metadata": {"resourceVersion": live.resource_version}, "status": {live.field: conditions, "targetVersion": null}})
 }
 
 #[cfg(test)]
@@ -96,7 +102,13 @@ mod tests {
         let object: DynamicObject = serde_saphyr::from_str(include_str!("../fixtures/pravega/upgrade_failed.yaml")).unwrap();
         let conditions = object.data["status"]["conditions"].clone();
         assert!(is_blocked(&conditions));
-        let live = LiveUpgrade { uid: String::new(), resource_version: "7".into(), is_blocked: true, conditions: conditions.clone() };
+        let live = LiveUpgrade {
+            uids: Vec::new(),
+            resource_version: "7".into(),
+            is_blocked: true,
+            conditions: conditions.clone(),
+            field: "conditions",
+        };
         let patch = clear_upgrade_patch(&live);
         assert_eq!(patch["metadata"], json!({"resourceVersion": "7"}));
         assert_eq!(patch["status"]["targetVersion"], Value::Null);

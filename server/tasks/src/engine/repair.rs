@@ -6,17 +6,16 @@
 use menagerie_kubernetes::{ImageTarget, WriteError};
 use menagerie_model::operation::{Condition, FailureReason};
 
-use super::{conditions::check, guard, halt::Halt, run::Run};
+use super::{conditions::check, guard, halt::Halt, run::Run, upgrade::image_target};
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
 const MAX_ATTEMPTS: usize = 8;
 
 /// Writes the image, unless it is already set.
 pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let name = object_name(run).await?;
+    let target = image_target(run).await?;
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    let target = ImageTarget::Pravega(name);
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
         let current = run.with_retry(|| cluster.fetch_image(&namespace, &target, image)).await?;
@@ -40,15 +39,18 @@ pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), 
 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.
 pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let name = object_name(run).await?;
+    let target = image_target(run).await?;
+    let (ImageTarget::Pravega(name) | ImageTarget::Middleware(name)) = &target else {
+        return Err(Halt::Failed(FailureReason::EnsembleGone));
+    };
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     loop {
-        let current = run.with_retry(|| cluster.fetch_upgrade(&namespace, &name)).await?;
-        let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        let current = run.with_retry(|| cluster.fetch_upgrade(&namespace, name)).await?;
+        let current = current.filter(|current| current.uids.contains(&run.plan.uid)).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
         if current.is_blocked {
             guard::ensure_allowed(run).await?;
-            match cluster.clear_upgrade(&namespace, &name, &current, false).await {
+            match cluster.clear_upgrade(&namespace, name, &current, false).await {
                 // The operator writes its status while it checks the image. The next pass then resets it again.
                 Ok(()) | Err(WriteError::Conflict { .. }) => {}
                 Err(error) => run.wait_to_retry(error).await?,
@@ -64,17 +66,6 @@ pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), 
             return Ok(());
         }
         run.check_deadline(Condition::StatusCleared)?;
-        run.tick().await?;
-    }
-}
-
-/// Returns the name of the operator's object, as last observed.
-async fn object_name(run: &mut Run<'_>) -> Result<String, Halt> {
-    loop {
-        if let Some(snapshot) = run.snapshot().await? {
-            return snapshot.observed.size.as_ref().map(|size| size.name.clone()).ok_or(Halt::Failed(FailureReason::EnsembleGone));
-        }
-        run.check_deadline(Condition::ImageWritten)?;
         run.tick().await?;
     }
 }

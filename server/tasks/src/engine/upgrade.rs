@@ -32,7 +32,7 @@ pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Ha
     let target = image_target(run).await?;
     last_known_good::record(run).await?;
     write(run, &target, image).await?;
-    let is_operator_managed = matches!(target, ImageTarget::Pravega(_));
+    let is_operator_managed = !matches!(target, ImageTarget::StatefulSet(_));
     let now = run.services.clock.now();
     if is_operator_managed {
         return run.save_checks(vec![check(Condition::ImageWritten, true, image, now)]).await;
@@ -92,7 +92,7 @@ pub(super) fn is_same_version(reported: &str, version: &str) -> bool {
     base(reported) == base(version)
 }
 
-async fn image_target(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
+pub(super) async fn image_target(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
     loop {
         if let Some(snapshot) = run.snapshot().await? {
             return ImageTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));

@@ -10,7 +10,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::kubernetes::quantity::Quantity;
+use crate::kubernetes::{image::split, quantity::Quantity};
 
 /// The package baseline that ensembles are created from.
 pub const BASELINE: &str = "zookeeper-cluster";
@@ -66,6 +66,13 @@ pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
         part.starts_with(|c: char| c.is_ascii_alphanumeric()) && part.chars().all(allowed)
     };
     (repository.contains('/') && repository.split('/').all(is_valid_part)).then_some(repository)
+}
+
+/// Returns the values under `spec.necessary` from which the package renders `image`: the repository, if there is one that fits, and the
+/// version.
+pub fn image_parameters(image: &str) -> (Option<&str>, &str) {
+    let (repository, tag) = split(image);
+    (repository.strip_suffix("/zookeeper"), tag.split_once('-').map_or(tag, |(version, _)| version))
 }
 
 /// Returns whether `tag` is `version`, with or without a build suffix.

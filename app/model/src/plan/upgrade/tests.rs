@@ -81,9 +81,8 @@ fn each_blocker_is_reported() {
     let with_problem = |problem: &OperatorProblem| ensemble(3).run_by_pravega().with_problem(problem.clone());
     let fact_for = |problem: &OperatorProblem| GuardFact::OperatorProblem { problem: problem.clone() };
     let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
-    let cases: [(Example, GuardFact); 8] = [
+    let cases: [(Example, GuardFact); 7] = [
         (ensemble(3).third_party(), GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }),
-        (run_by(DriverKind::OpenSaola), GuardFact::UpgradeUnsupported { driver: DriverKind::OpenSaola }),
         (run_by(DriverKind::Stackable), GuardFact::UpgradeUnsupported { driver: DriverKind::Stackable }),
         (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),
         (ensemble(3).with_finding(rollout), GuardFact::NoRollout { running: true }),
@@ -134,4 +133,12 @@ fn run_by(driver: DriverKind) -> Example {
     let mut example = ensemble(3).run_by_pravega();
     example.status.driver = driver;
     example
+}
+
+#[test]
+fn opensaola_gets_the_version_and_its_operator_replaces_the_pods() {
+    let plan = ensemble(3).with_version("3.7.1").run_by_opensaola().upgrade("3.7.2");
+    assert_eq!(plan.blocker(), None);
+    assert_eq!(plan.writes[0].lines.last(), Some(&super::DiffLine::Added("    version: 3.7.2".into())));
+    assert!(matches!(plan.steps[2].step, Step::AwaitRollout { .. }));
 }
