@@ -16,6 +16,7 @@ pub struct PodTemplateMessages {
     pub metadata: &'static str,
     pub metadata_note: &'static str,
     pub log: &'static str,
+    pub probes: &'static str,
     /// The heading of the volume, which is read-only.
     pub volume: &'static str,
     pub volume_text: fn(&CurrentVolume) -> String,

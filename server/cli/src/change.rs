@@ -198,7 +198,7 @@ pub struct PodTemplate {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions,
-    /// nodeAffinity, zoneSpread; `\n` between lines.
+    /// nodeAffinity, zoneSpread, cpuLimit, logCollection, livenessProbe, readinessProbe; `\n` between lines.
     #[arg(required = true, value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]

@@ -138,6 +138,18 @@ pub struct Pods {
     /// `off`, `preferred` or `required`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub zone_spread: Option<String>,
+    /// Only for OpenSaola.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cpu_limit: Option<String>,
+    /// Only for OpenSaola: `both`, `stdout`, `files` or `off`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub log_collection: Option<String>,
+    /// Only for OpenSaola: `failureThreshold`, `initialDelaySeconds`, `periodSeconds` and `timeoutSeconds`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub liveness_probe: Option<BTreeMap<String, u32>>,
+    /// Like `livenessProbe`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub readiness_probe: Option<BTreeMap<String, u32>>,
 }
 
 /// Choices that can't be changed later. They have no effect on an ensemble that exists.

@@ -29,7 +29,8 @@ pub struct PodTemplate {
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "heapMb", "value": "256", "refused": null}))]
 pub struct PodField {
-    /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`, `annotations` or `logLevel`.
+    /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`, `annotations`, `logLevel`, `logFormat`,
+    /// `jvmOptions`, `nodeAffinity` or `zoneSpread`; for OpenSaola also `cpuLimit`, `logCollection`, `livenessProbe` or `readinessProbe`.
     #[schema(example = "heapMb")]
     pub key: String,
     /// The value, with one entry per line for lists; `null` if unset.

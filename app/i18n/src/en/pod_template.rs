@@ -20,6 +20,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     metadata: "Labels and annotations",
     metadata_note: "of each pod",
     log: "Log and JVM",
+    probes: "Probes",
     volume: "Volume",
     volume_text,
     volume_note: "To make the volumes larger, choose Expand volumes under More. Their StorageClass can't be changed.",
@@ -70,6 +71,10 @@ const fn label(key: PodKey) -> &'static str {
         PodKey::JvmOptions => "JVM options",
         PodKey::NodeAffinity => "Node affinity",
         PodKey::ZoneSpread => "Zone spread",
+        PodKey::CpuLimit => "CPU limit",
+        PodKey::LogCollection => "Log collection",
+        PodKey::LivenessProbe => "Liveness probe",
+        PodKey::ReadinessProbe => "Readiness probe",
     }
 }
 
@@ -93,20 +98,25 @@ const fn meaning(key: PodKey) -> &'static str {
         PodKey::JvmOptions => "For tuning, such as -XX:MaxGCPauseMillis=50 or -Xlog:gc. The heap has its own field.",
         PodKey::NodeAffinity => "One rule per line, as in kubectl: zone in (a,b), disk!=hdd, gpu or !spot. Nodes must meet all.",
         PodKey::ZoneSpread => "Evens out members across zones. It moves no member whose volume is bound to a zone.",
+        PodKey::CpuLimit => "It rises with a request that exceeds it.",
+        PodKey::LogCollection => "What the platform's log agent collects.",
+        PodKey::LivenessProbe => {
+            "Kubernetes restarts a member that fails it. Leave time to load the data. A line left out gets its default."
+        }
+        PodKey::ReadinessProbe => "A member that fails it gets no new clients. A line left out gets its default.",
     }
 }
 
 const fn refusal(reason: ReadOnlyReason) -> &'static str {
     match reason {
         ReadOnlyReason::HeapByOperator => "The operator always sets the heap to 80% of the memory. Change the memory instead.",
-        ReadOnlyReason::LogByImage => "The log settings are part of the image and can't be changed here.",
+        ReadOnlyReason::LogByImage => "The image or its operator decides this; there is no parameter for it.",
         ReadOnlyReason::LogByOperator => "Managed by the operator. Change logging in its ZookeeperCluster.",
         ReadOnlyReason::LogByOldConfigMap => "Not supported: the ensemble was created by an earlier version of Menagerie.",
         ReadOnlyReason::NotOwnEnsemble => "Menagerie changes it only for its own ensembles.",
+        ReadOnlyReason::NotOpenSaola => "Menagerie changes it only for ensembles of OpenSaola.",
         ReadOnlyReason::CustomAffinity => "It has alternatives or operators that this field can't show. Change it with kubectl.",
-        ReadOnlyReason::CustomJvmOptions => {
-            "JAVA_TOOL_OPTIONS has options that may hold secrets, so it isn't shown. Change it with kubectl."
-        }
+        ReadOnlyReason::CustomJvmOptions => "They were set by hand and may hold secrets, so they aren't shown. Change them with kubectl.",
     }
 }
 
@@ -114,6 +124,9 @@ fn choice(key: PodKey, value: &str) -> String {
     match AntiAffinity::from_key(value) {
         _ if (key, value) == (PodKey::ZoneSpread, "preferred") => "Preferred".into(),
         None if value == "required" => "Required".into(),
+        None if value == "both" => "Standard output and files".into(),
+        None if value == "stdout" => "Standard output".into(),
+        None if value == "files" => "Files".into(),
         None if value == "text" => "Text".into(),
         None if value == "json" => "JSON".into(),
         Some(AntiAffinity::Off) => "Off".into(),
@@ -149,6 +162,17 @@ fn error(error: &PodFieldError) -> String {
         PodFieldError::NotANodeRule { line } => format!("“{line}” is not a rule. Write key in (a,b), key notin (a), key or !key."),
         PodFieldError::NotAJvmOption { option } => {
             format!("“{option}” isn't allowed. Use up to 40 of -XX:+Flag, -XX:Name=number, -Xms, -Xmn, -Xss, -Xlog:gc and -Duser.timezone.")
+        }
+        PodFieldError::NotAProbeTiming { line } => {
+            format!(
+                "“{line}” is not a timing. Set failureThreshold, initialDelaySeconds, periodSeconds or timeoutSeconds to a whole number."
+            )
+        }
+        PodFieldError::TimingOutOfBounds { name, min, max } => format!("{name} must be between {min} and {max}."),
+        PodFieldError::LivenessTooStrict { min_s } => {
+            format!(
+                "A short pause would restart a member. Allow at least {min_s} s from the first failure to the last: raise failureThreshold or periodSeconds."
+            )
         }
         PodFieldError::TemplateUnsafe { value } => {
             format!("“{value}” would break OpenSaola's templates. Use only letters, digits, spaces and -_./:,=@+.")

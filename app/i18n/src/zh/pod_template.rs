@@ -20,6 +20,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     metadata: "标签与注解",
     metadata_note: "每个 Pod",
     log: "日志与 JVM",
+    probes: "探针",
     volume: "卷",
     volume_text,
     volume_note: "如需增大卷，请在“更多”中选择“卷扩容”。卷的 StorageClass 无法修改。",
@@ -68,6 +69,10 @@ const fn label(key: PodKey) -> &'static str {
         PodKey::JvmOptions => "JVM 选项",
         PodKey::NodeAffinity => "节点亲和性",
         PodKey::ZoneSpread => "可用区分布",
+        PodKey::CpuLimit => "CPU 上限",
+        PodKey::LogCollection => "日志采集",
+        PodKey::LivenessProbe => "存活探针",
+        PodKey::ReadinessProbe => "就绪探针",
     }
 }
 
@@ -91,18 +96,23 @@ const fn meaning(key: PodKey) -> &'static str {
         PodKey::JvmOptions => "用于调优，例如 -XX:MaxGCPauseMillis=50 或 -Xlog:gc。堆内存有单独的字段。",
         PodKey::NodeAffinity => "按 kubectl 的写法，每行一条：zone in (a,b)、disk!=hdd、gpu 或 !spot。节点必须满足全部规则。",
         PodKey::ZoneSpread => "使成员均匀分布在各可用区。卷已绑定可用区的成员不会迁移。",
+        PodKey::CpuLimit => "请求量超过上限时，上限会随之提高。",
+        PodKey::LogCollection => "平台的日志代理所采集的内容。",
+        PodKey::LivenessProbe => "未通过的成员会被 Kubernetes 重启。请为加载数据留出时间。省略的行使用默认值。",
+        PodKey::ReadinessProbe => "未通过的成员不会接到新的客户端。省略的行使用默认值。",
     }
 }
 
 const fn refusal(reason: ReadOnlyReason) -> &'static str {
     match reason {
         ReadOnlyReason::HeapByOperator => "其 Operator 总是把内存的五分之四给 JVM。请修改内存。",
-        ReadOnlyReason::LogByImage => "镜像自带日志设置；Pod 中的任何内容都不会改变它。",
+        ReadOnlyReason::LogByImage => "此项由镜像或其 Operator 决定，没有对应的参数。",
         ReadOnlyReason::LogByOperator => "其 Operator 把它写入 ConfigMap，从 Pod 上看不出是否生效。请在它自己的对象中修改 logging。",
         ReadOnlyReason::LogByOldConfigMap => "此集群由 Menagerie 的早期版本创建；其日志设置不读取级别。",
         ReadOnlyReason::NotOwnEnsemble => "Menagerie 只为自己管理的集群修改此项。",
+        ReadOnlyReason::NotOpenSaola => "Menagerie 只为 OpenSaola 的集群修改此项。",
         ReadOnlyReason::CustomAffinity => "其中含有此字段无法表示的备选项或运算符。请使用 kubectl 修改。",
-        ReadOnlyReason::CustomJvmOptions => "JAVA_TOOL_OPTIONS 中的选项可能含有机密，因此不予显示。请使用 kubectl 修改。",
+        ReadOnlyReason::CustomJvmOptions => "这些选项是手动设置的，可能含有机密，因此不予显示。请使用 kubectl 修改。",
     }
 }
 
@@ -110,6 +120,9 @@ fn choice(key: PodKey, value: &str) -> String {
     match AntiAffinity::from_key(value) {
         _ if (key, value) == (PodKey::ZoneSpread, "preferred") => "尽量".into(),
         None if value == "required" => "必须".into(),
+        None if value == "both" => "标准输出和文件".into(),
+        None if value == "stdout" => "标准输出".into(),
+        None if value == "files" => "文件".into(),
         None if value == "text" => "文本".into(),
         None if value == "json" => "JSON".into(),
         Some(AntiAffinity::Off) => "关闭".into(),
@@ -141,6 +154,13 @@ fn error(error: &PodFieldError) -> String {
         PodFieldError::NotANodeRule { line } => format!("“{line}”不是有效的规则。请写成 key in (a,b)、key notin (a)、key 或 !key。"),
         PodFieldError::NotAJvmOption { option } => {
             format!("不允许使用“{option}”。可使用 -XX:+Flag、-XX:Name=数值、-Xms、-Xmn、-Xss、-Xlog:gc 和 -Duser.timezone，最多 40 个。")
+        }
+        PodFieldError::NotAProbeTiming { line } => {
+            format!("“{line}”不是探针参数。请把 failureThreshold、initialDelaySeconds、periodSeconds 或 timeoutSeconds 设为整数。")
+        }
+        PodFieldError::TimingOutOfBounds { name, min, max } => format!("{name} 必须在 {min} 到 {max} 之间。"),
+        PodFieldError::LivenessTooStrict { min_s } => {
+            format!("短暂的停顿就会导致成员重启。从首次失败到最后一次失败至少要有 {min_s} 秒，请提高 failureThreshold 或 periodSeconds。")
         }
         PodFieldError::TemplateUnsafe { value } => {
             format!("OpenSaola 的模板会把“{value}”当作自己的语法。只能用字母、数字、空格和 -_./:,=@+。")

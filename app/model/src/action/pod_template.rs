@@ -1,4 +1,4 @@
-//! The editable fields of an ensemble's pod template: resources, the JVM, placement, labels, annotations and the log.
+//! The editable fields of an ensemble's pod template: resources, the JVM, placement, probes, labels, annotations and the log.
 //!
 //! Defines where each driver stores them, and turns form input into validated changes.
 //!
@@ -10,6 +10,7 @@ mod error;
 mod form;
 mod jvm_options;
 mod pairs;
+mod probe;
 mod requirements;
 mod source;
 mod value;
@@ -20,6 +21,7 @@ pub use error::PodFieldError;
 pub use form::{PodFieldInput, PodForm};
 pub use jvm_options::is_tuning;
 pub use pairs::{is_reserved, pairs};
+pub use probe::PROBE_TIMINGS;
 use serde::{Deserialize, Serialize};
 pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
 
@@ -87,14 +89,14 @@ pub struct CurrentVolume {
 }
 
 impl CurrentPodField {
-    /// Returns all fields in form order. `read_only` lists the fields that are read-only for this particular ensemble.
+    /// Returns the fields of `source` in form order. `read_only` lists the fields that are read-only for this particular ensemble.
     pub fn all(source: PodTemplateSource, values: &PodValues, read_only: &[(PodKey, ReadOnlyReason)]) -> Vec<CurrentPodField> {
         let field = |key: PodKey| CurrentPodField {
             key,
             value: values.get(&key).cloned(),
             read_only_reason: source.read_only_reason(key, read_only),
         };
-        PodKey::ALL.into_iter().map(field).collect()
+        PodKey::ALL.into_iter().filter(|key| source.path(*key) != Err(ReadOnlyReason::NotOpenSaola)).map(field).collect()
     }
 }
 

@@ -32,7 +32,11 @@ impl PodAllowLists {
             | PodKey::LogLevel
             | PodKey::LogFormat
             | PodKey::JvmOptions
-            | PodKey::ZoneSpread => None,
+            | PodKey::ZoneSpread
+            | PodKey::CpuLimit
+            | PodKey::LogCollection
+            | PodKey::LivenessProbe
+            | PodKey::ReadinessProbe => None,
         }
     }
 

@@ -15,10 +15,11 @@ use crate::{
     ui::{Choice, Field, Panel},
 };
 
-const RESOURCES: [PodKey; 3] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb];
+const RESOURCES: [PodKey; 4] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb, PodKey::CpuLimit];
 const SCHEDULING: [PodKey; 5] = [PodKey::NodeSelector, PodKey::NodeAffinity, PodKey::Tolerations, PodKey::AntiAffinity, PodKey::ZoneSpread];
 const METADATA: [PodKey; 2] = [PodKey::Labels, PodKey::Annotations];
-const LOG: [PodKey; 3] = [PodKey::LogLevel, PodKey::LogFormat, PodKey::JvmOptions];
+const LOG: [PodKey; 4] = [PodKey::LogLevel, PodKey::LogFormat, PodKey::LogCollection, PodKey::JvmOptions];
+const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
 /// The height of a multi-line field.
 const ROWS: u8 = 4;
 
@@ -30,6 +31,10 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     let scheduling = group(&SCHEDULING);
     let metadata = group(&METADATA);
     let log = group(&LOG);
+    let probes = page.fields.iter().any(|field| PROBES.contains(&field.key)).then(|| {
+        let fields = group(&PROBES);
+        view! { <Panel id="probes" title=text.probes><div class="body g3">{fields}</div></Panel> }
+    });
     view! {
         <Panel id="resources" title=text.resources note=text.resources_note>
             <div class="body g3">{resources}</div>
@@ -43,6 +48,7 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
         <Panel id="log" title=text.log>
             <div class="body g3">{log}</div>
         </Panel>
+        {probes}
     }
 }
 

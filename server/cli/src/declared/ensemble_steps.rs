@@ -1,12 +1,11 @@
 //! Derives the actions that take an ensemble to its declared state.
 
-use menagerie_model::action::pod_template::NodeRule;
 use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
     action::{
         ActionKind,
-        pod_template::{LOG_LEVELS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs},
+        pod_template::{LOG_LEVELS, NodeRule, PROBE_TIMINGS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs},
         setting::{SettingError, SettingKey, SettingsSource},
     },
     ensemble::driver::{DriverKind, ScalingMethod},
@@ -94,7 +93,15 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     check_new_settings(declared, driver)?;
     let members = declared.members.or_else(|| on_create.preset?.sizes()[0].parse().ok()).unwrap_or(DEFAULT_MEMBERS);
     let mut differences = vec![Difference::field("members", "", members), Difference::field("version", "", &version)];
-    let initial = PodKey::ALL.into_iter().filter(|key| *key != PodKey::LogLevel);
+    let later = Pods {
+        log_level: pods.log_level.clone(),
+        cpu_limit: pods.cpu_limit.clone(),
+        log_collection: pods.log_collection.clone(),
+        liveness_probe: pods.liveness_probe.clone(),
+        readiness_probe: pods.readiness_probe.clone(),
+        ..Pods::default()
+    };
+    let initial = PodKey::ALL.into_iter().filter(|key| pod_text(&later, *key).is_none());
     differences.extend(initial.filter_map(|key| Some(Difference::field(format!("pods.{}", key.key()), "", pod_text(pods, key)?))));
     let body = json!(NewEnsemble {
         cluster: cluster.into(),
@@ -126,15 +133,21 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         ..NewEnsemble::default()
     });
     let create = Step { action: ActionKind::Create, field: "", body, differences };
-    let log_level = change_pods(&Pods { log_level: pods.log_level.clone(), ..Pods::default() }, &Pods::default());
-    Ok([Some(create), log_level, configure(declared, &[])?].into_iter().flatten().collect())
+    Ok([Some(create), change_pods(&later, &Pods::default()), configure(declared, &[])?].into_iter().flatten().collect())
 }
 
 fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
     let Some(source) = PodTemplateSource::for_driver(driver, ScalingMethod::Menagerie) else { return Ok(()) };
     for key in PodKey::ALL.into_iter().filter(|key| pod_text(pods, *key).is_some()) {
-        if let Err(reason) = source.path(key) {
-            let message = (messages().problem.field_error)(Field::Pod(key), &FieldError::Pod(PodFieldError::Refused { reason }));
+        let error = match (source.path(key), key) {
+            (Err(reason), _) => Some(FieldError::Pod(PodFieldError::Refused { reason })),
+            (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => {
+                pod_text(pods, key).and_then(|text| key.check(source, &text).err())
+            }
+            _ => None,
+        };
+        if let Some(error) = error {
+            let message = (messages().problem.field_error)(Field::Pod(key), &error);
             return Err(EntryError::new(format!("pods.{}", key.key()), message));
         }
     }
@@ -242,13 +255,27 @@ fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
             .map(|options| join(options.iter().flat_map(|line| line.split_whitespace()).map(str::to_owned).collect())),
         PodKey::NodeAffinity => pods.node_affinity.as_ref().map(|lines| join(lines.iter().map(node_rule).collect())),
         PodKey::ZoneSpread => pods.zone_spread.clone(),
+        PodKey::CpuLimit => pods.cpu_limit.clone(),
+        PodKey::LogCollection => pods.log_collection.clone(),
+        PodKey::LivenessProbe => pods.liveness_probe.as_ref().map(probe_text),
+        PodKey::ReadinessProbe => pods.readiness_probe.as_ref().map(probe_text),
     }
+}
+
+/// Fills in the defaults as the server does, so that a second run finds no difference.
+fn probe_text(declared: &BTreeMap<String, u32>) -> String {
+    let mut timings = BTreeMap::from(PROBE_TIMINGS.map(|timing| (timing.name.to_owned(), timing.default)));
+    timings.extend(declared.clone());
+    Vec::from_iter(timings.iter().map(|(name, value)| format!("{name}={value}"))).join("\n")
 }
 
 pub fn to_pods(fields: &[PodField]) -> Pods {
     let text = |key: PodKey| fields.iter().find(|field| field.key == key.key()).and_then(|field| field.value.clone());
     let lines = |key| text(key).map(|text| text.lines().map(str::to_owned).collect());
     let map = |key| text(key).map(|text| pairs(&text).into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect());
+    let numbers = |key| {
+        text(key).map(|text| pairs(&text).into_iter().filter_map(|(name, value)| Some((name.to_owned(), value.parse().ok()?))).collect())
+    };
     Pods {
         cpu: text(PodKey::Cpu),
         memory: text(PodKey::Memory),
@@ -263,6 +290,10 @@ pub fn to_pods(fields: &[PodField]) -> Pods {
         jvm_options: lines(PodKey::JvmOptions),
         node_affinity: lines(PodKey::NodeAffinity),
         zone_spread: text(PodKey::ZoneSpread),
+        cpu_limit: text(PodKey::CpuLimit),
+        log_collection: text(PodKey::LogCollection),
+        liveness_probe: numbers(PodKey::LivenessProbe),
+        readiness_probe: numbers(PodKey::ReadinessProbe),
     }
 }
 

@@ -3,6 +3,7 @@
 //! The template is fetched on demand from the object that declares it. A patch holds only the changed fields, with the resource version as
 //! a precondition. A running pod's values are read from the pod.
 
+mod opensaola;
 mod patch;
 mod read;
 
@@ -10,10 +11,7 @@ use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{ConfigMap, Pod},
 };
-use kube::{
-    Api,
-    api::{Patch, PatchParams},
-};
+use kube::{Api, api::Patch};
 use menagerie_model::{
     action::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
     ensemble::{driver::DriverKind, release},
@@ -27,7 +25,6 @@ use crate::{
     Cluster,
     bundle::config_map::{JSON_LOG, JSON_LOG_KEY},
     driver::server_container,
-    mark,
 };
 
 /// The variable that a start script reads if it supports setting the log level.
@@ -60,7 +57,11 @@ impl Cluster {
             return Ok(Some(LivePodTemplate { uid: self.ensemble_uid(&live.uid), ..live }));
         }
         let owner = with_timeout(object.title(), self.pod_template_api(namespace, object.source).get_opt(&object.name)).await?;
-        Ok(owner.map(|owner| live_template(object, owner.metadata, owner.data, true, Vec::new())))
+        Ok(owner.map(|owner| {
+            let read_only =
+                if object.source == PodTemplateSource::OpenSaola { opensaola::read_only(&owner.data["spec"]) } else { Vec::new() };
+            live_template(object, owner.metadata, owner.data, true, read_only)
+        }))
     }
 
     /// Applies the changes if the resource version still matches.
@@ -74,7 +75,7 @@ impl Cluster {
     ) -> Result<(), WriteError> {
         let mut patch = patch::build(object, &live.body, changes);
         patch["metadata"] = serde_json::json!({"resourceVersion": live.resource_version});
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         if object.source == PodTemplateSource::StatefulSet {
             if changes.iter().any(|change| change.key == PodKey::LogFormat) {
                 self.ensure_json_log(namespace, &object.name, dry_run).await?;
@@ -93,7 +94,11 @@ impl Cluster {
         let live = with_timeout(format!("Pod {pod}"), pods.get_opt(pod)).await?;
         let live = live.filter(|live| live.metadata.uid.as_deref() == Some(uid));
         Ok(live.map(|live| {
-            let mut values = read::values(object, &serde_json::to_value(live).unwrap_or_default());
+            let pod = serde_json::to_value(live).unwrap_or_default();
+            let mut values = read::values(object, &pod);
+            if object.source == PodTemplateSource::OpenSaola {
+                values.extend(opensaola::running(&pod["spec"]));
+            }
             // In a template, no anti-affinity means the operator's default. In a pod, it means none.
             values.entry(PodKey::AntiAffinity).or_insert_with(|| AntiAffinity::Off.key().to_owned());
             values
@@ -143,7 +148,11 @@ impl Cluster {
 
 /// Returns the pod values that an object with this `spec` declares.
 pub(crate) fn declared_values(object: &PodObject, spec: &Value) -> PodValues {
-    read::values(object, &read::template(object, spec))
+    let mut values = read::values(object, &read::template(object, spec));
+    if object.source == PodTemplateSource::OpenSaola {
+        values.extend(opensaola::declared(spec));
+    }
+    values
 }
 
 /// Returns the pod values of a StatefulSet's template, in the terms of the object that declares it.

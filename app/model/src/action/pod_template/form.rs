@@ -82,6 +82,7 @@ impl PodForm {
         }
         if errors.is_empty() {
             errors.extend(heap_error(&changes, current));
+            errors.extend(cpu_limit_error(&changes, current));
         }
         if errors.is_empty() { Ok(changes) } else { Err(errors) }
     }
@@ -141,4 +142,12 @@ fn heap_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField
     let field = if changed(PodKey::HeapMb).is_some() { PodKey::HeapMb } else { PodKey::Memory };
     let error = changed(field).and_then(|_| value::check_heap_fits(value_after(PodKey::Memory), value_after(PodKey::HeapMb)).err());
     error.map(|error| InvalidField { field: Field::Pod(field), error })
+}
+
+/// Rejects a new limit below the resulting request. Kubernetes would too, but only the operator's log would show it.
+fn cpu_limit_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField> {
+    let changed = |key: PodKey| changes.iter().find(|change| change.key == key)?.after.as_ref();
+    let request = changed(PodKey::Cpu).or(current.get(&PodKey::Cpu))?;
+    let is_below = PodKey::Cpu.may_exceed(Some(request), Some(changed(PodKey::CpuLimit)?));
+    is_below.then(|| InvalidField { field: Field::Pod(PodKey::CpuLimit), error: FieldError::TooSmall { min: request.clone() } })
 }

@@ -28,7 +28,11 @@ impl PodRequirements {
                 | PodKey::LogLevel
                 | PodKey::LogFormat
                 | PodKey::JvmOptions
-                | PodKey::ZoneSpread => {}
+                | PodKey::ZoneSpread
+                | PodKey::CpuLimit
+                | PodKey::LogCollection
+                | PodKey::LivenessProbe
+                | PodKey::ReadinessProbe => {}
             }
         }
         self

@@ -41,6 +41,8 @@ pub enum ReadOnlyReason {
     CustomAffinity,
     /// The JVM options were set by hand, and may hold secrets.
     CustomJvmOptions,
+    /// The field is a parameter of OpenSaola's package.
+    NotOpenSaola,
 }
 
 /// The object that stores the pod template.
@@ -99,6 +101,16 @@ impl PodTemplateSource {
             (Self::StatefulSet, PodKey::JvmOptions) => "env.JAVA_TOOL_OPTIONS",
             (Self::StatefulSet, PodKey::NodeAffinity) => "spec.affinity.nodeAffinity",
             (Self::StatefulSet, PodKey::ZoneSpread) => "spec.topologySpreadConstraints",
+            (Self::OpenSaola, PodKey::LogFormat) => return Err(ReadOnlyReason::LogByImage),
+            (Self::OpenSaola, PodKey::JvmOptions) => "spec.parameters.pod.env.SERVER_JVMFLAGS",
+            (Self::OpenSaola, PodKey::NodeAffinity) => "spec.preActions.pre-zookeeper-affinity.nodeAffinity",
+            (Self::OpenSaola, PodKey::CpuLimit) => "spec.necessary.resource.zookeeper.limits.cpu",
+            (Self::OpenSaola, PodKey::LogCollection) => "spec.preActions.pre-zookeeper-logging",
+            (Self::OpenSaola, PodKey::LivenessProbe) => "spec.parameters.probes.livenessProbe",
+            (Self::OpenSaola, PodKey::ReadinessProbe) => "spec.parameters.probes.readinessProbe",
+            (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => {
+                return Err(ReadOnlyReason::NotOpenSaola);
+            }
             (_, PodKey::LogFormat | PodKey::JvmOptions | PodKey::NodeAffinity | PodKey::ZoneSpread) => {
                 return Err(ReadOnlyReason::NotOwnEnsemble);
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{NodeRule, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, Toleration, jvm_options, pairs};
+use super::{NodeRule, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, Toleration, jvm_options, pairs, probe};
 use crate::{
     action::create::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
     form_field::FieldError,
@@ -44,7 +44,7 @@ impl PodKey {
     }
 
     /// Validates and normalises the input.
-    pub(super) fn check(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
+    pub fn check(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
         match self.format() {
             PodValueFormat::Quantity => self.check_quantity(source, input.trim()),
             PodValueFormat::Mebibytes => check_heap(input.trim()),
@@ -52,6 +52,7 @@ impl PodKey {
             PodValueFormat::Taints => check_tolerations(input).map_err(FieldError::Pod),
             PodValueFormat::NodeRules => check_node_rules(input).map_err(FieldError::Pod),
             PodValueFormat::JvmOptions => jvm_options::check(input).map_err(FieldError::Pod),
+            PodValueFormat::Probe => probe::check(self, input).map_err(FieldError::Pod),
             PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
                 Some(choice) => Ok((*choice).to_owned()),
                 None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
@@ -60,7 +61,7 @@ impl PodKey {
     }
 
     fn check_quantity(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
-        let (min_text, min) = if self == PodKey::Cpu { MIN_CPU } else { MIN_MEMORY };
+        let (min_text, min) = if self == PodKey::Memory { MIN_MEMORY } else { MIN_CPU };
         match Quantity::parse(input) {
             None => Err(FieldError::NotAQuantity { value: input.to_owned() }),
             Some(quantity) if quantity < min => Err(FieldError::TooSmall { min: min_text.to_owned() }),

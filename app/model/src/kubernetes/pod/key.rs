@@ -37,6 +37,15 @@ pub enum PodKey {
     /// A topology spread constraint, which unlike anti-affinity also works with more members than zones.
     #[strum(serialize = "zoneSpread")]
     ZoneSpread,
+    #[strum(serialize = "cpuLimit")]
+    CpuLimit,
+    /// The output that the platform's log agent collects.
+    #[strum(serialize = "logCollection")]
+    LogCollection,
+    #[strum(serialize = "livenessProbe")]
+    LivenessProbe,
+    #[strum(serialize = "readinessProbe")]
+    ReadinessProbe,
 }
 
 /// The format of a field's value.
@@ -54,6 +63,8 @@ pub enum PodValueFormat {
     NodeRules,
     /// One option of the JVM per line.
     JvmOptions,
+    /// One timing of a probe per line, as `name=number`.
+    Probe,
     /// One of these values.
     OneOf(&'static [&'static str]),
 }
@@ -63,7 +74,7 @@ pub const LOG_LEVELS: [&str; 5] = ["ERROR", "WARN", "INFO", "DEBUG", "TRACE"];
 
 impl PodKey {
     /// All fields, in form order.
-    pub const ALL: [PodKey; 13] = [
+    pub const ALL: [PodKey; 17] = [
         PodKey::Cpu,
         PodKey::Memory,
         PodKey::HeapMb,
@@ -77,6 +88,10 @@ impl PodKey {
         PodKey::JvmOptions,
         PodKey::NodeAffinity,
         PodKey::ZoneSpread,
+        PodKey::CpuLimit,
+        PodKey::LogCollection,
+        PodKey::LivenessProbe,
+        PodKey::ReadinessProbe,
     ];
 
     /// Returns the key used in forms and API responses.
@@ -90,7 +105,7 @@ impl PodKey {
 
     pub const fn format(self) -> PodValueFormat {
         match self {
-            PodKey::Cpu | PodKey::Memory => PodValueFormat::Quantity,
+            PodKey::Cpu | PodKey::CpuLimit | PodKey::Memory => PodValueFormat::Quantity,
             PodKey::HeapMb => PodValueFormat::Mebibytes,
             PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => PodValueFormat::Pairs,
             PodKey::Tolerations => PodValueFormat::Taints,
@@ -100,11 +115,16 @@ impl PodKey {
             PodKey::JvmOptions => PodValueFormat::JvmOptions,
             PodKey::NodeAffinity => PodValueFormat::NodeRules,
             PodKey::ZoneSpread => PodValueFormat::OneOf(&["off", "preferred", "required"]),
+            PodKey::LogCollection => PodValueFormat::OneOf(&["both", "stdout", "files", "off"]),
+            PodKey::LivenessProbe | PodKey::ReadinessProbe => PodValueFormat::Probe,
         }
     }
 
     /// Returns whether the value consists of independent lines.
     pub const fn is_multiline(self) -> bool {
-        matches!(self.format(), PodValueFormat::Pairs | PodValueFormat::Taints | PodValueFormat::NodeRules | PodValueFormat::JvmOptions)
+        matches!(
+            self.format(),
+            PodValueFormat::Pairs | PodValueFormat::Taints | PodValueFormat::NodeRules | PodValueFormat::JvmOptions | PodValueFormat::Probe
+        )
     }
 }

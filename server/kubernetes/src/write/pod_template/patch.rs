@@ -9,7 +9,10 @@ use menagerie_model::action::{
 use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Map, Value, json};
 
-use super::read::{self, CONTAINER, JSON_LOG_OPTION, REQUIRED_AFFINITY, heap_var_name};
+use super::{
+    opensaola,
+    read::{self, CONTAINER, JSON_LOG_OPTION, REQUIRED_AFFINITY, heap_var_name},
+};
 use crate::flags::TOOL_OPTIONS_VAR;
 
 /// Builds a strategic merge patch for a StatefulSet, or a JSON merge patch for a custom resource.
@@ -30,6 +33,9 @@ pub(super) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> 
             set_path(&mut patch, &["spec", "template", "spec", "container", "env", TOOL_OPTIONS_VAR], json!(options));
         }
         expand_container(&mut patch);
+    }
+    if object.source == PodTemplateSource::OpenSaola {
+        changes.iter().for_each(|change| opensaola::add_to_patch(&mut patch, body, change));
     }
     patch
 }
@@ -69,7 +75,9 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
         }
         (PodTemplateSource::OpenSaola, PodKey::Cpu) => {
             let resource_path = |bound| to_path(&["spec", "necessary", "resource", "zookeeper", bound, "cpu"]);
-            vec![(resource_path("requests"), json!(after)), (resource_path("limits"), json!(cpu_limit(after)))]
+            let limit = opensaola::declared(&body["spec"]).remove(&PodKey::CpuLimit);
+            let limit = limit.filter(|limit| !PodKey::Cpu.may_exceed(Some(after), Some(limit))).unwrap_or_else(|| cpu_limit(after));
+            vec![(resource_path("requests"), json!(after)), (resource_path("limits"), json!(limit))]
         }
         (PodTemplateSource::OpenSaola, PodKey::Memory) => {
             let resource_path = |bound| to_path(&["spec", "necessary", "resource", "zookeeper", bound, "memory"]);
@@ -90,7 +98,9 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
         (_, PodKey::Tolerations) => vec![(under_root(&field_path(source, PodKey::Tolerations)), tolerations(source, after))],
         (_, PodKey::AntiAffinity) => vec![(under_root(&field_path(source, PodKey::AntiAffinity)), anti_affinity(object, body, after))],
         // Field validation rejects these.
-        (PodTemplateSource::Stackable, PodKey::HeapMb) | (_, PodKey::LogLevel | PodKey::NodeAffinity | PodKey::ZoneSpread) => Vec::new(),
+        (PodTemplateSource::Stackable, PodKey::HeapMb) | (_, PodKey::LogLevel | PodKey::ZoneSpread) => Vec::new(),
+        // `opensaola` writes these.
+        (_, PodKey::NodeAffinity | PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => Vec::new(),
         // They share a variable, which `tool_options` builds.
         (_, PodKey::LogFormat | PodKey::JvmOptions) => Vec::new(),
     }
@@ -165,7 +175,7 @@ pub(super) fn merge(tree: &mut Value, patch: Value) {
 }
 
 /// Sets the value at `path`, creating missing parents.
-fn set_path(tree: &mut Value, path: &[&str], value: Value) {
+pub(super) fn set_path(tree: &mut Value, path: &[&str], value: Value) {
     match path {
         [] => *tree = value,
         [key, rest @ ..] => {
@@ -220,7 +230,7 @@ fn tool_options(body: &Value, changes: &[PodChange]) -> Option<String> {
     Some(options.join(" "))
 }
 
-fn node_affinity(after: &str) -> Value {
+pub(super) fn node_affinity(after: &str) -> Value {
     let expression = |rule: NodeRule| json!({"key": rule.key, "operator": rule.operator, "values": rule.values});
     let expressions: Vec<Value> = after.lines().filter_map(NodeRule::parse).map(expression).collect();
     if expressions.is_empty() { Value::Null } else { json!({"nodeSelectorTerms": [{"matchExpressions": expressions}]}) }

@@ -147,13 +147,13 @@ pub(super) fn node_affinity(spec: &Value) -> Option<String> {
     Some(lines.join("\n"))
 }
 
-fn container(spec: &Value) -> &Value {
+pub(super) fn container(spec: &Value) -> &Value {
     let containers = spec["containers"].as_array();
     let named = containers.and_then(|containers| containers.iter().find(|container| container["name"] == CONTAINER));
     named.or_else(|| containers.and_then(|containers| containers.first())).unwrap_or(&Value::Null)
 }
 
-fn text(value: &Value) -> Option<String> {
+pub(super) fn text(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
 }
 

@@ -177,3 +177,44 @@ fn jvm_options_set_by_hand_are_hidden_and_kept() {
     let patch = patch_for(PodTemplateSource::StatefulSet, &set, &[(PodKey::LogFormat, "json")]);
     assert_eq!(patch["spec"]["template"]["spec"]["containers"][0]["env"][0]["value"], format!("{secret} {}", read::JSON_LOG_OPTION));
 }
+
+fn middleware() -> Value {
+    json!({"spec": {
+        "necessary": {"resource": {"zookeeper": {"requests": {"cpu": "1"}, "limits": {"cpu": "4"}}}},
+        "preActions": [{"name": "pre-zookeeper-affinity", "parameters": {"podAntiAffinity": "hard"}}],
+        "parameters": {"pod": {"env": [{"name": "TZ", "value": "UTC"}]}},
+    }})
+}
+
+#[test]
+fn opensaola_fields_that_share_a_list_keep_each_other_and_its_entries() {
+    let input = [
+        (PodKey::HeapMb, "200"),
+        (PodKey::JvmOptions, "-Xss512k"),
+        (PodKey::NodeAffinity, "pool in (a,b)"),
+        (PodKey::LogCollection, "files"),
+    ];
+    let mut body = middleware();
+    patch::merge(&mut body, patch_for(PodTemplateSource::OpenSaola, &middleware(), &input));
+    let values = read_values(PodTemplateSource::OpenSaola, &body);
+    assert!(input.iter().all(|(key, value)| values.contains(&(*key, (*value).into()))), "{values:?}");
+    assert_eq!(body["spec"]["preActions"][0]["parameters"]["podAntiAffinity"], "hard");
+    assert_eq!(body["spec"]["parameters"]["pod"]["env"][0]["value"], "UTC");
+}
+
+#[test]
+fn opensaola_cpu_limit_changes_only_on_request_or_to_fit() {
+    for (input, expected) in
+        [(&[(PodKey::Cpu, "2")][..], "4"), (&[(PodKey::Cpu, "6")], "6"), (&[(PodKey::Cpu, "2"), (PodKey::CpuLimit, "3")], "3")]
+    {
+        let patch = patch_for(PodTemplateSource::OpenSaola, &middleware(), input);
+        assert_eq!(patch["spec"]["necessary"]["resource"]["zookeeper"]["limits"]["cpu"], expected);
+    }
+}
+
+#[test]
+fn opensaola_options_set_by_hand_are_hidden_and_read_only() {
+    let spec = json!({"parameters": {"pod": {"env": [{"name": "SERVER_JVMFLAGS", "value": "-Dssl.password=hunter2"}]}}});
+    assert_eq!(opensaola::declared(&spec).get(&PodKey::JvmOptions), None);
+    assert_eq!(opensaola::read_only(&spec), [(PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions)]);
+}

@@ -1,0 +1,147 @@
+//! The pod fields that OpenSaola's package has parameters for, beyond those of pravega's `spec.pod`.
+//!
+//! Two of them belong to pre-actions, whose output OpenSaola merges over `spec.parameters`.
+
+use menagerie_model::action::pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodValues, ReadOnlyReason, is_tuning, pairs};
+use serde_json::{Value, json};
+
+use super::{
+    patch::{node_affinity, set_path},
+    read::{self, REQUIRED_AFFINITY},
+};
+
+/// Read by `zkServer.sh`. `JAVA_TOOL_OPTIONS` would also reach the JVMs that the image's probes and hooks start.
+const OPTIONS_VAR: &str = "SERVER_JVMFLAGS";
+const LOGGING_ACTION: &str = "pre-zookeeper-logging";
+const AFFINITY_ACTION: &str = "pre-zookeeper-affinity";
+/// For standard output and for files: the pre-action's parameter, and the variable that it sets for the log agent.
+const LOG_SWITCHES: [(&str, &str); 2] =
+    [("stdoutLogging", "aliyun_logs_middlewarestdout"), ("fileLogging", "aliyun_logs_middlewarelogstash")];
+const LOG_CHOICES: [(&str, [bool; 2]); 4] =
+    [("both", [true, true]), ("stdout", [true, false]), ("files", [false, true]), ("off", [false, false])];
+/// A rule that every node meets. It stands for no rule, because OpenSaola can't remove a field that was set at the creation.
+const ANY_NODE: &str = "!menagerie.dev/no-such-label";
+const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
+
+/// Returns the values that a `Middleware` with this `spec` declares.
+pub(super) fn declared(spec: &Value) -> PodValues {
+    let parameters = &spec["parameters"];
+    let logging = action_parameters(spec, LOGGING_ACTION);
+    let fields = [
+        (PodKey::CpuLimit, read::text(&spec["necessary"]["resource"]["zookeeper"]["limits"]["cpu"])),
+        (PodKey::JvmOptions, jvm_options(&parameters["pod"])),
+        (PodKey::NodeAffinity, declared_affinity(spec)),
+        (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(parameter, _)| logging[parameter] != false))),
+    ];
+    to_values(fields, &parameters["probes"])
+}
+
+/// Returns the values that a pod with this `spec` has.
+pub(super) fn running(spec: &Value) -> PodValues {
+    let container = read::container(spec);
+    let fields = [
+        (PodKey::CpuLimit, read::text(&container["resources"]["limits"]["cpu"])),
+        (PodKey::JvmOptions, jvm_options(container)),
+        (PodKey::NodeAffinity, read::node_affinity(spec)),
+        (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(_, variable)| !named(&container["env"], variable).is_null()))),
+    ];
+    to_values(fields, container)
+}
+
+/// Returns the fields whose declared value a form can't show.
+pub(super) fn read_only(spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
+    let options = jvm_options(&spec["parameters"]["pod"]).is_none().then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
+    let affinity = declared_affinity(spec).is_none().then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
+    options.into_iter().chain(affinity).collect()
+}
+
+/// Adds a change of one of these fields to a merge patch for `body`.
+pub(super) fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
+    let after = change.after.as_deref().unwrap_or_default();
+    match change.key {
+        PodKey::CpuLimit => set_path(patch, &["spec", "necessary", "resource", "zookeeper", "limits", "cpu"], json!(after)),
+        PodKey::JvmOptions => {
+            set_in_list(patch, body, &["spec", "parameters", "pod", "env"], OPTIONS_VAR, &["value"], json!(after.replace('\n', " ")));
+        }
+        PodKey::NodeAffinity => {
+            let terms = node_affinity(if after.is_empty() { ANY_NODE } else { after });
+            if has_required_affinity(&body["spec"]["parameters"]["pod"]) {
+                set_path(patch, &["spec", "parameters", "pod", "affinity", "nodeAffinity", REQUIRED_AFFINITY], Value::Null);
+            }
+            set_in_list(patch, body, &["spec", "preActions"], AFFINITY_ACTION, &["parameters", "nodeAffinity", REQUIRED_AFFINITY], terms);
+        }
+        PodKey::LogCollection => {
+            let switches = LOG_CHOICES.into_iter().filter(|(choice, _)| *choice == after).flat_map(|(_, switches)| switches);
+            for ((parameter, _), is_on) in LOG_SWITCHES.into_iter().zip(switches) {
+                set_in_list(patch, body, &["spec", "preActions"], LOGGING_ACTION, &["parameters", parameter], json!(is_on));
+            }
+        }
+        PodKey::LivenessProbe | PodKey::ReadinessProbe => {
+            for (name, value) in pairs(after) {
+                set_path(patch, &["spec", "parameters", "probes", change.key.key(), name], json!(value.parse::<u32>().ok()));
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Sets a field of the entry with this name. A merge patch replaces a list, so the other entries are repeated.
+fn set_in_list(patch: &mut Value, body: &Value, list: &[&str], name: &str, field: &[&str], value: Value) {
+    let entries_in = |root: &Value| list.iter().fold(root, |value, key| &value[*key]).as_array().cloned();
+    let mut entries = entries_in(patch).or_else(|| entries_in(body)).unwrap_or_default();
+    if entries.iter().all(|entry| entry["name"] != name) {
+        entries.push(json!({"name": name}));
+    }
+    for entry in entries.iter_mut().filter(|entry| entry["name"] == name) {
+        set_path(entry, field, value.clone());
+    }
+    set_path(patch, list, Value::Array(entries));
+}
+
+fn to_values(fields: [(PodKey, Option<String>); 4], probes: &Value) -> PodValues {
+    let set = fields.into_iter().filter_map(|(key, value)| Some((key, value.filter(|value| !value.is_empty() && value != ANY_NODE)?)));
+    set.chain(PROBES.map(|key| (key, timings(&probes[key.key()])))).collect()
+}
+
+fn timings(probe: &Value) -> String {
+    let lines = PROBE_TIMINGS.map(|timing| {
+        let fallback = if probe.is_null() { timing.default } else { timing.if_unset };
+        format!("{}={}", timing.name, probe[timing.name].as_u64().filter(|value| *value > 0).unwrap_or(fallback.into()))
+    });
+    lines.join("\n")
+}
+
+/// Returns one option per line, or `None` if Menagerie wouldn't have written them. Such options may hold secrets.
+fn jvm_options(container: &Value) -> Option<String> {
+    let variable = named(&container["env"], OPTIONS_VAR);
+    let options: Vec<&str> = variable["value"].as_str().unwrap_or_default().split_whitespace().collect();
+    (variable["valueFrom"].is_null() && options.iter().all(|option| is_tuning(option))).then(|| options.join("\n"))
+}
+
+/// Returns `None` if both places have rules, because OpenSaola then mixes them by position.
+fn declared_affinity(spec: &Value) -> Option<String> {
+    let pod = &spec["parameters"]["pod"];
+    let from_action = json!({"affinity": action_parameters(spec, AFFINITY_ACTION)});
+    match (has_required_affinity(&from_action), has_required_affinity(pod)) {
+        (true, true) => None,
+        (true, false) => read::node_affinity(&from_action),
+        (false, _) => read::node_affinity(pod),
+    }
+}
+
+fn has_required_affinity(pod: &Value) -> bool {
+    !pod["affinity"]["nodeAffinity"][REQUIRED_AFFINITY].is_null()
+}
+
+fn log_collection(switches: [bool; 2]) -> Option<String> {
+    LOG_CHOICES.into_iter().find(|(_, other)| *other == switches).map(|(choice, _)| choice.to_owned())
+}
+
+fn action_parameters<'a>(spec: &'a Value, action: &str) -> &'a Value {
+    &named(&spec["preActions"], action)["parameters"]
+}
+
+/// Returns the last entry with this name, which is the one that counts among variables.
+fn named<'a>(list: &'a Value, name: &str) -> &'a Value {
+    list.as_array().and_then(|entries| entries.iter().rfind(|entry| entry["name"] == name)).unwrap_or(&Value::Null)
+}
