@@ -13,3 +13,6 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: {matchLabels: {app: "{{ .Globe.Name }}"}}
+  - name: nodes
+    when: nodeAffinity
+    copiesTo: [pod, affinity, nodeAffinity]

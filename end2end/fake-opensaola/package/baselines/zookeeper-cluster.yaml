@@ -6,7 +6,7 @@ metadata:
 spec:
   gvk: {group: zookeeper.pravega.io, version: v1beta1, kind: ZookeeperCluster}
   operatorBaseline: {name: zookeeper-operator-standard, gvkName: v1beta1}
-  preActions: [{name: pre-zookeeper-logging}, {name: pre-zookeeper-affinity}]
+  preActions: [{name: pre-zookeeper-logging, parameters: {stdoutLogging: true, fileLogging: true}}, {name: pre-zookeeper-affinity}]
   # Each describes a field of a form. The controller checks only that the key is there.
   necessary:
     repository: '{"type": "text", "label": "Registry and project", "required": true}'
@@ -42,6 +42,7 @@ spec:
     pod:
       labels: {middleware: zookeeper}
       serviceAccountName: default
+      env: [{name: TZ, value: Asia/Shanghai}]
       resources:
         requests: {cpu: "{{ .Necessary.resource.zookeeper.requests.cpu }}", memory: "{{ .Necessary.resource.zookeeper.requests.memory }}"}
         limits: {cpu: "{{ .Necessary.resource.zookeeper.limits.cpu }}", memory: "{{ .Necessary.resource.zookeeper.limits.memory }}"}

@@ -45,7 +45,7 @@ pub async fn cluster(platform: &Platform, middleware: &DynamicObject) -> Result<
     }
     let data = json!({"Globe": {"Name": middleware.name_any(), "Namespace": middleware.namespace()}, "Necessary": necessary});
     let declared = template::render(&parameters, &data).map_err(OperatorError::Message)?;
-    let spec = apply_pre_actions(&package, &baseline, &data, &declared)?;
+    let spec = apply_pre_actions(&package, &baseline, middleware, &data, declared)?;
 
     let kind = api::clusters();
     let mut annotations = baseline["metadata"]["annotations"].clone();
@@ -58,16 +58,30 @@ pub async fn cluster(platform: &Platform, middleware: &DynamicObject) -> Result<
         "spec": spec}))
 }
 
-/// Builds the spec from the values that the baseline's pre-actions always add, overridden by the declared ones.
-fn apply_pre_actions(package: &Package, baseline: &Value, data: &Value, declared: &Value) -> Result<Value, OperatorError> {
-    let mut spec = json!({});
-    for action in baseline["spec"]["preActions"].as_array().into_iter().flatten() {
-        let action = package.find("MiddlewareActionBaseline", action["name"].as_str().unwrap_or_default())?;
-        for step in action["spec"]["steps"].as_array().into_iter().flatten() {
-            deep_merge(&mut spec, &template::render(&step["adds"], data).map_err(OperatorError::Message)?);
+/// Merges the output of the baseline's pre-actions over the declared spec. The `Middleware` can override their parameters.
+fn apply_pre_actions(
+    package: &Package,
+    baseline: &Value,
+    middleware: &DynamicObject,
+    data: &Value,
+    mut spec: Value,
+) -> Result<Value, OperatorError> {
+    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    for mut call in list(&baseline["spec"]["preActions"]) {
+        if let Some(declared) = list(&middleware.data["spec"]["preActions"]).iter().find(|declared| declared["name"] == call["name"]) {
+            deep_merge(&mut call, declared);
+        }
+        let action = package.find("MiddlewareActionBaseline", call["name"].as_str().unwrap_or_default())?;
+        for step in list(&action["spec"]["steps"]) {
+            let parameter = step["when"].as_str().map_or(json!(true), |name| call["parameters"][name].clone());
+            let output = match step["copiesTo"].as_array() {
+                _ if [Value::Null, json!(false), json!({})].contains(&parameter) => continue,
+                Some(path) => path.iter().filter_map(Value::as_str).rev().fold(parameter, |value, key| json!({key: value})),
+                None => template::render(&step["adds"], data).map_err(OperatorError::Message)?,
+            };
+            deep_merge(&mut spec, &output);
         }
     }
-    deep_merge(&mut spec, declared);
     Ok(spec)
 }
 
