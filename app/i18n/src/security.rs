@@ -31,4 +31,12 @@ pub struct SecurityMessages {
     pub rotate: &'static str,
     pub retire: &'static str,
     pub remove: &'static str,
+    /// Takes the user of OpenSaola's package.
+    pub platform_user: fn(&str) -> String,
+    /// Says whether the members accept its password.
+    pub platform_login: fn(Option<bool>) -> &'static str,
+    pub default_password: &'static str,
+    pub read_password: &'static str,
+    pub use_password: &'static str,
+    pub unfinished_rotation: &'static str,
 }

@@ -2,6 +2,7 @@
 //! secrets.
 
 mod fields;
+mod platform;
 mod tables;
 
 use leptos::prelude::*;
@@ -74,9 +75,19 @@ fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
         Some(fact) => Some(erased(view! { <Note shape=Shape::Warn title=(plan_text.guard)(fact) detail=(plan_text.guard_note)(fact)/> })),
         None => overview.is_unfinished.then(|| {
             let action = move || view! { <a class="btn s" href=finish.clone()>{text.finish}</a> };
-            erased(view! { <Note shape=Shape::Warn title=text.unfinished detail=text.unfinished_note action/> })
+            let detail = if overview.platform.is_some() { text.unfinished_rotation } else { text.unfinished_note };
+            erased(view! { <Note shape=Shape::Warn title=text.unfinished detail action/> })
         }),
     };
+    let heading = erased(view! {
+        <h2 class="page-title">{(plan_text.action_title)(ACTION)}</h2>
+        <FormErrorNote error=form_error/>
+        <ErrorSummary errors=errors.clone()/>
+        {notice}
+    });
+    if let Some(login) = &overview.platform {
+        return erased((heading, platform::user(&name, login)));
+    }
     let values = with_current_values(form, &overview.security);
     let input = |key: SecurityField, value: &str| field(key, value, &errors, false);
     let encryption = vec![
@@ -94,10 +105,7 @@ fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
     let clients = overview.plaintext_clients.as_ref().map(|clients| tables::plaintext_clients(&name, clients));
     let users = tables::users(&name, &overview.security);
     erased(view! {
-        <h2 class="page-title">{(plan_text.action_title)(ACTION)}</h2>
-        <FormErrorNote error=form_error/>
-        <ErrorSummary errors/>
-        {notice}
+        {heading}
         <form class="stack gap" method="get" action=routes::action(&name, ACTION).to_string()>
             <input type="hidden" name="review" value="yes"/>
             <Panel id="encryption" title=text.encryption>

@@ -66,7 +66,7 @@ pub use platform::PackageStatus;
 pub use preflight::PreflightRequest;
 pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
 pub use write::{
-    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, ImageTarget, LeaseHolder, LeaseState, LiveImage,
-    LiveOperator, LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest,
+    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, ImageTarget, LeaseHolder, LeaseState, LiveImage, LiveLogin,
+    LiveOperator, LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest, Rotation,
     StopCommand, StopTarget, WriteError, lease_name,
 };

@@ -12,6 +12,7 @@ mod network_policy;
 mod operator;
 mod owner;
 mod package;
+mod password;
 mod pod_template;
 mod recreate;
 mod repair;
@@ -41,6 +42,7 @@ pub use lease::{LeaseHolder, LeaseState, lease_name};
 pub use operator::LiveOperator;
 pub use owner::LiveSize;
 pub use package::LivePackage;
+pub use password::{LiveLogin, Rotation};
 pub use pod_template::LivePodTemplate;
 pub(crate) use pod_template::{
     apply_pod_changes, declared_values as declared_pod_values, is_effective as is_template_effective,

@@ -1,5 +1,7 @@
 //! Shows and changes an ensemble's TLS and SASL, and renews the certificates of Menagerie's CA.
 
+mod platform;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -44,7 +46,10 @@ impl Services {
     /// Returns the configuration without any secret, and who still connects in plaintext.
     pub async fn security_overview(&self, cx: &RequestContext, name: &EnsembleName) -> Result<SecurityOverview> {
         cx.authorize(Verb::View, name)?;
-        let (_, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.ensemble_state(name)?;
+        if security::platform::applies(&status) {
+            return Box::pin(self.platform_overview(name)).await;
+        }
         let Some(state) = &observed.startup.security else { return Ok(SecurityOverview::default()) };
         let mut overview =
             SecurityOverview { security: state.template.completed(), is_unfinished: state.is_unfinished(), ..SecurityOverview::default() };
@@ -80,7 +85,7 @@ impl Services {
 
     fn security_blocker(&self, name: &EnsembleName) -> Result<Option<GuardFact>> {
         let unsupported = || GuardFact::Security(SecurityFact::Unsupported);
-        Ok(if security::is_supported(&*self.status_of(name)?) { self.form_blocker(name, ACTION) } else { Some(unsupported()) })
+        Ok(if security::is_offered(&*self.status_of(name)?) { self.form_blocker(name, ACTION) } else { Some(unsupported()) })
     }
 
     /// Renews the certificate that Menagerie's CA has issued to the members, if it is due at `at`. Returns whether it did.

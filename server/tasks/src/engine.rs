@@ -19,6 +19,7 @@ mod margin;
 mod observers;
 mod operator_scale;
 mod outcome;
+mod password;
 mod pods;
 mod preflight;
 mod recreate;

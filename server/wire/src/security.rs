@@ -30,6 +30,24 @@ pub struct Security {
     pub passwords: Vec<Password>,
     /// Whether some members lack these values. A change without fields brings them to all.
     pub unfinished: bool,
+    /// Present if OpenSaola runs the ensemble.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub platform_user: Option<PlatformUser>,
+}
+
+/// The SASL user of OpenSaola's package. To replace its password, rotate `super`.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"user": "super", "middleware": "zk-orders", "defaultPassword": false, "accepted": true}))]
+pub struct PlatformUser {
+    pub user: String,
+    /// The object that has the password, in `spec.parameters.sasl.password`.
+    pub middleware: String,
+    /// Whether the password is the package's public default.
+    pub default_password: bool,
+    /// Whether a member accepted it just now. Null if none answered.
+    pub accepted: Option<bool>,
 }
 
 /// Where one password is.
@@ -68,8 +86,14 @@ impl Security {
                 .and_then(|clients| clients.sessions.into_iter().map(|session| session.uses_tls.map(|_| session.address)).collect()),
             member_sasl: security.member_sasl != Enforcement::Off,
             require_sasl: security.requires_sasl,
-            passwords: users.flat_map(passwords_of).collect(),
+            passwords: users.filter(|_| overview.platform.is_none()).flat_map(passwords_of).collect(),
             unfinished: overview.is_unfinished,
+            platform_user: overview.platform.map(|login| PlatformUser {
+                user: login.user,
+                middleware: login.middleware,
+                default_password: login.is_default,
+                accepted: login.is_accepted,
+            }),
         }
     }
 }

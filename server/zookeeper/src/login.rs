@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::time::timeout;
 
-use super::session::{Host, Hosts};
+use super::session::{Host, Hosts, SaslLogin};
 
 /// The time allowed per member to open a session and query its identities.
 const LOGIN_TIMEOUT: Duration = Duration::from_secs(3);
@@ -24,6 +24,18 @@ pub async fn is_super_password(hosts: &Hosts, password: &str) -> Option<bool> {
 pub async fn is_served(host: &Host) -> Option<bool> {
     let request = async { host.connector().with_fail_eagerly().connect(&host.address.to_string()).await?.get_config().await };
     timeout(LOGIN_TIMEOUT, request).await.ok().map(|response| response.is_ok())
+}
+
+/// Returns whether the member gives this login a SASL identity (ZooKeeper 3.7 and later). `None` if that can't be told.
+pub async fn accepts_sasl(host: &Host, login: &SaslLogin) -> Option<bool> {
+    let connector = Host { sasl: Some(login.clone()), ..host.clone() }.connector().with_fail_eagerly();
+    let request = async { connector.connect(&host.address.to_string()).await?.list_auth_users().await };
+    match timeout(LOGIN_TIMEOUT, request).await.ok()? {
+        Ok(users) => Some(users.iter().any(|user| user.scheme() == "sasl")),
+        Err(zookeeper_client::Error::AuthFailed) => Some(false),
+        // A refusal can look like a lost connection, so a session without the login must work.
+        Err(_) => is_served(host).await?.then_some(false),
+    }
 }
 
 async fn try_login(host: &Host, password: &str) -> Result<bool, zookeeper_client::Error> {

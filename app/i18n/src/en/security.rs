@@ -54,6 +54,18 @@ pub const SECURITY: SecurityMessages = SecurityMessages {
     rotate: "Rotate",
     retire: "Retire old password",
     remove: "Remove",
+    platform_user: |user| format!("SASL user {user}"),
+    platform_login: |is_accepted| match is_accepted {
+        Some(true) => "A member has just accepted the password in the Middleware.",
+        Some(false) => {
+            "A member has just refused the password in the Middleware. Only the operator that comes with the package sets up SASL."
+        }
+        None => "No member answered, so it is unknown whether the password in the Middleware works.",
+    },
+    default_password: "The password is the package's public default.",
+    read_password: "Menagerie never shows a password. To read it:",
+    use_password: "To have Menagerie sign in as this user, add a super-user credential for exactly this ensemble under Access.",
+    unfinished_rotation: "If a member serves with the new password, the others get it too. Otherwise the previous one is restored.",
 };
 
 pub const fn label(field: SecurityField) -> &'static str {
@@ -74,6 +86,9 @@ pub fn step(step: &SecurityStep) -> String {
     match step {
         SecurityStep::BeginRound { number, of, .. } => format!("Round {number} of {of}: write the pod template"),
         SecurityStep::CleanUp { .. } => "Delete unused passwords and certificates".into(),
+        SecurityStep::WritePassword { restores: false } => "Write the new password to the Middleware".into(),
+        SecurityStep::WritePassword { restores: true } => "Restore the previous password in the Middleware".into(),
+        SecurityStep::EndRotation => "Delete the Secret with both passwords".into(),
     }
 }
 
@@ -83,6 +98,10 @@ pub const fn step_note(step: &SecurityStep) -> &'static str {
             "Creates the passwords and certificates that it needs. Old and new members can connect to each other."
         }
         SecurityStep::CleanUp { .. } => "Only objects created by Menagerie.",
+        SecurityStep::WritePassword { .. } => {
+            "The operator may replace the pods itself. Members that then accept the password aren't restarted."
+        }
+        SecurityStep::EndRotation => "Once every member has accepted a login.",
     }
 }
 
@@ -117,6 +136,11 @@ pub fn guard(fact: &SecurityFact) -> String {
             CertificateProblem::WrongUsage => format!("The certificate in the Secret {secret} isn't for both servers and clients."),
         },
         SecurityFact::NamesMissing { names } => format!("The certificate doesn't name {}.", names.join(" or ")),
+        SecurityFact::PlatformOnly => "OpenSaola's package has a parameter only for the password of its one user.".into(),
+        SecurityFact::PasswordNotAccepted { pods } => format!("The password in the Middleware wasn't accepted by {}.", pods.join(", ")),
+        SecurityFact::NoOverlap => "The old password stops working on each member as it restarts.".into(),
+        SecurityFact::RestoresPassword => "No member serves with the new password, so the previous one is restored.".into(),
+        SecurityFact::FinishRotationFirst => "An earlier rotation is unfinished.".into(),
     }
 }
 
@@ -142,6 +166,16 @@ pub const fn guard_note(fact: &SecurityFact) -> &'static str {
         }
         SecurityFact::Certificate { .. } => "It needs X.509 v3 certificates and an unencrypted RSA or ECDSA key, all as PEM.",
         SecurityFact::NamesMissing { .. } => "Clients that check host names must connect by a name that it has.",
+        SecurityFact::PlatformOnly => {
+            "TLS, further users and two valid passwords at once would need changes to the platform's closed operator."
+        }
+        SecurityFact::PasswordNotAccepted { .. } => {
+            "Only the operator that comes with the package sets up SASL. If the password was changed by hand, restart the members first."
+        }
+        SecurityFact::NoOverlap => {
+            "The package has only one password. Clients that sign in as this user can lose their sessions, and need the new one."
+        }
+        SecurityFact::FinishRotationFirst => "Finish it on the Security page, or with a change that has no fields.",
         _ => "",
     }
 }

@@ -50,6 +50,16 @@ pub const SECURITY: SecurityMessages = SecurityMessages {
     rotate: "轮换",
     retire: "停用旧密码",
     remove: "删除",
+    platform_user: |user| format!("SASL 用户 {user}"),
+    platform_login: |is_accepted| match is_accepted {
+        Some(true) => "一个成员刚刚接受了 Middleware 中的密码。",
+        Some(false) => "一个成员刚刚拒绝了 Middleware 中的密码。只有软件包自带的 Operator 才会配置 SASL。",
+        None => "没有成员响应，因此无法确定 Middleware 中的密码是否有效。",
+    },
+    default_password: "该密码是软件包公开的默认值。",
+    read_password: "Menagerie 从不显示密码。读取方法：",
+    use_password: "如需让 Menagerie 以该用户登录，请添加一个范围恰为此集群的超级用户凭据。",
+    unfinished_rotation: "如果已有成员使用新密码提供服务，其余成员也会改用新密码；否则将恢复原密码。",
 };
 
 pub const fn label(field: SecurityField) -> &'static str {
@@ -70,6 +80,9 @@ pub fn step(step: &SecurityStep) -> String {
     match step {
         SecurityStep::BeginRound { number, of, .. } => format!("第 {number} 轮，共 {of} 轮：写入 Pod 模板"),
         SecurityStep::CleanUp { .. } => "删除不再使用的密码和证书".into(),
+        SecurityStep::WritePassword { restores: false } => "把新密码写入 Middleware".into(),
+        SecurityStep::WritePassword { restores: true } => "在 Middleware 中恢复原密码".into(),
+        SecurityStep::EndRotation => "删除保存新旧密码的 Secret".into(),
     }
 }
 
@@ -77,12 +90,19 @@ pub const fn step_note(step: &SecurityStep) -> &'static str {
     match step {
         SecurityStep::BeginRound { .. } => "创建所需的密码和证书。新旧成员可以互相连接。",
         SecurityStep::CleanUp { .. } => "仅限 Menagerie 创建的对象。",
+        SecurityStep::WritePassword { .. } => "Operator 可能自行替换 Pod。此后已接受该密码的成员不会再重启。",
+        SecurityStep::EndRotation => "在每个成员都接受登录之后。",
     }
 }
 
 pub fn guard(fact: &SecurityFact) -> String {
     match fact {
         SecurityFact::Unsupported => "Menagerie 只为自己管理的集群配置 TLS 和 SASL。".into(),
+        SecurityFact::PlatformOnly => "OpenSaola 的软件包只为其唯一用户的密码提供了参数。".into(),
+        SecurityFact::PasswordNotAccepted { pods } => format!("{} 没有接受 Middleware 中的密码。", pods.join("、")),
+        SecurityFact::NoOverlap => "每个成员重启后，旧密码即在该成员上失效。".into(),
+        SecurityFact::RestoresPassword => "没有成员使用新密码提供服务，因此将恢复原密码。".into(),
+        SecurityFact::FinishRotationFirst => "上一次轮换尚未完成。".into(),
         SecurityFact::Unreadable => "无法读取注解 menagerie.dev/security。".into(),
         SecurityFact::NoChange => "没有变更。".into(),
         SecurityFact::Rounds { count } => format!("此变更需要 {count} 轮重启。"),
@@ -136,6 +156,10 @@ pub const fn guard_note(fact: &SecurityFact) -> &'static str {
         }
         SecurityFact::Certificate { .. } => "需要 X.509 v3 证书和未加密的 RSA 或 ECDSA 私钥，均为 PEM 格式。",
         SecurityFact::NamesMissing { .. } => "校验主机名的客户端必须使用证书中包含的名称连接。",
+        SecurityFact::PlatformOnly => "TLS、更多用户以及新旧密码并存，都需要修改平台的闭源 Operator。",
+        SecurityFact::PasswordNotAccepted { .. } => "只有软件包自带的 Operator 才会配置 SASL。如果手动改过密码，请先重启成员。",
+        SecurityFact::NoOverlap => "软件包只有一个密码。以该用户登录的客户端可能丢失会话，并且需要改用新密码。",
+        SecurityFact::FinishRotationFirst => "请在“安全”页面完成它，或提交一个不带任何字段的更改。",
         _ => "",
     }
 }

@@ -104,6 +104,10 @@ pub enum SecurityStep {
     BeginRound { number: u8, of: u8, from: Box<Security>, to: Box<Security> },
     /// Delete the passwords and certificates that only these configurations use.
     CleanUp { earlier: Vec<Security> },
+    /// Keep the old and a new password in a Secret, write one of them to the `Middleware`, and wait for what its operator does.
+    WritePassword { restores: bool },
+    /// Delete that Secret.
+    EndRotation,
 }
 
 /// The result of one guard of a change to TLS or SASL.
@@ -160,6 +164,17 @@ pub enum SecurityFact {
     NamesMissing {
         names: Vec<String>,
     },
+    /// OpenSaola's package has a parameter for one user's password, and for nothing else.
+    PlatformOnly,
+    /// These members didn't accept the password in the `Middleware`, so a new one couldn't be verified.
+    PasswordNotAccepted {
+        pods: Vec<String>,
+    },
+    /// Each member accepts only one password at a time.
+    NoOverlap,
+    /// No member serves with the password of an unfinished rotation, so the previous one is restored.
+    RestoresPassword,
+    FinishRotationFirst,
 }
 
 /// Why members couldn't use the certificate in a Secret.
@@ -200,6 +215,20 @@ pub struct SecurityOverview {
     pub certificate_expires_at: Option<Timestamp>,
     /// The sessions on the plaintext port. `None` unless it is open beside the TLS port, and the viewer may list clients.
     pub plaintext_clients: Option<Clients>,
+    /// `None` unless OpenSaola runs the ensemble.
+    #[serde(default)]
+    pub platform: Option<PlatformLogin>,
+}
+
+/// The SASL user that a `Middleware` declares.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlatformLogin {
+    pub middleware: String,
+    pub user: String,
+    /// Whether the password is the package's public default.
+    pub is_default: bool,
+    /// Whether a member accepted the password just now. `None` if none answered.
+    pub is_accepted: Option<bool>,
 }
 
 #[cfg(test)]

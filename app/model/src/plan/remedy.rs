@@ -137,6 +137,7 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
             action(ActionKind::Restart)
         }
         Finding::Stopped { .. } | Finding::Owner { problem: OperatorProblem::Stopped { .. }, .. } => action(ActionKind::Start),
+        Finding::Owner { problem: OperatorProblem::DefaultPassword { grants_access: Some(true), .. }, .. } => action(ActionKind::Security),
         Finding::Owner { problem: OperatorProblem::DeletionHangs { .. }, .. } => action(ActionKind::Delete),
         _ => version::fixes(cx, finding, versions).into_iter().map(|offer| Remedy::UpgradeTo(offer.version)).collect(),
     }

@@ -2,6 +2,8 @@
 //!
 //! The plan starts from what the template and the pods have, so it also finishes or reverses an interrupted change.
 
+pub mod platform;
+
 use std::collections::BTreeSet;
 
 use super::{
@@ -26,10 +28,17 @@ const WRITE_S: u16 = 2;
 pub struct SecurityInputs {
     pub facts: Vec<SecurityFact>,
     pub dry_run: Option<Guard>,
+    pub password: platform::PasswordState,
     /// For each round, the title and diff of every object that it writes.
     pub writes: Vec<Vec<(String, Vec<DiffLine>)>>,
 }
 
+/// Returns whether the action can change anything for such an ensemble.
+pub fn is_offered(status: &EnsembleStatus) -> bool {
+    is_supported(status) || platform::applies(status)
+}
+
+/// Returns whether Menagerie sets up TLS and SASL itself.
 pub fn is_supported(status: &EnsembleStatus) -> bool {
     (status.driver, status.scaling) == (DriverKind::StatefulSet, ScalingMethod::Menagerie)
 }
@@ -44,6 +53,9 @@ pub fn current_state(status: &EnsembleStatus, observed: Option<&SecurityState>) 
 }
 
 pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInputs) -> Plan {
+    if platform::applies(cx.status) {
+        return platform::plan(cx, change, inputs);
+    }
     let mut guards = preconditions(cx);
     let mut sim = QuorumSimulation::new(cx);
     let state = current_state(cx.status, cx.security);
@@ -68,7 +80,7 @@ pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInpu
 
 /// Returns what blocks a change at any step.
 pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
-    Guard::first_blocker(preconditions(cx))
+    Guard::first_blocker(if platform::applies(cx.status) { platform::preconditions(cx, true) } else { preconditions(cx) })
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
@@ -148,6 +160,8 @@ pub fn guard(fact: SecurityFact) -> Guard {
         | SecurityFact::AuthorityChanges
         | SecurityFact::SharedAuthority
         | SecurityFact::ForeignPolicy
+        | SecurityFact::NoOverlap
+        | SecurityFact::RestoresPassword
         | SecurityFact::NamesMissing { .. } => Guard::warns,
         _ => Guard::blocks,
     };

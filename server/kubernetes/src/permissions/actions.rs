@@ -213,6 +213,16 @@ const SECURITY: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
+/// Keeps both passwords in a Secret, writes the new one, and recreates the pods one at a time.
+const SECURITY_OPEN_SAOLA: &[Permission] = &[
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+    Permission::new("get", "", "secrets"),
+    Permission::new("create", "", "secrets"),
+    Permission::new("delete", "", "secrets"),
+    Permission::new("delete", "", "pods"),
+];
+
 /// Restores the previous tag, fixes the resource's status, and replaces the pod that can't start.
 const REPAIR_PRAVEGA: &[Permission] = &[
     Permission::new("get", PRAVEGA, "zookeeperclusters"),
@@ -343,6 +353,7 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Adopt | ActionKind::UndoAdoption, DriverKind::StatefulSet) => ADOPT,
         (ActionKind::Adopt | ActionKind::UndoAdoption, _) => &[],
         (ActionKind::Security, DriverKind::StatefulSet) => SECURITY,
+        (ActionKind::Security, DriverKind::OpenSaola) => SECURITY_OPEN_SAOLA,
         (ActionKind::Security, _) => &[],
         (ActionKind::Stop | ActionKind::Start, DriverKind::StatefulSet) => STOP,
         (ActionKind::Stop | ActionKind::Start, DriverKind::Stackable) => SCALE_STACKABLE,

@@ -30,7 +30,7 @@ impl Services {
         let is_listed = |action: &ActionKind| match action {
             ActionKind::Repair => plan::repair::is_needed(&context),
             ActionKind::Adopt => plan::adopt::is_adoptable(status),
-            ActionKind::Security => plan::security::is_supported(status),
+            ActionKind::Security => plan::security::is_offered(status),
             ActionKind::UndoAdoption => plan::adopt::can_undo(&context),
             ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),

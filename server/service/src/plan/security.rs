@@ -18,6 +18,9 @@ use crate::Services;
 impl Services {
     pub(super) async fn security_inputs(&self, name: &EnsembleName, change: &SecurityChange) -> Result<SecurityInputs> {
         let (status, observed) = self.ensemble_state(name)?;
+        if security::platform::applies(&status) {
+            return Box::pin(self.platform_inputs(name)).await;
+        }
         let state = security::current_state(&status, observed.startup.security.as_deref());
         let Some(target) = change.apply_to(&state.template).ok().filter(|_| security::is_supported(&status)) else {
             return Ok(SecurityInputs::default());
@@ -43,7 +46,7 @@ impl Services {
             };
             dry_run = Some(dry_run_guard(result.await));
         }
-        Ok(SecurityInputs { facts, dry_run, writes: live.writes(&state, &rounds) })
+        Ok(SecurityInputs { facts, dry_run, writes: live.writes(&state, &rounds), ..SecurityInputs::default() })
     }
 
     /// Returns what speaks against the members' certificates coming from this source.

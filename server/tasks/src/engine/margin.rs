@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use menagerie_model::{
     Member, MemberState, MyId,
+    action::security::SecurityStep,
     ensemble::member::PodFacts,
     operation::FailureReason,
     plan,
@@ -52,7 +53,9 @@ impl ToleratedOutage {
                 ToleratedOutage::One(*myid)
             }
             Step::RestoreImage { .. } | Step::ClearUpgrade { .. } | Step::AwaitRollout { .. } => ToleratedOutage::AnyOne,
-            Step::AwaitPods { .. } | Step::WritePodTemplate { .. } => ToleratedOutage::AnyOne,
+            Step::AwaitPods { .. } | Step::WritePodTemplate { .. } | Step::Security(SecurityStep::WritePassword { .. }) => {
+                ToleratedOutage::AnyOne
+            }
             // The restart can't be held back any more, so pausing would protect no voter.
             Step::TriggerRestart { .. } | Step::AwaitRestart { .. } => ToleratedOutage::All,
             _ => ToleratedOutage::NoVoter,

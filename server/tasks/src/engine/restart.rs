@@ -14,7 +14,7 @@ use super::{
     conditions::{self, ExpectedVoters},
     data_loss, deployment, eviction,
     halt::Halt,
-    last_known_good, pods, preflight,
+    last_known_good, password, pods, preflight,
     run::Run,
     security,
     snapshot::{Snapshot, serving_srvr},
@@ -89,7 +89,7 @@ async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option
     if run.plan.intent.action().is_adoption() {
         return adopt::uid_to_remove(run, pod).await;
     }
-    if matches!(run.plan.intent, Intent::Security(_)) {
+    if matches!(run.plan.intent, Intent::Security(_)) && !password::is_rotation(run) {
         return security::uid_to_remove(run, pod).await;
     }
     loop {

@@ -15,7 +15,7 @@ use super::{
     conditions::check,
     guard::{self, Target},
     halt::Halt,
-    last_known_good,
+    last_known_good, password,
     run::Run,
     snapshot::Snapshot,
 };
@@ -24,6 +24,8 @@ pub(super) async fn run_step(run: &mut Run<'_>, step: &SecurityStep) -> Result<(
     match step {
         SecurityStep::BeginRound { from, to, .. } => begin_round(run, from, to).await,
         SecurityStep::CleanUp { earlier } => clean_up(run, earlier).await,
+        SecurityStep::WritePassword { restores } => password::write(run, *restores).await,
+        SecurityStep::EndRotation => password::end(run).await,
     }
 }
 
@@ -103,6 +105,9 @@ pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option
 
 /// Waits until the restarted member serves and refuses clients as the round says. Does nothing in other operations.
 pub(super) async fn verify_member(run: &mut Run<'_>, pod: &str) -> Result<(), Halt> {
+    if password::is_rotation(run) {
+        return password::await_logins(run, &[pod.to_owned()]).await;
+    }
     let Some((from, to)) = current_round(run).map(|(from, to)| (from.clone(), to.clone())) else { return Ok(()) };
     let mut earlier_checks = run.progress.steps[run.step_index].checks.clone();
     earlier_checks.retain(|check| check.condition != Condition::AccessVerified);

@@ -2,7 +2,7 @@
 
 use super::{
     super::{
-        GuardFact, Plan, RestartBy, Step,
+        GuardFact, Plan, PlanContext, RestartBy, Step,
         adopt::{self, AdoptionInputs, PlannedConversion},
         configure::{self, deployed::DeployedInputs},
         example::Example,
@@ -14,13 +14,14 @@ use super::{
     world::Owner,
 };
 use crate::{
-    MyId,
+    EnsembleStatus, MyId,
     action::{
         adoption::{AdoptionStage, AdoptionStep},
         pod_template::{PodChange, PodKey},
         security::{SecurityChange, SecurityStep},
         setting::{SettingChange, SettingKey},
     },
+    ensemble::driver::DriverKind,
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -44,6 +45,8 @@ pub enum Action {
     Security(Template),
     /// A setting that the user deploys, with a template that works or doesn't.
     Deploy(Template),
+    /// A new password in a `Middleware`, whose operator leaves the restarts to Menagerie.
+    RotatePassword,
 }
 
 /// A plan step, reduced to what it changes or waits for.
@@ -79,7 +82,7 @@ impl Action {
         let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= max_servers).map(Self::Scale);
         let members = (1..=max_servers as MyId).flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
         let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
-        let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start];
+        let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start, Self::RotatePassword];
         let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
         let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
         let deployments = [Self::Deploy(Template::New), Self::Deploy(Template::Bad)];
@@ -106,6 +109,9 @@ impl Action {
                 let is_reverted = cx.adoption.is_some_and(|adoption| adoption.stage == AdoptionStage::Undoing);
                 adopt::plan(&cx, &AdoptionInputs { conversion, is_reverted, has_second_round: true, ..AdoptionInputs::default() })
             }
+            Self::RotatePassword => {
+                under_opensaola(example, |cx| security::plan(cx, &security::platform::rotation(), &SecurityInputs::default()))
+            }
             Self::Deploy(_) => {
                 let changes = [SettingChange { key: SettingKey::SnapCount, before: None, after: Some("500".into()) }];
                 configure::deployed::plan(&example.context(), &changes, false, &Ok(DeployedInputs::default()))
@@ -125,6 +131,7 @@ impl Action {
             Self::Restart | Self::RestartByOwner | Self::RestartMember(_) => self.plan(example).blocker().cloned(),
             Self::Template(_) => pod_template::blocker(&cx),
             Self::Scale(to) | Self::Observers(to, _) => scale::blocker_for_size(&cx, to),
+            Self::RotatePassword => under_opensaola(example, security::blocker),
             Self::Deploy(_) => self.plan(example).blocker().cloned(),
             Self::Repair => repair::blocker(&cx),
             Self::Replace(myid) => replace::blocker(&cx, myid),
@@ -140,7 +147,9 @@ impl Action {
     pub fn effect(self, step: &Step) -> Option<Effect> {
         let all = |myid: &MyId, others: &[MyId]| [&[*myid], others].concat();
         Some(match step {
-            Step::Recheck | Step::Watch { .. } | Step::Security(SecurityStep::CleanUp { .. }) => return None,
+            Step::Recheck
+            | Step::Watch { .. }
+            | Step::Security(SecurityStep::CleanUp { .. } | SecurityStep::WritePassword { .. } | SecurityStep::EndRotation) => return None,
             Step::RestartMember { myid, .. } => Effect::Restart(*myid),
             Step::StartMember { myid, .. } => Effect::StartMember(*myid),
             Step::StopMember { myid, .. } => Effect::StopMember(*myid),
@@ -178,6 +187,12 @@ impl Action {
             other => unreachable!("no plan for these ensembles has {other:?}"),
         })
     }
+}
+
+/// OpenSaola's pods behave like pravega's, so they share a world.
+fn under_opensaola<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T) -> T {
+    let status = EnsembleStatus { driver: DriverKind::OpenSaola, ..example.status.clone() };
+    decide(&PlanContext { status: &status, ..example.context() })
 }
 
 fn ordinal(name: &str) -> usize {

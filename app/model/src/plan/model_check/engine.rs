@@ -81,7 +81,7 @@ impl Engine {
             && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
             && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
             && (self.changes_security || !matches!(action, Action::Security(_)))
-            && (self.waits_for_others || !matches!(action, Action::Deploy(_)))
+            && (self.waits_for_others || !matches!(action, Action::Deploy(_) | Action::RotatePassword))
             && (self.has_observers || !matches!(action, Action::Observers(..)))
     }
 

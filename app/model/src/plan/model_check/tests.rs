@@ -131,6 +131,14 @@ fn deployed_changes_are_safe_and_need_their_guards() {
 }
 
 #[test]
+fn password_rotation_is_safe_only_with_its_guards() {
+    let engine = Engine { waits_for_others: true, omits_action: |action| action != Action::RotatePassword, ..Engine::CORRECT };
+    let search = |engine| StateGraph::explore(World::new(Owner::Pravega, 3, 3), 1, engine).safety_violation();
+    assert_eq!(search(engine), None);
+    assert_eq!(search(Engine { ignores_guard: |_| true, ..engine }).map(|(violation, _)| violation), Some(Violation::QuorumLost));
+}
+
+#[test]
 fn observers_are_safe_with_scaling_stops_and_repairs() {
     // A plain scaling keeps the observers, and could then need more servers than the world has.
     let omits_action = |action| matches!(action, Action::Scale(_) | Action::RestartByOwner | Action::Template(Template::New));
