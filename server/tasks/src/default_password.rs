@@ -11,7 +11,10 @@ use std::{
 
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_kubernetes::DEFAULT_PASSWORD;
-use menagerie_model::{EnsembleName, ensemble::operator_problem::OperatorProblem};
+use menagerie_model::{
+    EnsembleName,
+    ensemble::{operator_problem::OperatorProblem, security::SUPER_USER},
+};
 use menagerie_service::Services;
 use menagerie_zookeeper::login;
 use tokio::time::sleep;
@@ -35,7 +38,9 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         let due: Vec<_> = services.state.all_observed().into_iter().filter(due).map(|observed| observed.name.clone()).collect();
         for name in due {
             let hosts = services.hosts_of(&name).await;
-            if let Some(grants_access) = login::is_super_password(&hosts, DEFAULT_PASSWORD).await {
+            let by_digest = login::is_super_password(&hosts, DEFAULT_PASSWORD).await;
+            let by_sasl = services.accepts_sasl(&name, SUPER_USER, &DEFAULT_PASSWORD.into()).await;
+            if let Some(grants_access) = by_digest.max(by_sasl) {
                 services.state.set_default_login_works(&name, grants_access, services.clock.now());
                 tried.insert(name, Instant::now());
             }

@@ -183,7 +183,9 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     scheme_hint: |scheme| match scheme {
         Scheme::Digest => "For digest entries in ACLs.",
         Scheme::Sasl => "For sasl entries in ACLs (DIGEST-MD5).",
-        Scheme::Super => "Bypasses ACLs. Its password stays in the ensemble's Secret.",
+        Scheme::Super => {
+            "Bypasses ACLs. Its password stays in the ensemble's Secret. With one OpenSaola ensemble as the scope: the SASL user in its Middleware."
+        }
         Scheme::Tls => "For the TLS port, and x509 entries in ACLs.",
     },
     remove_warning: "Backups and users lose what only this credential can read. A stored secret can't be recovered.",

@@ -183,7 +183,7 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     scheme_hint: |scheme| match scheme {
         Scheme::Digest => "用于 ACL 中的 digest 条目。",
         Scheme::Sasl => "用于 ACL 中的 sasl 条目（DIGEST-MD5）。",
-        Scheme::Super => "不受 ACL 限制。密码保留在集群的 Secret 中。",
+        Scheme::Super => "不受 ACL 限制。密码保留在集群的 Secret 中。范围为单个 OpenSaola 集群时，指其 Middleware 中的 SASL 用户。",
         Scheme::Tls => "用于 TLS 端口和 ACL 中的 x509 条目。",
     },
     remove_warning: "备份和用户将无法读取仅此凭据可读的内容。已保存的密码或私钥无法找回。",

@@ -5,21 +5,27 @@
 mod secured;
 mod tls;
 
+use std::time::Duration;
+
 use menagerie_core::context::RequestContext;
 use menagerie_kubernetes::{MemberEndpoint, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, Rights, Role, Scheme, Scope},
-    ensemble::release::parse_version,
+    ensemble::{driver::DriverKind, release::parse_version},
     znode::ZnodePath,
 };
 use menagerie_store::EncryptedCredential;
 use menagerie_zookeeper::session::{Host, Hosts, Session, SessionError, SessionParams, Sessions};
 use secrecy::SecretString;
+use tokio::time::timeout;
 use tracing::warn;
 
 use self::tls::TlsPolicy;
 use crate::Services;
+
+/// Leaves most of the time for opening a session to the session itself.
+const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A credential with its password.
 pub(super) type Login = (Credential, SecretString);
@@ -52,10 +58,9 @@ impl Services {
         extra: Option<&Login>,
     ) -> Result<Session, SessionError> {
         let usable = self.usable_credentials(name);
-        // The super-user's password is known only for ensembles that Menagerie created.
         let has_super = self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
-        let applies =
-            |credential: &Credential| credential.applies_to(rights, name, path) && (has_super || credential.scheme != Scheme::Super);
+        let is_known = |credential: &Credential| has_super || credential.scheme != Scheme::Super || self.is_platform_user(name, credential);
+        let applies = |credential: &Credential| credential.applies_to(rights, name, path) && is_known(credential);
         let mut selected: Vec<&EncryptedCredential> = usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
         // A session supports one SASL identity and one client certificate. Use those with the narrowest scope.
         for scheme in [Scheme::Sasl, Scheme::Tls] {
@@ -103,6 +108,11 @@ impl Services {
         let open = async || {
             let mut logins = self.logins(name, &selected).await;
             logins.extend(extra.cloned());
+            let platform_user =
+                selected.iter().map(|encrypted| &encrypted.credential).find(|credential| self.is_platform_user(name, credential));
+            if let Some(credential) = platform_user.filter(|_| logins.iter().all(|(other, _)| other.scheme != Scheme::Sasl)) {
+                logins.extend(Box::pin(self.login_of_middleware(name, credential)).await);
+            }
             SessionParams { hosts: self.hosts(name, &tls_policy).await, logins }
         };
         sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))
@@ -138,6 +148,7 @@ impl Services {
         for encrypted in selected {
             let credential = &encrypted.credential;
             let password = match credential.scheme {
+                Scheme::Super if self.is_platform_user(name, credential) => continue,
                 Scheme::Super => self.super_password(name).await,
                 Scheme::Digest | Scheme::Sasl | Scheme::Tls => self.credentials.password(encrypted),
             };
@@ -149,6 +160,22 @@ impl Services {
             }
         }
         logins
+    }
+
+    /// Returns whether the credential stands for the SASL user of OpenSaola's package.
+    ///
+    /// It must name the ensemble. A wider one was added for Menagerie's own ensembles, and must not grant more than that.
+    fn is_platform_user(&self, name: &EnsembleName, credential: &Credential) -> bool {
+        credential.scheme == Scheme::Super
+            && matches!(credential.scope, Scope::Ensemble(_))
+            && self.state.observed(name).is_some_and(|observed| observed.driver == DriverKind::OpenSaola)
+    }
+
+    /// Returns `None` if a member refuses the login. That would cost the session, and with it the znodes that anyone may read.
+    async fn login_of_middleware(&self, name: &EnsembleName, credential: &Credential) -> Option<Login> {
+        let live = self.platform_login(&*self.clusters.find(&name.cluster)?, name).await.ok()?;
+        let result = timeout(LOGIN_CHECK_TIMEOUT, self.accepts_sasl(name, &live.user, &live.password)).await;
+        (result != Ok(Some(false))).then(|| (Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() }, live.password))
     }
 
     async fn super_password(&self, name: &EnsembleName) -> Option<SecretString> {
