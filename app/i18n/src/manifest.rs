@@ -1,6 +1,6 @@
 //! Messages of the page that shows a Kubernetes object as YAML.
 
-use menagerie_model::Timestamp;
+use menagerie_model::{Timestamp, kubernetes::manifest::Presence};
 
 pub struct ManifestMessages {
     pub objects: &'static str,
@@ -12,4 +12,7 @@ pub struct ManifestMessages {
     /// Takes the time at which the object was read, and its resource version.
     pub read_at: fn(Timestamp, &str) -> String,
     pub redaction_note: &'static str,
+    /// The heading of the objects for Prometheus, and the text of links to it.
+    pub monitoring: &'static str,
+    pub presence: fn(Presence) -> &'static str,
 }

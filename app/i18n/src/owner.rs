@@ -17,6 +17,9 @@ pub struct OwnerMessages {
     pub conditions: &'static str,
     /// The kind shown for the pods in the owner chain.
     pub pod_kind: &'static str,
+    /// The heading of what OpenSaola's package has no parameter for.
+    pub package_limits: &'static str,
+    pub package_limits_note: &'static str,
     /// The last link of the chain. Takes the number of running pods and the total.
     pub pods: fn(u16, u16) -> String,
 }

@@ -1,7 +1,7 @@
 //! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only, because changes go through a plan.
 
 use leptos::prelude::*;
-use menagerie_model::kubernetes::manifest::{Manifest as ManifestPage, ManifestQuery, ObjectRef};
+use menagerie_model::kubernetes::manifest::{Manifest as ManifestPage, ManifestQuery, ObjectRef, Presence};
 use menagerie_routes as routes;
 
 use crate::{
@@ -31,14 +31,28 @@ pub fn Manifest() -> impl IntoView {
 fn Body(page: ManifestPage) -> impl IntoView {
     let text = &messages().manifest;
     let tabs = page.objects.iter().map(|object| tab(&page, object)).collect_view();
+    let monitoring = (page.object.kind == "Middleware" && !page.monitoring.is_empty()).then(|| monitoring(&page));
     let title = format!("{} {}", page.object.kind, page.object.name);
     view! {
         <nav class="tabs" aria-label=text.objects>{tabs}</nav>
+        {monitoring}
         <Panel id="manifest" title note=(text.read_at)(page.read_at, &page.resource_version)>
             <p class="dim">{text.redaction_note}</p>
             <pre class="code" tabindex="0" role="region" aria-label=text.yaml>{page.yaml}</pre>
         </Panel>
     }
+}
+
+fn monitoring(page: &ManifestPage) -> impl IntoView + use<> {
+    let text = &messages().manifest;
+    let row = |(object, presence): &(ObjectRef, Presence)| {
+        let href = routes::manifest(&page.ensemble, &object.query()).to_string();
+        let label = (text.open_label)(&object.kind, &object.name);
+        let link = (*presence == Presence::Present).then(|| view! { <a href=href aria-label=label>{text.open}</a> });
+        view! { <p><strong>{object.kind.clone()}</strong> " " <span class="soft">{(text.presence)(*presence)}</span> " " {link}</p> }
+    };
+    let rows = page.monitoring.iter().map(row).collect_view();
+    view! { <Panel id="monitoring" title=text.monitoring><div class="body stack">{rows}</div></Panel> }
 }
 
 fn tab(page: &ManifestPage, object: &ObjectRef) -> impl IntoView + use<> {

@@ -78,3 +78,7 @@ rules:
   - apiGroups: [middleware.cn]
     resources: [middlewares]
     verbs: [get]
+  # Shows the objects that OpenSaola's package creates for Prometheus. Without this rule the page says that they can't be read.
+  - apiGroups: [monitoring.coreos.com]
+    resources: [servicemonitors, prometheusrules]
+    verbs: [get]

@@ -6,16 +6,17 @@
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Pod};
 use kube::{
-    Api, Resource,
-    api::{ApiResource, DynamicObject},
+    Api, Resource, ResourceExt,
+    api::{ApiResource, DynamicObject, GroupVersionKind},
 };
-use menagerie_model::kubernetes::manifest::ObjectRef;
+use menagerie_model::kubernetes::manifest::{ObjectRef, Presence};
 use serde_json::Value;
 
 use super::{
     Cluster,
     custom::{Custom, Middleware, Pravega, Stackable, redact_secrets},
     mark,
+    metrics::MONITORING,
     write::{WriteError, with_timeout},
 };
 
@@ -31,6 +32,22 @@ pub struct LiveObject {
 }
 
 impl Cluster {
+    /// Looks up the objects for Prometheus that OpenSaola's package creates for the `Middleware` with this name and UID.
+    pub async fn monitoring_objects(&self, namespace: &str, name: &str, uid: &str) -> Vec<(ObjectRef, Presence)> {
+        let mut objects = Vec::new();
+        for resource in monitoring_kinds() {
+            let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
+            let presence = match with_timeout(format!("{} {name}", resource.kind), api.get_metadata(name)).await {
+                Ok(live) if live.owner_references().iter().any(|owner| owner.uid == uid) => Presence::Present,
+                Ok(_) | Err(WriteError::NotFound { .. }) => Presence::Missing,
+                Err(WriteError::Refused { .. }) => Presence::Forbidden,
+                Err(_) => Presence::Unknown,
+            };
+            objects.push((ObjectRef { api_version: resource.api_version, kind: resource.kind, name: name.into() }, presence));
+        }
+        objects
+    }
+
     /// Fetches an object. Returns `None` if it doesn't exist or its kind is unsupported.
     pub async fn manifest(&self, namespace: &str, object: &ObjectRef) -> Result<Option<LiveObject>, WriteError> {
         let Some(resource) = resource(object) else { return Ok(None) };
@@ -51,7 +68,11 @@ pub fn group_and_plural(object: &ObjectRef) -> Option<(String, String)> {
 pub(crate) fn resource(object: &ObjectRef) -> Option<ApiResource> {
     let known =
         [kind::<Custom<Middleware>>(), kind::<Custom<Pravega>>(), kind::<Custom<Stackable>>(), kind::<StatefulSet>(), kind::<Pod>()];
-    known.into_iter().find(|known| known.kind == object.kind && known.api_version == object.api_version)
+    known.into_iter().chain(monitoring_kinds()).find(|known| known.kind == object.kind && known.api_version == object.api_version)
+}
+
+fn monitoring_kinds() -> [ApiResource; 2] {
+    ["ServiceMonitor", "PrometheusRule"].map(|kind| ApiResource::from_gvk(&GroupVersionKind::gvk(MONITORING, "v1", kind)))
 }
 
 fn kind<K: Resource<DynamicType = ()>>() -> ApiResource {

@@ -14,7 +14,7 @@ use crate::{Cluster, WriteError, bundle::yaml_lines, mark, owned::Parent};
 /// The provider's default port.
 pub(crate) const METRICS_PORT: u16 = 7000;
 const PORT_SETTING: &str = "metricsProvider.httpPort";
-const MONITORING: &str = "monitoring.coreos.com";
+pub(crate) const MONITORING: &str = "monitoring.coreos.com";
 
 /// Optional: without it, the metrics have only their Service.
 pub const MANAGE_SERVICE_MONITORS: &[Permission] = &[

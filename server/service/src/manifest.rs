@@ -1,4 +1,4 @@
-//! Reads the manifests of an ensemble's objects. Only objects listed in the ensemble's status can be requested.
+//! Reads the manifests of an ensemble's objects. No other object in the namespace can be requested.
 
 mod secrets;
 
@@ -9,8 +9,9 @@ use menagerie_core::{
 use menagerie_kubernetes::{WriteError, manifest};
 use menagerie_model::{
     EnsembleName, Permission, Verb,
+    ensemble::driver::DriverKind,
     error::AppError,
-    kubernetes::manifest::{Manifest, ManifestQuery, ObjectRef},
+    kubernetes::manifest::{Manifest, ManifestQuery, ObjectRef, Presence},
 };
 
 use super::Services;
@@ -18,20 +19,26 @@ use super::Services;
 impl Services {
     /// Returns one object as YAML, with secrets masked.
     pub async fn get_manifest(&self, cx: &RequestContext, name: &EnsembleName, query: &ManifestQuery) -> Result<Manifest> {
-        let (objects, object) = self.select_object(cx, name, query)?;
+        cx.authorize(Verb::View, name)?;
+        let status = self.status_of(name)?;
+        let monitoring = match ObjectRef::top(&status).filter(|_| status.driver == DriverKind::OpenSaola) {
+            Some(middleware) => self.cluster(&name.cluster)?.monitoring_objects(&name.namespace, &middleware.name, &status.uid).await,
+            None => Vec::new(),
+        };
+        let mut objects = ObjectRef::all(&status);
+        objects.extend(monitoring.iter().filter(|(_, presence)| *presence == Presence::Present).map(|(object, _)| object.clone()));
+        let object = select_object(&objects, query)?;
         let live = self.read_object(name, &object).await?;
         let yaml = serde_saphyr::to_string(&live.value).unwrap_or_else(|_| live.value.to_string());
-        Ok(Manifest { ensemble: name.clone(), objects, object, resource_version: live.resource_version, yaml, read_at: self.clock.now() })
-    }
-
-    /// Returns all of the ensemble's objects, and the requested one, which defaults to the first.
-    fn select_object(&self, cx: &RequestContext, name: &EnsembleName, query: &ManifestQuery) -> Result<(Vec<ObjectRef>, ObjectRef)> {
-        cx.authorize(Verb::View, name)?;
-        let objects = ObjectRef::all(&*self.status_of(name)?);
-        let is_requested = |object: &&ObjectRef| query.kind.is_empty() || (object.kind == query.kind && object.name == query.object);
-        let found = objects.iter().find(is_requested).cloned();
-        let not_found = || Error::new(AppError::NoObject { object: format!("{} {}", query.kind, query.object) }, "could not find object");
-        Ok((objects, found.ok_or_else(not_found)?))
+        Ok(Manifest {
+            ensemble: name.clone(),
+            objects,
+            object,
+            resource_version: live.resource_version,
+            yaml,
+            read_at: self.clock.now(),
+            monitoring,
+        })
     }
 
     async fn read_object(&self, name: &EnsembleName, object: &ObjectRef) -> Result<manifest::LiveObject> {
@@ -52,4 +59,11 @@ impl Services {
             Err(error) => Err(Error::new(AppError::ClusterUnreachable { cluster: name.cluster.clone() }, message).with_source(error)),
         }
     }
+}
+
+/// Returns the requested object, which defaults to the first.
+fn select_object(objects: &[ObjectRef], query: &ManifestQuery) -> Result<ObjectRef> {
+    let is_requested = |object: &&ObjectRef| query.kind.is_empty() || (object.kind == query.kind && object.name == query.object);
+    let not_found = || Error::new(AppError::NoObject { object: format!("{} {}", query.kind, query.object) }, "could not find object");
+    objects.iter().find(is_requested).cloned().ok_or_else(not_found)
 }

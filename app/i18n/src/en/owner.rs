@@ -14,6 +14,8 @@ pub const OWNER: OwnerMessages = OwnerMessages {
     not_applied: "latest change not applied yet",
     deleting: "being deleted",
     conditions: "Conditions",
+    package_limits: "Limits of the package",
+    package_limits_note: "It has no parameter for observers, TLS, further users, session timeouts, or the log's level, format and rotation. Only the platform's closed operator could offer these.",
     pod_kind: "Pods",
     pods: |running, total| format!("{running} of {total} running"),
 };

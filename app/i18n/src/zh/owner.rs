@@ -14,6 +14,8 @@ pub const OWNER: OwnerMessages = OwnerMessages {
     not_applied: "最新的更改尚未生效",
     deleting: "正在删除",
     conditions: "状况",
+    package_limits: "软件包的限制",
+    package_limits_note: "软件包没有为 Observer、TLS、更多用户、会话超时以及日志的级别、格式和轮转提供参数。只有平台的闭源 Operator 才能提供这些功能。",
     pod_kind: "这些 Pod",
     pods: |running, total| format!("{total} 个中有 {running} 个在运行"),
 };

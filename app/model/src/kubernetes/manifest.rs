@@ -8,7 +8,7 @@ use crate::{EnsembleName, EnsembleStatus, Timestamp};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ManifestQuery {
-    /// `Middleware`, `ZookeeperCluster`, `StatefulSet` or `Pod`.
+    /// `Middleware`, `ZookeeperCluster`, `StatefulSet`, `Pod`, `ServiceMonitor` or `PrometheusRule`.
     pub kind: String,
     /// The object's name.
     pub object: String,
@@ -25,6 +25,20 @@ pub struct Manifest {
     pub resource_version: String,
     pub yaml: String,
     pub read_at: Timestamp,
+    /// The objects that OpenSaola's package creates for Prometheus. Those that are present are also in `objects`.
+    #[serde(default)]
+    pub monitoring: Vec<(ObjectRef, Presence)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Presence {
+    Present,
+    /// The cluster lacks the kind, or has no such object that belongs to the ensemble.
+    Missing,
+    /// Menagerie lacks permission to read the kind.
+    Forbidden,
+    Unknown,
 }
 
 /// A reference to an object in the ensemble's namespace.
@@ -36,7 +50,7 @@ pub struct ObjectRef {
 }
 
 impl ObjectRef {
-    /// Returns the ensemble's objects that Menagerie reads, top first. No other object in the namespace can be requested.
+    /// Returns the ensemble's objects that Menagerie reads, top first.
     pub fn all(status: &EnsembleStatus) -> Vec<Self> {
         let layers = status.chain.iter().filter(|layer| layer.is_watched).map(|layer| Self {
             api_version: layer.api_version.clone(),

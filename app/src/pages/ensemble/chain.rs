@@ -67,7 +67,18 @@ fn row(ensemble: &EnsembleName, layer: &Layer, now: Timestamp) -> impl IntoView 
             </p>
             <p class="dim mono">{layer.api_version.clone()}</p>
             {(!layer.conditions.is_empty()).then(|| condition_list(&layer.conditions))}
+            {(layer.is_watched && layer.kind == "Middleware").then(|| package_notes(ensemble, layer))}
         </li>
+    }
+}
+
+/// Links to what OpenSaola's package adds, and says what it has no parameter for.
+fn package_notes(ensemble: &EnsembleName, layer: &Layer) -> impl IntoView + use<> {
+    let text = &messages().owner;
+    let href = routes::manifest(ensemble, &ManifestQuery { kind: layer.kind.clone(), object: layer.name.clone() }).to_string();
+    view! {
+        <details><summary class="soft">{text.package_limits}</summary><p class="dim">{text.package_limits_note}</p></details>
+        <p><a href=href>{messages().manifest.monitoring}</a></p>
     }
 }
 
