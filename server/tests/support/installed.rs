@@ -86,3 +86,21 @@ impl Drop for PortForward {
         drop(self.child.wait());
     }
 }
+
+/// Defines a namespaced kind without a schema, in place of an operator that isn't installed.
+pub fn install_kind(group: &str, kind: &str) {
+    let plural = format!("{}s", kind.to_lowercase());
+    let name = format!("{plural}.{group}");
+    let schema = serde_json::json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
+    let definition = serde_json::json!({
+        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": name},
+        "spec": {
+            "group": group, "scope": "Namespaced", "names": {"plural": plural, "kind": kind},
+            "versions": [{"name": "v1", "served": true, "storage": true, "schema": schema}],
+        },
+    });
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, definition.to_string()).unwrap();
+    kubectl("default", &["apply", "--server-side", "-f", file.path().to_str().unwrap()]);
+    kubectl("default", &["wait", "crd", &name, "--for=condition=Established"]);
+}

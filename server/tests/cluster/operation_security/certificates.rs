@@ -13,6 +13,7 @@ use menagerie_model::{
 };
 
 use super::*;
+use crate::support::installed::install_kind;
 use crate::support::{authority::Authority, environment::program, operations::wait_for_state};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1000;
@@ -22,20 +23,6 @@ impl Fixture {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, object.to_string()).unwrap();
         self.kubectl(&["apply", "--server-side", "-f", file.path().to_str().unwrap()]);
-    }
-
-    fn install_kind(&self, group: &str, kind: &str) {
-        let plural = format!("{}s", kind.to_lowercase());
-        let name = format!("{plural}.{group}");
-        let schema = json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
-        self.apply(&json!({
-            "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": name},
-            "spec": {
-                "group": group, "scope": "Namespaced", "names": {"plural": plural, "kind": kind},
-                "versions": [{"name": "v1", "served": true, "storage": true, "schema": schema}],
-            },
-        }));
-        self.kubectl(&["wait", "crd", &name, "--for=condition=Established"]);
     }
 
     /// Writes a TLS Secret whose certificate comes from `issuer`, and whose `ca.crt` is `trusted`. Returns the certificate.
@@ -103,7 +90,7 @@ async fn members_move_to_another_authority_and_reload_its_secret() {
 #[tokio::test(flavor = "multi_thread")]
 async fn no_member_restarts_before_cert_manager_has_issued() {
     let fixture = Fixture::new(1, json!({})).await;
-    fixture.install_kind("cert-manager.io", "Certificate");
+    install_kind("cert-manager.io", "Certificate");
     let pods = fixture.ensemble.pod_uids().await;
     let id = fixture.start(change(json!({"tls": "cluster-issuer/company"}))).await;
     wait_for_state(fixture.services(), &id, 30, |operation| operation.steps[1].checks.iter().any(|check| !check.met)).await;
@@ -122,7 +109,7 @@ async fn no_member_restarts_before_cert_manager_has_issued() {
 #[tokio::test(flavor = "multi_thread")]
 async fn metrics_get_a_service_monitor_while_they_are_on() {
     let fixture = Fixture::new(1, json!({})).await;
-    fixture.install_kind("monitoring.coreos.com", "ServiceMonitor");
+    install_kind("monitoring.coreos.com", "ServiceMonitor");
     let configure = |before: Option<&str>, after: Option<&str>| Intent::Configure {
         changes: vec![SettingChange { key: SettingKey::MetricsProvider, before: before.map(Into::into), after: after.map(Into::into) }],
         later: false,
