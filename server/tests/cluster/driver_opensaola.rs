@@ -3,6 +3,9 @@
 //! Menagerie's form creates a `Middleware`. The fake OpenSaola operator turns it into a `ZookeeperCluster`, which the real pravega operator
 //! runs. The ensemble is scaled through the `Middleware`'s replica count and restarted leader last, while a client keeps writing.
 
+mod parameters;
+mod password;
+
 use std::sync::Arc;
 
 use kube::{
