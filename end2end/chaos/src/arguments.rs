@@ -22,7 +22,7 @@ pub struct Arguments {
     #[arg(long)]
     pub minutes: Option<u64>,
     /// The kinds of ensembles to test.
-    #[arg(long, value_delimiter = ',', default_value = "own,others,pravega,saola")]
+    #[arg(long, value_delimiter = ',', default_value = "own,others,helm,pravega,saola")]
     pub ensembles: Vec<Kind>,
     /// The number of ensembles of each kind.
     #[arg(long, default_value_t = 1)]

@@ -1,6 +1,7 @@
 //! Drives one ensemble as a user would: requests one operation at a time, and checks the ensemble after each.
 
 mod action;
+mod deploy;
 mod follow;
 mod kind;
 mod recovery;
@@ -126,7 +127,7 @@ impl Runner {
         self.harness.activities.lock().insert(self.namespace.clone(), activity);
     }
 
-    /// Creates a new namespace and, for `Kind::Others`, the ensemble in it.
+    /// Creates a new namespace and, unless Menagerie creates that, the ensemble in it.
     fn set_up(&mut self) -> ChaosResult {
         self.generation += 1;
         self.namespace = format!("{}{}-{}", crate::monitor::NAMESPACE_PREFIX, self.label, self.generation);
@@ -138,16 +139,9 @@ impl Runner {
         self.heap_mb = 96;
         self.connections = 60;
         self.harness.node.kubectl(&format!("create namespace {}", self.namespace))?;
-        if self.kind == Kind::Others {
+        if self.kind.is_from_manifest() {
             self.apply_manifest()?;
         }
-        Ok(())
-    }
-
-    fn apply_manifest(&mut self) -> ChaosResult {
-        let objects = include_str!("../others.yaml").replace("NAMESPACE", &self.namespace);
-        self.harness.node.kubectl_with_input("apply -f -", &objects)?;
-        self.exists = true;
         Ok(())
     }
 

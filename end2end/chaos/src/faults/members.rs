@@ -105,7 +105,7 @@ async fn drain(harness: &Harness, namespace: &str, members: &[(String, String, S
 async fn scale(harness: &Harness, namespace: &str, ensemble: &str, members: usize) -> ChaosResult {
     let scale_to = |members: usize| harness.node.kubectl(&format!("scale -n {namespace} statefulset/zk --replicas={members}"));
     scale_to(members - 1)?;
-    if is_kind(ensemble, Kind::Others) {
+    if is_kind(ensemble, Kind::Others) || is_kind(ensemble, Kind::Helm) {
         sleep(Duration::from_secs(10)).await;
         scale_to(members)?;
     }
@@ -116,7 +116,7 @@ async fn scale(harness: &Harness, namespace: &str, ensemble: &str, members: usiz
 ///
 /// Skips operator-managed ensembles, because operators identify members by the files on the volume.
 fn lose_volume(harness: &Harness, namespace: &str, ensemble: &str, pod: &str) -> ChaosResult {
-    if !is_kind(ensemble, Kind::Own) && !is_kind(ensemble, Kind::Others) {
+    if is_kind(ensemble, Kind::Pravega) || is_kind(ensemble, Kind::Saola) {
         return Ok(());
     }
     harness.node.kubectl(&format!("delete pvc -n {namespace} data-{pod} --wait=false"))?;

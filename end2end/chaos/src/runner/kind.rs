@@ -11,6 +11,8 @@ pub enum Kind {
     Own,
     /// A hand-written StatefulSet.
     Others,
+    /// The same with Helm's marks and `OnDelete`. The test deploys its versions and settings.
+    Helm,
     /// A ZookeeperCluster managed by the pravega operator.
     Pravega,
     /// An OpenSaola Middleware, ultimately run by the pravega operator.
@@ -23,6 +25,7 @@ impl Kind {
         match self {
             Self::Own => "own",
             Self::Others => "others",
+            Self::Helm => "helm",
             Self::Pravega => "pravega",
             Self::Saola => "saola",
         }
@@ -31,15 +34,20 @@ impl Kind {
     /// Returns the driver's name in the REST API.
     pub const fn driver(self) -> &'static str {
         match self {
-            Self::Own | Self::Others => "stateful_set",
+            Self::Own | Self::Others | Self::Helm => "stateful_set",
             Self::Pravega => "pravega",
             Self::Saola => "open_saola",
         }
     }
 
+    /// Returns whether the test creates the ensemble from `others.yaml`.
+    pub const fn is_from_manifest(self) -> bool {
+        matches!(self, Self::Others | Self::Helm)
+    }
+
     pub const fn initial_version(self) -> &'static str {
         match self {
-            Self::Own | Self::Pravega => "3.8.6",
+            Self::Own | Self::Pravega | Self::Helm => "3.8.6",
             Self::Others => "3.9.4",
             Self::Saola => "3.7.2",
         }
@@ -54,17 +62,18 @@ impl Kind {
         let is_saola = self == Self::Saola;
         let is_external = self == Self::Others;
         let weight_if = |condition: bool, weight: u8| if condition { weight } else { 0 };
-        let is_managed = !is_external;
+        let is_managed = !self.is_from_manifest();
+        let [older, newer] = if is_saola { ["3.7.1", "3.7.2"] } else { ["3.8.6", "3.9.4"] };
         let actions = [
             (8, Action::Restart("panel")),
             (weight_if(!is_own, 3), Action::Restart("owner")),
             (weight_if(is_saola, 2), Action::Restart("annotation")),
             (if is_managed { 7 } else { 1 }, Action::Scale(size.unwrap_or(3))),
             (if is_own { 5 } else { 1 }, Action::Observers(u16::from(runner.observers == 0))),
-            (if is_managed { 4 } else { 1 }, Action::Configure(60 + rng.below(100) as u16)),
+            (if is_external { 1 } else { 4 }, Action::Configure(60 + rng.below(100) as u16)),
             (3, Action::Heap(96 + 4 * rng.below(5) as u16)),
             (if is_own { 6 } else { 2 }, Action::ExpandVolumes(101 + rng.below(10_000) as u16)),
-            (if is_own || is_pravega { 4 } else { 1 }, Action::Upgrade(if runner.version == "3.9.4" { "3.8.6" } else { "3.9.4" })),
+            (if is_external { 1 } else { 4 }, Action::Upgrade(if runner.version == newer { older } else { newer })),
             (weight_if(is_own || is_pravega, 3), Action::Upgrade(UNPULLABLE_VERSION)),
             (1, Action::Repair),
             (weight_if(is_external, 12), Action::Adopt),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
-use super::{Action, Kind, Runner};
+use super::{Action, Runner};
 use crate::{ChaosResult, clients::Clients, clock::Timestamp};
 
 /// How long to wait for recovery before pausing faults.
@@ -62,7 +62,7 @@ impl Runner {
             self.harness.log.violation(self.label, self.number, message);
         }
         // If nothing is left, the next ensemble reuses the name.
-        if volumes && self.kind != Kind::Others { Ok(()) } else { self.discard() }
+        if volumes && !self.kind.is_from_manifest() { Ok(()) } else { self.discard() }
     }
 
     /// Waits until the ensemble is healthy, repairing it if necessary, then verifies the writes.

@@ -44,6 +44,11 @@ impl Runner {
                 Ok(operation) => {
                     let id = operation["id"].as_str().unwrap_or_default().to_owned();
                     self.harness.log.record(self.label, format!("#{} {action:?}, {}: {id}", self.number, plan["verdict"]));
+                    // The API server may be down for a fault.
+                    while let Err(error) = self.deploy(action) {
+                        self.harness.log.record(self.label, format!("could not deploy yet: {error}"));
+                        sleep(Duration::from_secs(2)).await;
+                    }
                     return Submission::Started(id);
                 }
                 Err(error) => reason = format!("{}: {}", error.kind, error.detail),
