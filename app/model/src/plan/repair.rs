@@ -40,6 +40,7 @@ pub fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
         return native::plan(cx, target);
     }
     let mut guards = preconditions(cx);
+    guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_repair));
     if !is_needed(cx) {
         guards.push(Guard::blocks(GuardFact::NothingToRepair));
     }

@@ -34,6 +34,17 @@ impl OperatorProblem {
             )
     }
 
+    /// Returns whether a repair is blocked, because OpenSaola wouldn't pass the image on, or would change more than the image.
+    pub const fn blocks_repair(&self) -> bool {
+        matches!(
+            self,
+            OperatorProblem::UpdateStuck { .. }
+                | OperatorProblem::PackageGone { .. }
+                | OperatorProblem::RestartsAtEveryChange { .. }
+                | OperatorProblem::Drifted { .. }
+        )
+    }
+
     /// Returns whether stop and start are blocked, because the operator wouldn't perform them.
     pub const fn blocks_stop(&self) -> bool {
         matches!(self, OperatorProblem::Paused { .. } | OperatorProblem::DeletionHangs { .. } | OperatorProblem::NotReconciled { .. })

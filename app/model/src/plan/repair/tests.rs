@@ -116,3 +116,12 @@ fn single_member_gets_previous_image_from_operator() {
 fn running_repair_needs_no_symptom() {
     assert_eq!(blocker(&half_upgraded().context()), None);
 }
+
+#[test]
+fn repair_under_opensaola_overwrites_no_edit_below_the_middleware() {
+    let example = half_upgraded().run_by_opensaola().with_problem(failed());
+    assert_eq!(example.repair().blocker(), None);
+    let problem =
+        OperatorProblem::Drifted { object: "ZookeeperCluster orders".into(), parent: "Middleware orders".into(), fields: Vec::new() };
+    assert_eq!(example.with_problem(problem.clone()).repair().blocker(), Some(&GuardFact::OperatorProblem { problem }));
+}
