@@ -52,11 +52,8 @@ impl Services {
         let result = async {
             let live = self.platform_login(&cluster, name).await?;
             let rotation = cluster.fetch_rotation(&live).await?;
-            let old = rotation.as_ref().map_or(&live.password, |rotation| &rotation.previous);
-            let accepting = self.pods_accepting(name, &live.user, old).await;
-            let serving = self.connectable_members(name).into_iter().map(|member| member.pod);
-            password =
-                PasswordState { is_rotating: rotation.is_some(), refusing: serving.filter(|pod| !accepting.contains(pod)).collect() };
+            let newest = rotation.as_ref().map_or(&live.password, |rotation| &rotation.next);
+            password = PasswordState { is_rotating: rotation.is_some(), accepting: self.pods_accepting(name, &live.user, newest).await };
             cluster.write_password(&live, &live.password, true).await
         };
         let dry_run = Some(dry_run_guard(result.await));

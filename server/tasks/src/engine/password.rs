@@ -25,8 +25,9 @@ pub(super) fn is_rotation(run: &Run<'_>) -> bool {
 }
 
 pub(super) async fn write(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
-    let login = write_password(run, restores).await?;
+    write_password(run, restores).await?;
     await_operator(run).await?;
+    let login = fetch_written_login(run).await?;
     let snapshot = run.await_snapshot().await?;
     let accepting = run.services.pods_accepting(&run.name, &login.user, &login.password).await;
     restart::target_current_pods(run, &snapshot, |pod| accepting.iter().all(|other| other != pod));
@@ -38,13 +39,13 @@ pub(super) async fn end(run: &mut Run<'_>) -> Result<(), Halt> {
     let pods: Vec<String> = run.await_snapshot().await?.status.members.iter().map(|member| member.pod.clone()).collect();
     await_logins(run, &pods).await?;
     let cluster = run.cluster()?;
-    let login = fetch_login(run).await?;
+    let login = fetch_written_login(run).await?;
     run.with_retry(|| cluster.end_rotation(&login)).await
 }
 
 /// Waits until these members accept the declared password.
 pub(super) async fn await_logins(run: &mut Run<'_>, pods: &[String]) -> Result<(), Halt> {
-    let login = fetch_login(run).await?;
+    let login = fetch_written_login(run).await?;
     let mut earlier_checks = run.progress.steps[run.step_index].checks.clone();
     earlier_checks.retain(|check| check.condition != Condition::AccessVerified);
     loop {
@@ -60,14 +61,14 @@ pub(super) async fn await_logins(run: &mut Run<'_>, pods: &[String]) -> Result<(
     }
 }
 
-async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<LiveLogin, Halt> {
+async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let is_new = run.plan.intent == Intent::Security(platform::rotation().into());
     loop {
         let login = fetch_login(run).await?;
         let rotation = run.with_retry(|| cluster.fetch_rotation(&login)).await?;
         let result = match rotation.map(|rotation| if restores { rotation.previous } else { rotation.next }) {
-            Some(password) if login.has_password(&password) => return Ok(login),
+            Some(password) if login.has_password(&password) => return Ok(()),
             Some(password) => {
                 guard::await_pass(run, if is_new { Target::NoMember } else { Target::First }).await?;
                 // The status of the `Middleware` may have changed during that wait.
@@ -103,6 +104,19 @@ async fn await_operator(run: &mut Run<'_>) -> Result<(), Halt> {
         [caught_up].into_iter().chain((!has_down_voter).then(|| conditions::synced(snapshot))).collect()
     })
     .await
+}
+
+/// Fails unless the `Middleware` still has the password that the operation wrote. A GitOps tool may have reverted it.
+async fn fetch_written_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
+    let cluster = run.cluster()?;
+    let login = fetch_login(run).await?;
+    let restores = run.plan.steps.iter().any(|planned| planned.step == Step::Security(SecurityStep::WritePassword { restores: true }));
+    let is_written = match run.with_retry(|| cluster.fetch_rotation(&login)).await? {
+        Some(rotation) => login.has_password(if restores { &rotation.previous } else { &rotation.next }),
+        // An earlier engine may have deleted the Secret.
+        None => run.progress.steps[run.step_index].step == Step::Security(SecurityStep::EndRotation),
+    };
+    if is_written { Ok(login) } else { Err(Halt::Failed(FailureReason::Conflict { object: login.title() })) }
 }
 
 async fn fetch_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {

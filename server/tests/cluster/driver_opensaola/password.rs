@@ -7,7 +7,7 @@ use std::{cell::Cell, time::Duration};
 use k8s_openapi::api::core::v1::Secret;
 use menagerie_model::{
     action::security::SecurityFact,
-    operation::ControlRequest,
+    operation::{ControlRequest, FailureReason},
     plan::{GuardFact, security::platform::rotation},
 };
 
@@ -17,6 +17,7 @@ use crate::support::{
     installed::kubectl,
     interruptions::finish_with_killed_replicas,
     kazoo::kazoo,
+    operations::wait_for_state,
     process::ServerProcess,
 };
 
@@ -30,9 +31,9 @@ async fn copy_password(ensemble: &TestEnsemble, fails: &Cell<bool>) {
     let first = declared_password(ensemble).await;
     loop {
         let password = declared_password(ensemble).await;
-        let section = if fails.get() && password != first { "Other" } else { "Server" };
+        let section = if fails.get() && password != first { "not a section" } else { "Server" };
         let file = format!(r#"{section} {{ org.apache.zookeeper.server.auth.DigestLoginModule required user_super="{password}"; }};"#);
-        let secret = json!({"apiVersion": "v1", "kind": "Secret", "stringData": {"jaas.conf": file}});
+        let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "jaas"}, "stringData": {"jaas.conf": file}});
         secrets.patch("jaas", &PatchParams::apply("test"), &Patch::Apply(secret)).await.unwrap();
         tokio::time::sleep(Duration::from_secs(1)).await;
     }
@@ -67,6 +68,18 @@ async fn count_accepting(ensemble: &TestEnsemble, password: &str) -> usize {
         count += usize::from(kazoo(&format!("{}:2181", pod.status.unwrap().pod_ip.unwrap()), "/", &script).await == true);
     }
     count
+}
+
+/// Reverts the new password as a GitOps tool would, and clears the rotation.
+async fn revert_during_rotation(services: &Services, ensemble: &TestEnsemble) {
+    let old = declared_password(ensemble).await;
+    let id = start_operation(services, &ensemble.name(), Intent::Security(rotation().into())).await.unwrap();
+    wait_until("the new password is written", 60, async || declared_password(ensemble).await != old).await;
+    wait_for_state(services, &id, 60, |operation| operation.steps[1].checks.len() > 1).await;
+    let patch = Patch::Merge(json!({"spec": {"parameters": {"sasl": {"password": old}}}}));
+    middlewares(ensemble).patch("zk", &PatchParams::default(), &patch).await.unwrap();
+    assert_eq!(wait_for_end(services, &id, 180).await.failure, Some(FailureReason::Conflict { object: "Middleware zk".into() }));
+    kubectl(&ensemble.namespace, &["delete", "secret", "zk-password-rotation"]);
 }
 
 /// Rotates with a password that breaks the first member, aborts, and finishes the change.
@@ -111,6 +124,7 @@ async fn password_is_used_restored_after_a_failure_and_rotated_despite_killed_re
         turn_on_sasl(&services, &ensemble).await;
         let page = server.get(&format!("{url}/znodes?path=/zookeeper")).await.text().await.unwrap();
         assert!(page.contains(", as super"), "{page}");
+        revert_during_rotation(&services, &ensemble).await;
         fail_and_restore(&services, &ensemble).await;
         assert_eq!((&declared_password(&ensemble).await, count_accepting(&ensemble, &old).await), (&old, 3));
 

@@ -110,7 +110,9 @@ impl Action {
                 adopt::plan(&cx, &AdoptionInputs { conversion, is_reverted, has_second_round: true, ..AdoptionInputs::default() })
             }
             Self::RotatePassword => {
-                under_opensaola(example, |cx| security::plan(cx, &security::platform::rotation(), &SecurityInputs::default()))
+                let mut inputs = SecurityInputs::default();
+                inputs.password.accepting = example.status.members.iter().map(|member| member.pod.clone()).collect();
+                under_opensaola(example, |cx| security::plan(cx, &security::platform::rotation(), &inputs))
             }
             Self::Deploy(_) => {
                 let changes = [SettingChange { key: SettingKey::SnapCount, before: None, after: Some("500".into()) }];

@@ -23,8 +23,8 @@ pub const OPERATOR_S: u16 = 35;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PasswordState {
     pub is_rotating: bool,
-    /// The pods that didn't accept the password: the declared one or, during a rotation, the one before it.
-    pub refusing: Vec<String>,
+    /// The pods that accepted the password: the declared one or, during a rotation, the new one.
+    pub accepting: Vec<String>,
 }
 
 pub fn applies(status: &EnsembleStatus) -> bool {
@@ -43,14 +43,16 @@ pub fn rotation_secret(middleware: &str) -> String {
 
 /// Plans a rotation. An empty change ends an unfinished one.
 pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInputs) -> Plan {
-    let PasswordState { is_rotating, refusing } = &inputs.password;
+    let PasswordState { is_rotating, accepting } = &inputs.password;
+    let serving = cx.status.members.iter().filter(|member| member.state.is_serving());
+    let refusing: Vec<String> = serving.map(|member| member.pod.clone()).filter(|pod| !accepting.contains(pod)).collect();
     let is_new = *change == rotation();
     let fact = match (is_new, is_rotating) {
         (false, _) if *change != SecurityChange::default() => SecurityFact::PlatformOnly,
         (false, false) => SecurityFact::NoChange,
         (true, true) => SecurityFact::FinishRotationFirst,
-        (true, false) if !refusing.is_empty() => SecurityFact::PasswordNotAccepted { pods: refusing.clone() },
-        (false, true) if refusing.is_empty() => SecurityFact::RestoresPassword,
+        (true, false) if !refusing.is_empty() => SecurityFact::PasswordNotAccepted { pods: refusing },
+        (false, true) if accepting.is_empty() => SecurityFact::RestoresPassword,
         (true, false) | (false, true) => SecurityFact::NoOverlap,
     };
     let mut guards = preconditions(cx, *is_rotating);
@@ -96,22 +98,22 @@ mod tests {
     use super::*;
     use crate::plan::{GuardFact, example::ensemble};
 
-    fn inputs(is_rotating: bool, refusing: &[String]) -> SecurityInputs {
-        SecurityInputs { password: PasswordState { is_rotating, refusing: refusing.to_vec() }, ..SecurityInputs::default() }
+    fn inputs(is_rotating: bool, accepting: u8) -> SecurityInputs {
+        let accepting = (0..accepting).map(|ordinal| format!("orders-{ordinal}")).collect();
+        SecurityInputs { password: PasswordState { is_rotating, accepting }, ..SecurityInputs::default() }
     }
 
     #[test]
     fn logins_decide_between_rotating_finishing_and_restoring() {
-        let one = ["orders-0".to_owned()];
         let finish = SecurityChange::default;
         for (change, inputs, expected) in [
-            (rotation(), inputs(false, &[]), SecurityFact::NoOverlap),
-            (rotation(), inputs(false, &one), SecurityFact::PasswordNotAccepted { pods: one.to_vec() }),
-            (rotation(), inputs(true, &one), SecurityFact::FinishRotationFirst),
-            (finish(), inputs(true, &one), SecurityFact::NoOverlap),
-            (finish(), inputs(true, &[]), SecurityFact::RestoresPassword),
-            (finish(), inputs(false, &[]), SecurityFact::NoChange),
-            (SecurityChange { member_sasl: Some(true), ..rotation() }, inputs(false, &[]), SecurityFact::PlatformOnly),
+            (rotation(), inputs(false, 3), SecurityFact::NoOverlap),
+            (rotation(), inputs(false, 2), SecurityFact::PasswordNotAccepted { pods: vec!["orders-2".into()] }),
+            (rotation(), inputs(true, 1), SecurityFact::FinishRotationFirst),
+            (finish(), inputs(true, 1), SecurityFact::NoOverlap),
+            (finish(), inputs(true, 0), SecurityFact::RestoresPassword),
+            (finish(), inputs(false, 3), SecurityFact::NoChange),
+            (SecurityChange { member_sasl: Some(true), ..rotation() }, inputs(false, 3), SecurityFact::PlatformOnly),
         ] {
             let plan = plan(&ensemble(3).run_by_opensaola().context(), &change, &inputs);
             assert!(plan.guards.contains(&guard(expected)), "{:?}", plan.guards);
@@ -122,7 +124,7 @@ mod tests {
     #[test]
     fn down_voter_blocks_a_rotation_but_not_the_way_back() {
         let example = ensemble(3).run_by_opensaola().not_serving(2);
-        assert!(matches!(plan(&example.context(), &rotation(), &inputs(false, &[])).blocker(), Some(GuardFact::VoterDown { .. })));
-        assert_eq!(plan(&example.context(), &SecurityChange::default(), &inputs(true, &[])).blocker(), None);
+        assert!(matches!(plan(&example.context(), &rotation(), &inputs(false, 3)).blocker(), Some(GuardFact::VoterDown { .. })));
+        assert_eq!(plan(&example.context(), &SecurityChange::default(), &inputs(true, 0)).blocker(), None);
     }
 }
