@@ -5,11 +5,17 @@ mod read;
 #[cfg(test)]
 mod tests;
 
-use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::{
+    apps::v1::{ControllerRevision, StatefulSet},
+    core::v1::ConfigMap,
+};
 use kube::Api;
 use menagerie_model::{
     EnsembleStatus,
     action::{adoption::AdoptionFact, setting::SettingChange},
+    ensemble::member::PodFacts,
     plan::{configure::deployed::DeployedSettings, deployment::DeploymentFact},
 };
 use serde::Deserialize;
@@ -63,14 +69,35 @@ impl Cluster {
         Ok(self.read_template(namespace, &set).await?.map(|template| LiveDeployment { set, template }))
     }
 
-    /// Returns the settings of a serving member that waits for a restart, or else those of the template.
-    ///
-    /// Kubernetes keeps earlier templates, but no earlier versions of a ConfigMap.
+    /// Returns the settings that the serving members have, as far as their templates tell.
     pub async fn running_settings(&self, status: &EnsembleStatus, live: &LiveDeployment) -> Result<DeployedSettings, WriteError> {
-        let namespace = &status.name.namespace;
-        let serving = status.members.iter().filter(|member| member.state.is_serving());
-        let mut revisions = serving.filter_map(|member| member.facts.as_ref()?.revision.as_deref());
-        let Some(name) = revisions.find(|revision| Some(*revision) != live.revision()) else { return Ok(live.settings()) };
+        let mut revisions: BTreeSet<&str> = serving_pods(status).filter_map(|pod| pod.revision.as_deref()).collect();
+        let has_newest = live.revision().is_some_and(|newest| revisions.remove(newest));
+        let mut all = Vec::new();
+        for name in revisions {
+            all.push(self.settings_of_revision(&status.name.namespace, live, name).await?);
+        }
+        all.extend(has_newest.then(|| live.settings()));
+        Ok(all.into_iter().reduce(DeployedSettings::allowing_data_of).unwrap_or_else(|| live.settings()))
+    }
+
+    /// Returns a ConfigMap with settings that was written after a serving member started. Kubernetes keeps no earlier version of it.
+    pub async fn changed_config_map(&self, status: &EnsembleStatus, live: &LiveDeployment) -> Result<Option<String>, WriteError> {
+        let Some(started) = serving_pods(status).filter_map(|pod| pod.started_at).min() else { return Ok(None) };
+        let api: Api<ConfigMap> = Api::namespaced(self.client.clone(), &status.name.namespace);
+        for name in &live.template.config_maps {
+            let writers = with_timeout(format!("ConfigMap {name}"), api.get_metadata(name)).await?.metadata.managed_fields;
+            let of_data =
+                writers.iter().flatten().filter(|writer| writer.fields_v1.as_ref().is_some_and(|fields| fields.0.get("f:data").is_some()));
+            if of_data.filter_map(|writer| writer.time.as_ref()).any(|time| time.0.as_millisecond() > started.ms()) {
+                return Ok(Some(name.clone()));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Falls back to the template's settings if the revision's can't be read any more.
+    async fn settings_of_revision(&self, namespace: &str, live: &LiveDeployment, name: &str) -> Result<DeployedSettings, WriteError> {
         let api: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
         let revision = with_timeout(format!("ControllerRevision {name}"), api.get(name)).await?;
         let template = revision.data.and_then(|data| Deserialize::deserialize(&data.0["spec"]["template"]).ok());
@@ -89,4 +116,8 @@ impl Cluster {
             DeploymentFact::SettingsUnreadable { subject }
         }))
     }
+}
+
+fn serving_pods(status: &EnsembleStatus) -> impl Iterator<Item = &PodFacts> {
+    status.members.iter().filter(|member| member.state.is_serving()).filter_map(|member| member.facts.as_deref())
 }

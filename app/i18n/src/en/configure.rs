@@ -140,10 +140,10 @@ pub const fn risk_note(risk: &SettingRisk) -> &'static str {
         }
         SettingRisk::SessionsShortened { .. } => "A client that is silent for longer loses its session and its ephemeral znodes.",
         SettingRisk::TtlZnodesDeleted => {
-            "Leave it on. If you are sure that there are none, remove the line from the ConfigMap with kubectl."
+            "Leave it on. If you are sure that there are none, change it in the ConfigMap or the chart, and restart."
         }
         SettingRisk::MaxBufferLowered => {
-            "Their files can hold a larger znode, even a deleted one. If you are sure that none does, edit the ConfigMap with kubectl."
+            "Their files can hold a larger znode, even a deleted one. If you are sure that none does, change it in the ConfigMap or the chart, and restart."
         }
         SettingRisk::StartScriptUnknown => "Set -Djute.maxbuffer in start.sh of the ConfigMap.",
         SettingRisk::NeedsAllMembers { key: SettingKey::MaxBuffer } => {

@@ -8,6 +8,9 @@ pub fn guard(fact: &DeploymentFact) -> String {
         DeploymentFact::AwaitsImage { image } => format!("You deploy the image {image}; Menagerie waits for it."),
         DeploymentFact::AwaitsSettings { settings } => format!("You deploy {}; Menagerie waits for it.", settings.join(", ")),
         DeploymentFact::SettingsUnreadable { subject } => format!("Menagerie can't tell the members' settings, because of {subject}."),
+        DeploymentFact::ConfigMapChanged { name } => {
+            format!("ConfigMap {name} was written after a member started, so members may run other settings.")
+        }
         DeploymentFact::NotInBulk => "This change must be deployed with Helm or through Git.".into(),
         DeploymentFact::UnplannedChanges { fields } => {
             format!("The deployment also changes {}. Continuing restarts the members with these changes.", fields.join(", "))
@@ -30,6 +33,9 @@ pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
         }
         DeploymentFact::AwaitsSettings { .. } => "Merge the values into your own, below the subchart's name if there is one.",
         DeploymentFact::SettingsUnreadable { .. } => "Deploy the settings yourself with updateStrategy OnDelete, and then choose Restart.",
+        DeploymentFact::ConfigMapChanged { .. } => {
+            "Any restart applies that change too, and Menagerie can't check it. To apply only that change, choose Restart."
+        }
         DeploymentFact::NotInBulk => "Make it on the ensemble's own page, which shows the values to commit.",
         DeploymentFact::UnplannedChanges { .. } => "No member has restarted yet.",
         DeploymentFact::ImageNotPulled { .. } => "No further member is restarted.",

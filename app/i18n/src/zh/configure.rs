@@ -128,8 +128,10 @@ pub const fn risk_note(risk: &SettingRisk) -> &'static str {
             "任何成员都将无法启动。请同时设置 minSessionTimeout 和 maxSessionTimeout；未设置时分别为 2 和 20 个 tick。"
         }
         SettingRisk::SessionsShortened { .. } => "静默时间更长的客户端会失去会话及其临时 znode。",
-        SettingRisk::TtlZnodesDeleted => "请保持开启。如果确定没有这类 znode，可用 kubectl 从 ConfigMap 中删除该行。",
-        SettingRisk::MaxBufferLowered => "其数据文件中可能有更大的 znode，包括已删除的。如果确定没有，可用 kubectl 修改 ConfigMap。",
+        SettingRisk::TtlZnodesDeleted => "请保持开启。如果确定没有这类 znode，可在 ConfigMap 或 chart 中修改后重启。",
+        SettingRisk::MaxBufferLowered => {
+            "其数据文件中可能有更大的 znode，包括已删除的。如果确定没有，可在 ConfigMap 或 chart 中修改后重启。"
+        }
         SettingRisk::StartScriptUnknown => "请在 ConfigMap 的 start.sh 中设置 -Djute.maxbuffer。",
         SettingRisk::NeedsAllMembers { key: SettingKey::MaxBuffer } => {
             "在此之前请勿写入超过原上限的数据：仍使用旧值的成员会因此掉线，可能失去法定人数。"

@@ -8,6 +8,7 @@ pub fn guard(fact: &DeploymentFact) -> String {
         DeploymentFact::AwaitsImage { image } => format!("镜像 {image} 由你部署，Menagerie 会等待它生效。"),
         DeploymentFact::AwaitsSettings { settings } => format!("{} 由你部署，Menagerie 会等待其生效。", settings.join("、")),
         DeploymentFact::SettingsUnreadable { subject } => format!("由于 {subject}，Menagerie 无法确定成员的配置。"),
+        DeploymentFact::ConfigMapChanged { name } => format!("ConfigMap {name} 在成员启动之后被写入过，成员实际使用的配置可能不同。"),
         DeploymentFact::NotInBulk => "此更改必须通过 Helm 或 Git 部署。".into(),
         DeploymentFact::UnplannedChanges { fields } => format!("此次部署还更改了 {}。继续操作会带着这些更改重启成员。", fields.join("、")),
         DeploymentFact::ImageNotPulled { pod, image } => {
@@ -28,6 +29,9 @@ pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
         }
         DeploymentFact::AwaitsSettings { .. } => "请把这些值合并到现有的值中，子 chart 需加上其名称。",
         DeploymentFact::SettingsUnreadable { .. } => "请在 updateStrategy 为 OnDelete 时自行部署配置，然后选择“重启”。",
+        DeploymentFact::ConfigMapChanged { .. } => {
+            "任何重启都会同时应用那次更改，而 Menagerie 无法检查它。如果只想应用那次更改，请选择“重启”。"
+        }
         DeploymentFact::NotInBulk => "请在该集群自己的页面上更改，那里会给出需要提交的值。",
         DeploymentFact::UnplannedChanges { .. } => "目前尚未重启任何成员。",
         DeploymentFact::ImageNotPulled { .. } => "不会再重启其他成员。",

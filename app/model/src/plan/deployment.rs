@@ -25,6 +25,10 @@ pub enum DeploymentFact {
     SettingsUnreadable {
         subject: String,
     },
+    /// This ConfigMap was written after a member started, whose settings are therefore unknown.
+    ConfigMapChanged {
+        name: String,
+    },
     /// A bulk change would wait for a person to deploy this ensemble.
     NotInBulk,
     /// The deployed template also differs in these fields.

@@ -47,6 +47,8 @@ pub(super) struct TemplateSettings {
     pub found: BTreeMap<SettingKey, (Place, String)>,
     /// The entries that aren't settings, by file or variable. They may hold secrets.
     pub others: BTreeMap<String, Vec<String>>,
+    /// The ConfigMaps with the file or with variables.
+    pub config_maps: Vec<String>,
     has_file: bool,
 }
 
@@ -59,8 +61,14 @@ impl TemplateSettings {
         let file = read_config_file(&pod, family)?;
         let mut variables = pod.variables()?;
         check_script(&pod, family, file, &variables)?;
-        let mut settings =
-            Self { family, container: pod.server.name.clone(), found: BTreeMap::new(), others: BTreeMap::new(), has_file: file.is_some() };
+        let mut settings = Self {
+            family,
+            container: pod.server.name.clone(),
+            found: BTreeMap::new(),
+            others: BTreeMap::new(),
+            config_maps: config_maps(&pod, maps, file),
+            has_file: file.is_some(),
+        };
         for name in family::traits(family).flag_vars {
             settings.read_words(name, &mut variables)?;
         }
@@ -158,6 +166,15 @@ pub(super) fn flag_name(key: SettingKey) -> Option<String> {
         | SettingKey::ExtendedTypes => Some(format!("-Dzookeeper.{}", key.key())),
         _ => None,
     }
+}
+
+fn config_maps(pod: &OriginalPod, maps: &ConfigMaps, file: Option<&str>) -> Vec<String> {
+    let whole = pod.server.env_from.iter().flatten().filter_map(|source| Some(&source.config_map_ref.as_ref()?.name));
+    let by_key =
+        pod.server.env.iter().flatten().filter_map(|variable| Some(&variable.value_from.as_ref()?.config_map_key_ref.as_ref()?.name));
+    let with_variables: Vec<&String> = whole.chain(by_key).collect();
+    let used = maps.iter().filter(|(name, data)| with_variables.contains(name) || data.values().any(|text| Some(text.as_str()) == file));
+    used.map(|(name, _)| name.clone()).collect()
 }
 
 /// Refuses a start script that could change the settings.

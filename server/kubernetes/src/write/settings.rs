@@ -14,7 +14,7 @@ use menagerie_model::{
 };
 use serde_json::{Map, Value, json};
 
-use super::{WriteError, with_timeout};
+use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,
     bundle::config_map::{SCRIPT_KEY, add_max_buffer, passes_max_buffer},
@@ -134,17 +134,17 @@ impl Cluster {
         stateful_set: &str,
         at: Timestamp,
     ) -> Result<(), WriteError> {
-        let patch = Patch::Merge(json!({"metadata": {"annotations": {mark::SETTINGS_WRITTEN: at.rfc3339()}}}));
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
         if object.source == SettingsSource::ConfigMap {
-            let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            return with_timeout(format!("StatefulSet {stateful_set}"), sets.patch_metadata(stateful_set, &params, &patch))
-                .await
-                .map(|_| ());
+            return self.record_settings_deployed(namespace, stateful_set, at).await;
         }
-        with_timeout(object.title(), self.settings_api(namespace, object.source).patch_metadata(&object.name, &params, &patch))
-            .await
-            .map(|_| ())
+        let api = self.settings_api(namespace, object.source);
+        with_timeout(object.title(), api.patch_metadata(&object.name, &patch_params(false), &written_at(at))).await.map(drop)
+    }
+
+    /// Records on a StatefulSet when its members' ConfigMap got new settings.
+    pub async fn record_settings_deployed(&self, namespace: &str, name: &str, at: Timestamp) -> Result<(), WriteError> {
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        with_timeout(format!("StatefulSet {name}"), sets.patch_metadata(name, &patch_params(false), &written_at(at))).await.map(drop)
     }
 
     async fn config_map(&self, namespace: &str, name: &str) -> Result<Option<ConfigMap>, WriteError> {
@@ -159,6 +159,10 @@ impl Cluster {
         };
         Api::namespaced_with(self.client.clone(), namespace, &resource)
     }
+}
+
+fn written_at(at: Timestamp) -> Patch<Value> {
+    Patch::Merge(json!({"metadata": {"annotations": {mark::SETTINGS_WRITTEN: at.rfc3339()}}}))
 }
 
 fn are_snapshots_open(zoo_cfg: &str) -> bool {

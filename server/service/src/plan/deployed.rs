@@ -32,7 +32,8 @@ impl Services {
                 Err(fact) => return Ok(Err(fact)),
             };
             let running = cluster.running_settings(&status, &live).await?;
-            Ok(Ok(DeployedInputs { running, template: live.settings(), fragment: live.fragment(changes) }))
+            let changed_config_map = cluster.changed_config_map(&status, &live).await?;
+            Ok(Ok(DeployedInputs { running, changed_config_map, template: live.settings(), fragment: live.fragment(changes) }))
         };
         match Box::pin(read).await {
             Err(WriteError::NotFound { object }) => Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: object }))),

@@ -26,6 +26,14 @@ impl Services {
         }
         let pods = pods_to_replace(plan, &status);
         self.warn_of_lost_sizes(plan, &observed, &pods).await;
+        // It only warns, because a restart is also how a user applies such a value on purpose.
+        if observed.outdated > 0
+            && !pods.is_empty()
+            && let Ok(Some(Ok(inputs))) = self.deployed_inputs(&plan.ensemble, &[]).await
+            && let Some(fact) = inputs.running.blocker(&inputs.template)
+        {
+            plan.add_guard(Guard::warns(fact));
+        }
         let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else { return };
         for guard in plan::preflight::guards(&preflight) {
             plan.add_guard(guard);

@@ -28,21 +28,21 @@ pub(super) async fn await_deployment(run: &mut Run<'_>, version: &str, replicas:
     if is_accepted { Ok(()) } else { Err(blocked(GuardFact::Deployment(DeploymentFact::UnplannedChanges { fields }))) }
 }
 
-/// Fails if another template or size has been deployed since one was accepted.
+/// Fails if another template, another size or other settings have been deployed since the wait ended.
 pub(super) async fn ensure_unchanged(run: &mut Run<'_>) -> Result<(), Halt> {
     let Some(accepted) = recorded(run, Condition::TemplateWritten) else { return Ok(()) };
+    settings::ensure_unchanged(run).await?;
     let observed = run.await_snapshot().await?.observed;
     let is_resized =
         run.plan.steps.iter().any(|planned| planned.step.deployed_replicas().is_some_and(|replicas| replicas != observed.replicas));
     if is_resized || observed.last_known_good.newest != Some(accepted) { Err(run.conflict()) } else { Ok(()) }
 }
 
-/// Pauses if an object that the accepted template needs has been pruned since. Fails if the settings in a ConfigMap have changed again.
+/// Pauses if an object that the accepted template needs has been pruned since.
 pub(super) async fn ensure_startable(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.plan.awaits_deployment() {
         let snapshot = run.await_snapshot().await?;
         check_template(run, &snapshot).await?;
-        settings::ensure_unchanged(run).await?;
     }
     Ok(())
 }

@@ -35,7 +35,12 @@ pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, (pod, uid): (&str,
     let namespace = run.name.namespace.clone();
     loop {
         guard::await_pass(run, Target::Member(myid)).await?;
+        let passed_at = Instant::now();
         deployment::ensure_unchanged(run).await?;
+        if passed_at.elapsed() >= guard::MAX_SNAPSHOT_AGE {
+            run.check_deadline(Condition::GuardsPass)?;
+            continue;
+        }
         let is_serving = run.snapshot().await?.and_then(|snapshot| snapshot.member(myid).map(|member| member.state.is_serving()));
         let result = if is_serving == Some(true) {
             cluster.evict_pod(&namespace, &stateful_set(run), pod, uid).await

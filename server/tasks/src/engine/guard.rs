@@ -25,7 +25,7 @@ use crate::committed_config;
 /// How long a guard may fail before the operation pauses. Poll results arrive every second, and an election takes a few seconds.
 const GRACE_PERIOD: Duration = Duration::from_secs(30);
 /// The age beyond which a snapshot is retaken instead of acted on. Saving the evidence may have to wait for Postgres.
-const MAX_SNAPSHOT_AGE: Duration = Duration::from_secs(2);
+pub(super) const MAX_SNAPSHOT_AGE: Duration = Duration::from_secs(2);
 
 /// The member that is about to be removed.
 #[derive(Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     ensemble::finding::Finding,
-    plan::{configure::SettingRisk, deployment::DeploymentFact},
+    plan::{Guard, configure::SettingRisk, deployment::DeploymentFact},
 };
 use serde_json::Value;
 
@@ -134,8 +134,44 @@ async fn wrong_settings_stop_before_or_at_the_first_member_and_a_restart_leads_b
     control(ControlRequest::Abort).await;
     wait_for_end(services, &id, 60).await;
 
+    deploy_values(namespace, "");
+    let warning = Guard::warns(GuardFact::Setting(SettingRisk::MaxBufferLowered));
+    let warns = async || services.plan(&admin(), &fixture.name, &Intent::RESTART).await.unwrap().guards.contains(&warning);
+    wait_until("a restart warns of the lost flag", 60, warns).await;
     deploy_values(namespace, &values);
     fixture.run(Intent::RESTART).await;
     holder.assert_nothing_lost().await;
     assert_eq!(reported(&fixture.ensemble, "system_properties", "zookeeper.enforceQuota").await, ["true"; 3]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn settings_in_a_mounted_file_are_reported_until_the_members_restart() {
+    let fixture = Fixture::from_demo("zk-inventory", "inventory").await;
+    let services = fixture.services();
+    let patch = serde_json::json!({
+        "metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "apps"}},
+        "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}},
+    });
+    fixture.kubectl(&["patch", "statefulset/zk", "-p", &patch.to_string()]);
+    let form = settings_form(&[(SettingKey::MaxSessionTimeout, "77000")], true);
+    let id = start_configure(services, &fixture.name, &form).await;
+    let values = services.get_operation(&admin(), &id).await.unwrap().operation.plan.values_to_deploy().unwrap();
+    let file = fixture.kubectl(&["get", "configmap/zk-config", "-o", r"jsonpath={.data.zoo\.cfg}"]);
+    fixture.kubectl(&[
+        "patch",
+        "configmap/zk-config",
+        "-p",
+        &serde_json::json!({"data": {"zoo.cfg": format!("{file}\n{values}")}}).to_string(),
+    ]);
+    fixture.finish(&id).await;
+
+    let findings = || services.state.statuses.find(&fixture.name).unwrap().status.findings.clone();
+    let is_pending = || findings().iter().any(|finding| matches!(finding, Finding::SettingsPending { .. }));
+    wait_until("the members are reported as waiting", 30, async || is_pending()).await;
+    let warning = Guard::warns(GuardFact::Deployment(DeploymentFact::ConfigMapChanged { name: "zk-config".into() }));
+    assert!(services.plan_configure(&admin(), &fixture.name, &form).await.unwrap().guards.contains(&warning));
+    fixture.run(Intent::RESTART).await;
+    assert!(!is_pending());
+    let timeouts = reported(&fixture.ensemble, "configuration", "max_session_timeout").await;
+    assert!(timeouts.len() >= 3 && timeouts.iter().all(|timeout| *timeout == 77_000), "{timeouts:?}");
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::{check_risk, check_timing, guards_for};
+use super::{check_risk, check_timing, endangers_data, guards_for};
 use crate::{
     action::setting::{SettingChange, SettingKey, SettingValues, SettingsSource},
     plan::{
@@ -50,6 +50,14 @@ impl DeployedSettings {
         Guard::first_blocker(changes.iter().filter_map(check_risk).chain(check_timing(SOURCE, &self.values, &changes, None)))
     }
 
+    /// Takes over the values with which a member with `other` may have written data that these settings couldn't load.
+    #[must_use]
+    pub fn allowing_data_of(mut self, other: Self) -> Self {
+        let lowered = other.changes_to(&self).into_iter().filter(endangers_data);
+        self.values.extend(lowered.filter_map(|change| Some((change.key, change.before?))));
+        self
+    }
+
     fn changes_to(&self, deployed: &Self) -> Vec<SettingChange> {
         let change = |key| SettingChange { key, before: self.values.get(&key).cloned(), after: deployed.values.get(&key).cloned() };
         SettingKey::ALL.into_iter().map(change).filter(|change| change.before != change.after).collect()
@@ -63,6 +71,8 @@ pub struct DeployedInputs {
     pub template: DeployedSettings,
     /// The lines to commit, for the changes that the template lacks.
     pub fragment: Vec<String>,
+    /// A ConfigMap that was written after a member started, so that `running` may be wrong.
+    pub changed_config_map: Option<String>,
 }
 
 pub fn applies(cx: &PlanContext<'_>) -> bool {
@@ -73,6 +83,8 @@ pub fn applies(cx: &PlanContext<'_>) -> bool {
 pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool, inputs: &Result<DeployedInputs, DeploymentFact>) -> Plan {
     let mut guards = guards_for(cx, changes, later);
     let mut sim = QuorumSimulation::new(cx);
+    let changed = inputs.as_ref().ok().and_then(|inputs| inputs.changed_config_map.clone());
+    guards.extend(changed.map(|name| Guard::warns(GuardFact::Deployment(DeploymentFact::ConfigMapChanged { name }))));
     match inputs {
         Err(fact) => guards = vec![Guard::blocks(GuardFact::Deployment(fact.clone()))],
         Ok(_) if changes.is_empty() => {}
@@ -124,8 +136,12 @@ mod tests {
     }
 
     fn plan_for(example: &Example, template: &str) -> Plan {
-        let inputs =
-            DeployedInputs { running: settings("syncLimit=5"), template: settings(template), fragment: vec!["syncLimit: 8".into()] };
+        let inputs = DeployedInputs {
+            running: settings("syncLimit=5"),
+            template: settings(template),
+            fragment: vec!["syncLimit: 8".into()],
+            changed_config_map: None,
+        };
         plan(&example.context(), &sync_limit(), false, &Ok(inputs))
     }
 
@@ -149,6 +165,12 @@ mod tests {
     fn other_settings_and_lost_flags_are_unplanned() {
         let before = DeployedSettings { others: [("JVMFLAGS".into(), "1f".into())].into(), ..settings("syncLimit=5\nsnapCount=100") };
         assert_eq!(before.unplanned(&settings("syncLimit=8\nsnapCount=200"), &sync_limit()), ["snapCount", "JVMFLAGS"]);
+    }
+
+    #[test]
+    fn largest_buffer_of_any_member_counts() {
+        let running = settings("syncLimit=5\njute.maxbuffer=1048575").allowing_data_of(settings("syncLimit=8\njute.maxbuffer=4000000"));
+        assert_eq!(running, settings("syncLimit=5\njute.maxbuffer=4000000"));
     }
 
     #[test]

@@ -40,6 +40,9 @@ pub(in crate::engine) async fn await_settings(run: &mut Run<'_>, before: &Deploy
     if !is_accepted {
         return Err(blocked(GuardFact::Deployment(DeploymentFact::UnplannedChanges { fields })));
     }
+    if snapshot.observed.outdated == 0 {
+        record_time(run).await?;
+    }
     // A pod that was replaced during the wait has a new UID, but the old settings.
     let snapshot = run.await_snapshot().await?;
     restart::target_current_pods(run, &snapshot, |_| true);
@@ -74,6 +77,15 @@ async fn await_values(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(S
         }
         run.sleep(POLL_INTERVAL).await?;
     }
+}
+
+/// Lets a finding report the members that wait for a restart. Without a new revision, nothing else would show them.
+async fn record_time(run: &mut Run<'_>) -> Result<(), Halt> {
+    let cluster = run.cluster()?;
+    let namespace = run.name.namespace.clone();
+    let set = stateful_set(run);
+    let now = run.services.clock.now();
+    run.with_retry(|| cluster.record_settings_deployed(&namespace, &set, now)).await
 }
 
 async fn fetch(run: &mut Run<'_>) -> Result<Result<LiveDeployment, DeploymentFact>, Halt> {
