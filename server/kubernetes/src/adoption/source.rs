@@ -222,8 +222,11 @@ impl Reader {
         let mut heap_mb = from_flags.or(self.take_heap(HEAP_VAR)?);
         if family == ImageFamily::Bitnami {
             let size = self.take_heap("ZOO_HEAP_SIZE")?;
-            // Bitnami's image appends its own heap size, unless the flags have both `-Xms` and `-Xmx`.
-            if !has_config_file && jvm_flags.iter().filter(|flag| flag.starts_with("-Xms") || flag.starts_with("-Xmx")).count() < 2 {
+            if has_config_file {
+                // Bitnami's image then sets no heap, which leaves the default of `zkServer.sh`.
+                heap_mb = heap_mb.or(Some(family::traits(ImageFamily::Official).heap_mb));
+            } else if jvm_flags.iter().filter(|flag| flag.starts_with("-Xms") || flag.starts_with("-Xmx")).count() < 2 {
+                // It appends its own heap size, unless the flags have both `-Xms` and `-Xmx`.
                 heap_mb = size;
             }
         }

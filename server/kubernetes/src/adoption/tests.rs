@@ -113,6 +113,7 @@ fn heap_is_the_one_that_the_image_would_use() {
         (official().env("ZK_SERVER_HEAP", "200").env("JVMFLAGS", "-Xmx2G"), "2048"),
         (bitnami().env("ZOO_HEAP_SIZE", "300").env("JVMFLAGS", "-Xmx2G"), "300"),
         (bitnami().env("ZOO_HEAP_SIZE", "300").env("JVMFLAGS", "-Xms1G -Xmx2G"), "2048"),
+        (bitnami().env("ZOO_HEAP_SIZE", "300").file("/opt/bitnami/zookeeper/conf/zoo.cfg", "dataDir=/bitnami/zookeeper/data"), "1000"),
     ];
     for (case, heap_mb) in cases {
         assert_eq!(case.variable("HEAP_MB"), heap_mb);
