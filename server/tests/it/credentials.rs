@@ -87,13 +87,18 @@ async fn sasl_ensemble_requires_correct_password() {
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
     let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
     let admin = api_client(&server, "admin", "*").await;
+    // On a busy machine, a new server's first sessions take longer than Menagerie waits.
+    let read_root = async || {
+        server.wait_until("the member answers", async || read(&admin, &url, "/").await.0 != 503).await;
+        read(&admin, &url, "/").await
+    };
     let refused = (403, json!("ensemble_refuses"));
-    assert_eq!(read(&admin, &url, "/").await, refused);
+    assert_eq!(read_root().await, refused);
     let credential = |password: &str| json!({"kind": "sasl", "name": "app", "password": password, "scope": "*", "usedFor": "znode_read"});
     add(&admin, credential("wrong")).await;
-    assert_eq!(read(&admin, &url, "/").await, refused);
+    assert_eq!(read_root().await, refused);
     add(&admin, credential("open sesame")).await;
-    assert_eq!(read(&admin, &url, "/").await.0, 200);
+    assert_eq!(read_root().await.0, 200);
 }
 
 #[tokio::test(flavor = "multi_thread")]
