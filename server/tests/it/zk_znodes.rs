@@ -2,19 +2,25 @@
 
 use std::time::Duration;
 
-use menagerie_model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::{Credential, CredentialId, Scheme, Scope},
+    znode::ZnodePath,
+};
 use menagerie_zookeeper::{
     ZnodeCaches,
     name_list::NameRange,
-    session::{CredentialIds, Session},
+    session::{CredentialIds, Session, SessionParams},
     znodes::{MAX_CHILD_LIST_BYTES, ReadError, StatResult, Step, Walk},
 };
 use tokio::time::{Instant, timeout};
 use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
 
 use crate::support::{
+    credentials::create_protected,
     member_proxy::{self as proxy, MemberProxy},
     members::{Members, connector},
+    operations::wait_until,
     sessions::{hosts, open_session},
 };
 
@@ -130,6 +136,28 @@ async fn shared_session_reconnects_through_another_member() {
     let third = open_session(&znode_caches, &orders(), || hosts(&[proxy.address, members.addresses[1]])).await;
     assert_eq!(third.pod, members.addresses[1].to_string());
     assert!(third.stat(&ZnodePath::root()).await.is_ok());
+}
+
+#[tokio::test]
+async fn session_in_use_gains_a_login_that_was_unreadable_at_first() {
+    let members = Members::shared().await;
+    let protected = path(&create_protected(&members.addresses[0].to_string(), "app:s3cret").await);
+    let credential = Credential {
+        id: CredentialId("1".into()),
+        scope: Scope::Everything,
+        scheme: Scheme::Digest,
+        user: "app".into(),
+        verb: Verb::ZnodeWrite,
+    };
+    let znode_caches = ZnodeCaches::default();
+    let read = async |password: Option<&str>| {
+        let logins = Vec::from_iter(password.map(|password| (credential.clone(), password.into())));
+        let open = async || SessionParams { logins, ..hosts(&members.addresses) };
+        let session = znode_caches.sessions.get(&orders(), [credential.id.clone()].into(), open).await.ok()?;
+        Some(session.data(&protected).await)
+    };
+    wait_until("the session without the login is refused", 60, async || matches!(read(None).await, Some(Err(ReadError::NoAuth)))).await;
+    wait_until("the session has the login", 50, async || matches!(read(Some("s3cret")).await, Some(Ok(_)))).await;
 }
 
 #[tokio::test]

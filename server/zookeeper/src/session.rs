@@ -1,7 +1,7 @@
 //! A pool of client sessions for znode access, with at most one per ensemble and set of credentials.
 //!
-//! A session is opened on first use, closed when idle, and replaced if it has ended or lost its connection. The caller supplies the
-//! members' addresses.
+//! A session is opened on first use, closed when idle, and replaced if it has ended or lost its connection, or once a login that it lacks
+//! can be read. The caller supplies the members' addresses.
 
 use std::{any::Any, collections::HashMap, fmt, net::SocketAddr, sync::Arc, time::Duration};
 
@@ -21,6 +21,8 @@ use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 
 /// A session that is unused for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
+/// How often the missing logins of a session in use are read again. Their passwords may be in a cluster that was unreachable.
+const LOGIN_RETRY_INTERVAL: Duration = Duration::from_secs(10);
 /// The timeout for one member to accept a session. That is a quorum write, which usually takes 3.5 ms, and 18 ms at worst (3.8).
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The total timeout for finding routes to the members and trying each of them.
@@ -74,7 +76,7 @@ pub struct Hosts {
 /// The parameters of a new session.
 pub struct SessionParams {
     pub hosts: Hosts,
-    /// The credentials to authenticate with, and their passwords.
+    /// The credentials to authenticate with, and their passwords. Lacks those whose password couldn't be read.
     pub logins: Vec<(Credential, SecretString)>,
 }
 
@@ -137,7 +139,34 @@ type Slot = Mutex<Option<PooledSession>>;
 struct PooledSession {
     session: Session,
     used_at: Instant,
+    login_count: usize,
+    logins_read_at: Instant,
     _resources: Box<dyn Any + Send + Sync>,
+}
+
+impl PooledSession {
+    async fn connect(params: SessionParams, credential_ids: CredentialIds, deadline: Instant) -> Result<Self, SessionError> {
+        let SessionParams { hosts: Hosts { hosts, resources }, logins } = params;
+        let deadline = if hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
+        let session = timeout_at(deadline, connect(&hosts, &logins, credential_ids)).await.unwrap_or(Err(SessionError::new(None)))?;
+        let now = Instant::now();
+        Ok(Self { session, used_at: now, login_count: logins.len(), logins_read_at: now, _resources: resources })
+    }
+
+    /// Replaces the session if more of its logins can be read by now. Otherwise it stays, and still reads what it could before.
+    async fn retry_missing_logins(&mut self, open: impl AsyncFnOnce() -> SessionParams) {
+        if self.login_count >= self.session.credential_ids.len() || self.logins_read_at.elapsed() < LOGIN_RETRY_INTERVAL {
+            return;
+        }
+        let deadline = Instant::now() + OPEN_TIMEOUT;
+        if let Ok(params) = timeout_at(deadline, open()).await
+            && params.logins.len() > self.login_count
+            && let Ok(replacement) = Self::connect(params, self.session.credential_ids.clone(), deadline).await
+        {
+            *self = replacement;
+        }
+        self.logins_read_at = Instant::now();
+    }
 }
 
 impl fmt::Debug for Sessions {
@@ -158,16 +187,14 @@ impl Sessions {
         let slot = self.slot((name.clone(), credential_ids.clone()));
         let mut entry = slot.lock().await;
         if let Some(pooled) = entry.as_mut().filter(|pooled| is_connected(&pooled.session)) {
+            Box::pin(pooled.retry_missing_logins(open)).await;
             pooled.used_at = Instant::now();
             return Ok(pooled.session.clone());
         }
         *entry = None;
         let deadline = Instant::now() + OPEN_TIMEOUT;
-        let SessionParams { hosts: Hosts { hosts, resources }, logins } =
-            timeout_at(deadline, open()).await.map_err(|_| SessionError::new(None))?;
-        let deadline = if hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
-        let session = timeout_at(deadline, connect(&hosts, &logins, credential_ids)).await.unwrap_or(Err(SessionError::new(None)))?;
-        *entry = Some(PooledSession { session: session.clone(), used_at: Instant::now(), _resources: resources });
+        let params = timeout_at(deadline, open()).await.map_err(|_| SessionError::new(None))?;
+        let session = entry.insert(PooledSession::connect(params, credential_ids, deadline).await?).session.clone();
         drop(entry);
         tokio::spawn(close_when_idle(slot));
         Ok(session)
