@@ -48,6 +48,8 @@ pub(super) struct Run<'a> {
     pub sync_timeout_s: Option<u16>,
     /// The time since which a new pod has been waiting for a node.
     pub unschedulable_since: Option<Timestamp>,
+    /// The time since which OpenSaola has been rejecting the spec. The problem's own time restarts whenever its message changes.
+    pub rejected_since: Option<Timestamp>,
     pub holder: &'a str,
     pub id: OperationId,
     pub requested_by: String,
@@ -77,6 +79,7 @@ impl<'a> Run<'a> {
             lost_since: None,
             sync_timeout_s: None,
             unschedulable_since: None,
+            rejected_since: None,
             leader_stats,
             abort_checked_at: Instant::now(),
             holder,
@@ -174,6 +177,7 @@ impl<'a> Run<'a> {
         let step = record.step.clone();
         self.lost_since = None;
         self.unschedulable_since = None;
+        self.rejected_since = None;
         self.renew_deadline();
         self.save().await?;
         match step {

@@ -8,9 +8,13 @@ use std::time::Duration;
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
     Timestamp,
-    action::setting::{SettingKey, SettingValues, SettingsObject},
+    action::{
+        security::SecurityStep,
+        setting::{SettingKey, SettingValues, SettingsObject},
+    },
     ensemble::operator_problem::OperatorProblem,
     operation::{Check, Condition, FailureReason},
+    plan::Step,
 };
 use tokio::time::{Instant, sleep};
 
@@ -20,6 +24,8 @@ use super::{conditions::check, eviction, halt::Halt, run::Run, snapshot::Snapsho
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// The delay before retrying a write that got no response.
 const RETRY_DELAY: Duration = Duration::from_secs(2);
+/// How long OpenSaola may reject a spec. It reports a request that failed once in the same way, and retries that.
+const REJECTION_TIMEOUT_S: i64 = 40;
 
 /// Returns the problem of an object that has waited unusually long for its operator, and when the wait began.
 pub(super) fn idle_owner(snapshot: &Snapshot) -> Option<(OperatorProblem, Timestamp)> {
@@ -30,6 +36,19 @@ pub(super) fn idle_owner(snapshot: &Snapshot) -> Option<(OperatorProblem, Timest
 pub(super) fn idle_owner_check(problem: &OperatorProblem, since: Timestamp, now: Timestamp) -> Check {
     let object = problem.stalled_object().map(String::as_str).unwrap_or_default();
     check(Condition::OwnerActs, false, format!("{object}, nothing since {} UTC", since.format_time()), now)
+}
+
+/// Returns whether the step can only end once the owner has applied its spec.
+const fn needs_applied_spec(step: &Step) -> bool {
+    matches!(
+        step,
+        Step::GrowByOwner { .. }
+            | Step::ShrinkByOwner { .. }
+            | Step::WriteSettings { .. }
+            | Step::AwaitPods { .. }
+            | Step::AwaitRollout { .. }
+            | Step::Security(SecurityStep::WritePassword { .. })
+    )
 }
 
 impl Run<'_> {
@@ -85,7 +104,7 @@ impl Run<'_> {
     /// Takes a snapshot, or returns `None` if the ensemble isn't known (yet). Requests an immediate poll, so that the next snapshot is
     /// fresh.
     ///
-    /// Halts on shutdown, on an abort request, on data loss, or if the ensemble is gone.
+    /// Halts on shutdown, on an abort request, on data loss, if the owner rejects the change, or if the ensemble is gone.
     pub async fn snapshot(&mut self) -> Result<Option<Snapshot>, Halt> {
         if self.stop.is_cancelled() {
             return Err(Halt::ShuttingDown);
@@ -98,8 +117,25 @@ impl Run<'_> {
             return Err(Halt::Failed(FailureReason::EnsembleGone));
         }
         self.check_exists(snapshot.is_some())?;
-        snapshot.as_ref().map_or(Ok(()), |snapshot| self.check_data_loss(snapshot))?;
+        if let Some(snapshot) = &snapshot {
+            self.check_data_loss(snapshot)?;
+            self.check_rejection(snapshot)?;
+        }
         Ok(snapshot)
+    }
+
+    /// Fails with OpenSaola's own message if it keeps rejecting the spec that the step waits for.
+    fn check_rejection(&mut self, snapshot: &Snapshot) -> Result<(), Halt> {
+        let is_waiting = self.progress.steps.get(self.step_index).is_some_and(|record| needs_applied_spec(&record.step));
+        let mut problems = snapshot.observed.operator_problems.iter().map(|(problem, _)| problem);
+        let Some(problem) = problems.find(|problem| is_waiting && matches!(problem, OperatorProblem::Refused { .. })) else {
+            self.rejected_since = None;
+            return Ok(());
+        };
+        if self.rejected_since.get_or_insert(snapshot.at).seconds_until(snapshot.at) < REJECTION_TIMEOUT_S {
+            return Ok(());
+        }
+        Err(Halt::Failed(FailureReason::OwnerIdle { problem: problem.clone() }))
     }
 
     /// Waits until the ensemble is known, and takes a snapshot.

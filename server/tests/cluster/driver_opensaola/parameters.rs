@@ -8,6 +8,7 @@ use menagerie_model::{
 
 use super::*;
 use crate::support::{
+    environment::cluster_client,
     installed::{install_kind, kubectl},
     kazoo::kazoo,
 };
@@ -52,6 +53,51 @@ async fn parameters_and_versions_reach_the_pods_and_a_failed_upgrade_is_repaired
         );
     }
     assert_eq!(kazoo(&address, "/kept", &["result = zk.get(root)[0].decode()"]).await, "yes");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn change_that_opensaola_cannot_apply_fails_with_its_message() {
+    let _lock = lock_platform().await;
+    let database = TestDatabase::new().await;
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let server = TestServer::start(server_config(&database.url(), &ensemble)).await;
+    let services = &server.app.services;
+    create(services, &ensemble).await;
+    let pods = ensemble.pod_uids().await;
+    deny_cpu_limit(&ensemble.namespace, "1500m");
+
+    let id = operation_pod_template::start_template_change(services, &ensemble.name(), &pod_form(&[(PodKey::CpuLimit, "1.5")])).await;
+    let failed = wait_for_end(services, &id, 60).await;
+    let Some(FailureReason::OwnerIdle { problem: OperatorProblem::Refused { reason, .. } }) = &failed.failure else {
+        panic!("{}", describe_operation(&failed))
+    };
+    assert!(reason.contains("too much CPU"), "{reason}");
+    assert_eq!(ensemble.pod_uids().await, pods);
+    kubectl("default", &["delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", &ensemble.namespace]);
+}
+
+/// Adds an admission policy that accepts the `Middleware`, but not the `ZookeeperCluster` that OpenSaola makes of it.
+fn deny_cpu_limit(namespace: &str, limit: &str) {
+    let object =
+        |kind, spec| json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": kind, "metadata": {"name": namespace}, "spec": spec});
+    let rule =
+        json!({"apiGroups": ["zookeeper.pravega.io"], "apiVersions": ["*"], "operations": ["UPDATE"], "resources": ["zookeeperclusters"]});
+    let policy = json!({
+        "matchConstraints": {"resourceRules": [rule], "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}}},
+        "validations": [{"expression": format!("object.spec.?pod.?resources.?limits.?cpu.orValue('') != '{limit}'"), "message": "too much CPU"}],
+    });
+    let binding = json!({"policyName": namespace, "validationActions": ["Deny"]});
+    let items = [object("ValidatingAdmissionPolicy", policy), object("ValidatingAdmissionPolicyBinding", binding)];
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string()).unwrap();
+    kubectl("default", &["apply", "-f", file.path().to_str().unwrap()]);
+    // The API server loads the policy in the background.
+    let patch = json!({"spec": {"pod": {"resources": {"limits": {"cpu": limit}}}}}).to_string();
+    let is_denied = |_| {
+        let arguments = ["-n", namespace, "patch", "zookeepercluster/zk", "--dry-run=server", "--type=merge", "-p", &patch];
+        String::from_utf8_lossy(&cluster_client("kubectl").args(arguments).output().unwrap().stderr).contains("too much CPU")
+    };
+    assert!((0..300).any(is_denied), "the policy never took effect");
 }
 
 async fn check_pod_parameters(services: &Services, ensemble: &TestEnsemble) {
