@@ -47,7 +47,7 @@ impl Services {
         let mut plan = self.compute_plan(name, intent, &inputs)?;
         self.apply_policies(&mut plan).await?;
         if plan.verdict != PlanVerdict::Blocked {
-            self.add_preflight(&mut plan).await;
+            self.add_preflight(&mut plan, inputs).await;
             self.dry_run(&mut plan).await?;
         }
         // Only informative, so the plan neither fails without Postgres nor waits for it twice.

@@ -12,11 +12,12 @@ use menagerie_model::{
     plan::{DiffLine, Guard, GuardFact, Intent, Plan, Step, Write, preflight::Preflight},
 };
 
+use super::inputs::PlanInputs;
 use crate::Services;
 
 impl Services {
     /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they will change.
-    pub(super) async fn add_preflight(&self, plan: &mut Plan) {
+    pub(super) async fn add_preflight(&self, plan: &mut Plan, inputs: PlanInputs) {
         let Ok((status, observed)) = self.ensemble_state(&plan.ensemble) else { return };
         if let Some(lost) = self.lost_chroots_guard(&observed, &plan.intent).await {
             plan.add_guard(lost);
@@ -26,13 +27,8 @@ impl Services {
         }
         let pods = pods_to_replace(plan, &status);
         self.warn_of_lost_sizes(plan, &observed, &pods).await;
-        // It only warns, because a restart is also how a user applies such a value on purpose.
-        if observed.outdated > 0
-            && !pods.is_empty()
-            && let Ok(Some(Ok(inputs))) = self.deployed_inputs(&plan.ensemble, &[]).await
-            && let Some(fact) = inputs.running.blocker(&inputs.template)
-        {
-            plan.add_guard(Guard::warns(fact));
+        if observed.outdated > 0 && !pods.is_empty() {
+            self.warn_of_deployed_settings(plan, inputs).await;
         }
         let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else { return };
         for guard in plan::preflight::guards(&preflight) {
@@ -41,6 +37,18 @@ impl Services {
         for pod in preflight.pods {
             let lines = pod.change.map(|change| change.lines).unwrap_or_default();
             add_pod_diff(plan, &pod.pod, lines);
+        }
+    }
+
+    /// Warns of each deployed setting that can cost data. None blocks, because a restart is also how a user applies one on purpose.
+    async fn warn_of_deployed_settings(&self, plan: &mut Plan, inputs: PlanInputs) {
+        let deployed = match inputs.deployed {
+            None => self.deployed_inputs(&plan.ensemble, &[]).await.ok().flatten(),
+            read => read,
+        };
+        let Some(Ok(deployed)) = deployed else { return };
+        for fact in deployed.running.blockers(&deployed.template) {
+            plan.add_guard(Guard::warns(fact));
         }
     }
 

@@ -10,7 +10,7 @@ use super::{check_risk, check_timing, endangers_data, guards_for};
 use crate::{
     action::setting::{SettingChange, SettingKey, SettingValues, SettingsSource},
     plan::{
-        DiffLine, Guard, GuardFact, Intent, Plan, PlanContext, Step,
+        DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, Step,
         deployment::{self, DEPLOY_S, DeploymentFact},
         restart,
         simulation::QuorumSimulation,
@@ -45,9 +45,10 @@ impl DeployedSettings {
     }
 
     /// Returns why restarting the members with `deployed` could cost data or the quorum, whether or not it was planned.
-    pub fn blocker(&self, deployed: &Self) -> Option<GuardFact> {
+    pub fn blockers(&self, deployed: &Self) -> Vec<GuardFact> {
         let changes = self.changes_to(deployed);
-        Guard::first_blocker(changes.iter().filter_map(check_risk).chain(check_timing(SOURCE, &self.values, &changes, None)))
+        let guards = changes.iter().filter_map(check_risk).chain(check_timing(SOURCE, &self.values, &changes, None));
+        guards.filter(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| guard.fact).collect()
     }
 
     /// Takes over the values with which a member with `other` may have written data that these settings couldn't load.
@@ -174,8 +175,10 @@ mod tests {
     }
 
     #[test]
-    fn deployment_that_lowers_the_buffer_is_blocked() {
-        let blocker = settings("jute.maxbuffer=4000000").blocker(&settings("jute.maxbuffer=1048575"));
-        assert_eq!(blocker, Some(GuardFact::Setting(SettingRisk::MaxBufferLowered)));
+    fn deployment_that_loses_two_flags_has_both_blockers() {
+        let blockers = settings("jute.maxbuffer=4000000\nextendedTypesEnabled=true").blockers(&settings("jute.maxbuffer=1048575"));
+        for risk in [SettingRisk::MaxBufferLowered, SettingRisk::TtlZnodesDeleted] {
+            assert!(blockers.contains(&GuardFact::Setting(risk)), "{blockers:?}");
+        }
     }
 }

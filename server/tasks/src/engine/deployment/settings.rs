@@ -25,7 +25,7 @@ pub(in crate::engine) async fn await_settings(run: &mut Run<'_>, before: &Deploy
         return Err(run.conflict());
     }
     let deployed = live.settings();
-    if let Some(fact) = before.blocker(&deployed) {
+    if let Some(fact) = before.blockers(&deployed).into_iter().next() {
         return Err(blocked(fact));
     }
     let mut fields = before.unplanned(&deployed, &changes);
