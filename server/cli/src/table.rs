@@ -70,6 +70,9 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
 }
 
 pub fn plan(plan: &Plan) -> String {
+    if plan.verdict == "blocked" {
+        return plan_review(plan);
+    }
     let values = plan.values_to_deploy.as_ref().map(|values| format!("Values to commit:\n\n{values}\n")).unwrap_or_default();
     format!("{}\n\n{values}To confirm exactly this: --plan {}", plan_review(plan), plan.fingerprint)
 }
@@ -120,7 +123,9 @@ pub fn operation(operation: &Operation) -> String {
     let state = label(&row.state, messages().operation.state);
     let head = format!("{} {action} {}: {state}", row.id, full_name(&row.cluster, &row.namespace, &row.ensemble));
     let reason = operation.why.as_ref().map(|reason| format!("\n{reason}")).unwrap_or_default();
-    format!("{head}\n{}{reason}\n\n{}", operation.headline, steps.trim_fmt())
+    let request = operation.wish.as_deref().and_then(|key| key.parse().ok());
+    let pending = request.map(|request| format!("\n{}", (messages().operation.control_pending)(request))).unwrap_or_default();
+    format!("{head}\n{}{reason}{pending}\n\n{}", operation.headline, steps.trim_fmt())
 }
 
 pub fn znode(znode: &Znode) -> String {

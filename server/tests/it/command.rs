@@ -69,7 +69,7 @@ async fn cli_plans_confirms_and_waits_for_operation() {
     let (code, no_reason) = shell.run(&["restart", &name, "--plan", &fingerprint]).await;
     assert_eq!((code, no_reason.contains("Field: reason")), (3, true), "{no_reason}");
     let (code, blocked) = shell.run(&["plan", "scale", &name, "--members", "3"]).await;
-    assert_eq!(code, 3, "a blocked plan exits with an error: {blocked}");
+    assert_eq!((code, blocked.contains("--plan")), (3, false), "a blocked plan exits with an error, and can't be confirmed: {blocked}");
     let (code, blocked) = shell.run(&["scale", &name, "--members", "3", "--reason", "test"]).await;
     assert_eq!((code, blocked.contains("(blocked)")), (3, true), "{blocked}");
 
@@ -78,6 +78,12 @@ async fn cli_plans_confirms_and_waits_for_operation() {
     assert_eq!(code, 0, "{started}");
     let (code, busy) = shell.run(&["restart", &name, "--reason", "again"]).await;
     assert_eq!((code, busy.contains(&format!("Operation: {id}"))), (5, true), "{busy}");
+    let (code, pausing) = shell.run(&["operations", "pause", &id]).await;
+    assert_eq!((code, pausing.contains("It will pause") || pausing.contains(": paused")), (0, true), "{pausing}");
+    let (code, paused) = shell.run(&["operations", "wait", &id]).await;
+    assert_eq!((code, paused.contains("operations continue")), (7, true), "{paused}");
+    let (code, continued) = shell.run(&["operations", "continue", &id]).await;
+    assert_eq!((code, continued.contains("It will continue") || !continued.contains(": paused")), (0, true), "{continued}");
     let (code, timed_out) = shell.run(&["operations", "wait", &id, "--timeout", "0"]).await;
     assert_eq!((code, timed_out.contains("still ")), (7, true), "{timed_out}");
     let (code, finished) = shell.run(&["operations", "wait", &id]).await;
