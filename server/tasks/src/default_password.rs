@@ -38,9 +38,11 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         let due: Vec<_> = services.state.all_observed().into_iter().filter(due).map(|observed| observed.name.clone()).collect();
         for name in due {
             let hosts = services.hosts_of(&name).await;
-            let by_digest = login::is_super_password(&hosts, DEFAULT_PASSWORD).await;
-            let by_sasl = services.accepts_sasl(&name, SUPER_USER, &DEFAULT_PASSWORD.into()).await;
-            if let Some(grants_access) = by_digest.max(by_sasl) {
+            let result = match login::is_super_password(&hosts, DEFAULT_PASSWORD).await {
+                Some(true) => Some(true),
+                by_digest => by_digest.max(login::first_accepts_sasl(&hosts, SUPER_USER, &DEFAULT_PASSWORD.into()).await),
+            };
+            if let Some(grants_access) = result {
                 services.state.set_default_login_works(&name, grants_access, services.clock.now());
                 tried.insert(name, Instant::now());
             }

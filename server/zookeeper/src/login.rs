@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use secrecy::SecretString;
 use tokio::time::timeout;
 
 use super::session::{Host, Hosts, SaslLogin};
@@ -27,8 +28,9 @@ pub async fn is_served(host: &Host) -> Option<bool> {
 }
 
 /// Returns whether the member gives this login a SASL identity (ZooKeeper 3.7 and later). `None` if that can't be told.
-pub async fn accepts_sasl(host: &Host, login: &SaslLogin) -> Option<bool> {
-    let connector = Host { sasl: Some(login.clone()), ..host.clone() }.connector().with_fail_eagerly();
+pub async fn accepts_sasl(host: &Host, user: &str, password: &SecretString) -> Option<bool> {
+    let login = SaslLogin { user: user.to_owned(), password: password.clone() };
+    let connector = Host { sasl: Some(login), ..host.clone() }.connector().with_fail_eagerly();
     let request = async { connector.connect(&host.address.to_string()).await?.list_auth_users().await };
     match timeout(LOGIN_TIMEOUT, request).await.ok()? {
         Ok(users) => Some(users.iter().any(|user| user.scheme() == "sasl")),
@@ -36,6 +38,11 @@ pub async fn accepts_sasl(host: &Host, login: &SaslLogin) -> Option<bool> {
         // A refusal can look like a lost connection, so a session without the login must work.
         Err(_) => is_served(host).await?.then_some(false),
     }
+}
+
+/// Like [`accepts_sasl`], for the first of the members.
+pub async fn first_accepts_sasl(hosts: &Hosts, user: &str, password: &SecretString) -> Option<bool> {
+    accepts_sasl(hosts.hosts.first()?, user, password).await
 }
 
 async fn try_login(host: &Host, password: &str) -> Result<bool, zookeeper_client::Error> {

@@ -41,6 +41,13 @@ pub struct Rotation {
     pub next: SecretString,
 }
 
+impl Rotation {
+    /// Returns the password that the members end up with.
+    pub fn into_target(self, restores: bool) -> SecretString {
+        if restores { self.previous } else { self.next }
+    }
+}
+
 impl LiveLogin {
     pub fn has_password(&self, password: &SecretString) -> bool {
         self.password.expose_secret() == password.expose_secret()

@@ -9,7 +9,7 @@ use menagerie_model::{
     error::AppError,
     plan::security::{SecurityInputs, platform::PasswordState},
 };
-use menagerie_zookeeper::{login, session::SaslLogin};
+use menagerie_zookeeper::login;
 use secrecy::SecretString;
 
 use crate::{Services, plan::dry_run_guard};
@@ -24,16 +24,9 @@ impl Services {
 
     /// Tries the login on every serving member, and returns the pods that accept it.
     pub async fn pods_accepting(&self, name: &EnsembleName, user: &str, password: &SecretString) -> Vec<String> {
-        let login = SaslLogin { user: user.to_owned(), password: password.clone() };
         let hosts = self.hosts_of(name).await;
-        let results = join_all(hosts.hosts.iter().map(|host| login::accepts_sasl(host, &login))).await;
+        let results = join_all(hosts.hosts.iter().map(|host| login::accepts_sasl(host, user, password))).await;
         hosts.hosts.iter().zip(results).filter(|(_, result)| *result == Some(true)).map(|(host, _)| host.pod.clone()).collect()
-    }
-
-    /// Tries the login on one member.
-    pub async fn accepts_sasl(&self, name: &EnsembleName, user: &str, password: &SecretString) -> Option<bool> {
-        let hosts = self.hosts_of(name).await;
-        login::accepts_sasl(hosts.hosts.first()?, &SaslLogin { user: user.to_owned(), password: password.clone() }).await
     }
 
     pub(super) async fn platform_overview(&self, name: &EnsembleName) -> Result<SecurityOverview> {
@@ -41,7 +34,7 @@ impl Services {
         let live = self.platform_login(&cluster, name).await.map_err(|error| read_error(name, error))?;
         // Without access to Secrets, Menagerie can't have begun a rotation.
         let is_unfinished = matches!(cluster.fetch_rotation(&live).await, Ok(Some(_)));
-        let is_accepted = self.accepts_sasl(name, &live.user, &live.password).await;
+        let is_accepted = login::first_accepts_sasl(&self.hosts_of(name).await, &live.user, &live.password).await;
         let login = PlatformLogin { is_default: live.is_default(), is_accepted, middleware: live.middleware, user: live.user };
         Ok(SecurityOverview { is_unfinished, platform: Some(login), ..SecurityOverview::default() })
     }

@@ -16,7 +16,10 @@ use menagerie_model::{
     znode::ZnodePath,
 };
 use menagerie_store::EncryptedCredential;
-use menagerie_zookeeper::session::{Host, Hosts, Session, SessionError, SessionParams, Sessions};
+use menagerie_zookeeper::{
+    login,
+    session::{Host, Hosts, Session, SessionError, SessionParams, Sessions},
+};
 use secrecy::SecretString;
 use tokio::time::timeout;
 use tracing::warn;
@@ -108,12 +111,13 @@ impl Services {
         let open = async || {
             let mut logins = self.logins(name, &selected).await;
             logins.extend(extra.cloned());
+            let hosts = self.hosts(name, &tls_policy).await;
             let platform_user =
                 selected.iter().map(|encrypted| &encrypted.credential).find(|credential| self.is_platform_user(name, credential));
             if let Some(credential) = platform_user.filter(|_| logins.iter().all(|(other, _)| other.scheme != Scheme::Sasl)) {
-                logins.extend(Box::pin(self.login_of_middleware(name, credential)).await);
+                logins.extend(Box::pin(self.login_of_middleware(name, credential, &hosts)).await);
             }
-            SessionParams { hosts: self.hosts(name, &tls_policy).await, logins }
+            SessionParams { hosts, logins }
         };
         sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))
     }
@@ -172,9 +176,9 @@ impl Services {
     }
 
     /// Returns `None` if a member refuses the login. That would cost the session, and with it the znodes that anyone may read.
-    async fn login_of_middleware(&self, name: &EnsembleName, credential: &Credential) -> Option<Login> {
+    async fn login_of_middleware(&self, name: &EnsembleName, credential: &Credential, hosts: &Hosts) -> Option<Login> {
         let live = self.platform_login(&*self.clusters.find(&name.cluster)?, name).await.ok()?;
-        let result = timeout(LOGIN_CHECK_TIMEOUT, self.accepts_sasl(name, &live.user, &live.password)).await;
+        let result = timeout(LOGIN_CHECK_TIMEOUT, login::first_accepts_sasl(hosts, &live.user, &live.password)).await;
         (result != Ok(Some(false))).then(|| (Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() }, live.password))
     }
 

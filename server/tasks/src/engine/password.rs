@@ -67,19 +67,19 @@ async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
     loop {
         let login = fetch_login(run).await?;
         let rotation = run.with_retry(|| cluster.fetch_rotation(&login)).await?;
-        let result = match rotation.map(|rotation| if restores { rotation.previous } else { rotation.next }) {
+        let result = match rotation.map(|rotation| rotation.into_target(restores)) {
             Some(password) if login.has_password(&password) => return Ok(()),
             Some(password) => {
                 guard::await_pass(run, if is_new { Target::NoMember } else { Target::First }).await?;
                 // The status of the `Middleware` may have changed during that wait.
                 let latest = fetch_login(run).await?;
                 if !latest.has_password(&login.password) {
-                    return Err(Halt::Failed(FailureReason::Conflict { object: login.title() }));
+                    return Err(conflict(&login));
                 }
                 cluster.write_password(&latest, &password, false).await
             }
             None if is_new => cluster.begin_rotation(&login).await,
-            None => return Err(Halt::Failed(FailureReason::Conflict { object: login.title() })),
+            None => return Err(conflict(&login)),
         };
         match result {
             Ok(()) | Err(WriteError::Conflict { .. }) => run.tick().await?,
@@ -112,11 +112,11 @@ async fn fetch_written_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
     let login = fetch_login(run).await?;
     let restores = run.plan.steps.iter().any(|planned| planned.step == Step::Security(SecurityStep::WritePassword { restores: true }));
     let is_written = match run.with_retry(|| cluster.fetch_rotation(&login)).await? {
-        Some(rotation) => login.has_password(if restores { &rotation.previous } else { &rotation.next }),
+        Some(rotation) => login.has_password(&rotation.into_target(restores)),
         // An earlier engine may have deleted the Secret.
         None => run.progress.steps[run.step_index].step == Step::Security(SecurityStep::EndRotation),
     };
-    if is_written { Ok(login) } else { Err(Halt::Failed(FailureReason::Conflict { object: login.title() })) }
+    if is_written { Ok(login) } else { Err(conflict(&login)) }
 }
 
 async fn fetch_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
@@ -125,4 +125,8 @@ async fn fetch_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
     let services = run.services;
     let name = run.name.clone();
     run.with_retry(|| services.platform_login(&cluster, &name)).await
+}
+
+fn conflict(login: &LiveLogin) -> Halt {
+    Halt::Failed(FailureReason::Conflict { object: login.title() })
 }

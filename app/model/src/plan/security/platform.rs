@@ -19,7 +19,7 @@ use crate::{
 /// The time that the operator gets to react. pravega's, from which it descends, reconciles at least every 30 s.
 pub const OPERATOR_S: u16 = 35;
 
-/// What logins to the serving members have shown.
+/// The state of the password, as logins to the serving members show it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PasswordState {
     pub is_rotating: bool,
