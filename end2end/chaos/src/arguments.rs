@@ -6,6 +6,25 @@ use clap::Parser;
 
 use crate::runner::Kind;
 
+const ACTIONS: [&str; 16] = [
+    "restart",
+    "scale",
+    "observers",
+    "configure",
+    "pod-template",
+    "expand-volumes",
+    "upgrade",
+    "repair",
+    "adopt",
+    "undo-adoption",
+    "security",
+    "add-user",
+    "rotate",
+    "retire",
+    "stop",
+    "delete",
+];
+
 /// Runs random operations under random faults and checks that no ensemble is damaged.
 #[derive(Clone, Debug, Parser)]
 pub struct Arguments {
@@ -24,6 +43,9 @@ pub struct Arguments {
     /// The kinds of ensembles to test.
     #[arg(long, value_delimiter = ',', default_value = "own,others,helm,pravega,saola")]
     pub ensembles: Vec<Kind>,
+    /// The actions to choose from; all by default. Ensembles are still created, started and recovered as needed.
+    #[arg(long, value_delimiter = ',', value_parser = ACTIONS)]
+    pub actions: Vec<String>,
     /// The number of ensembles of each kind.
     #[arg(long, default_value_t = 1)]
     pub each: u16,

@@ -105,7 +105,7 @@ impl Runner {
             Submission::Blocked(reason) => {
                 // An aborted start may have started the ensemble anyway.
                 self.is_stopped &= action != Action::Start || !reason.contains("It is not stopped");
-                self.harness.stats.record_blocked(self.kind.name(), action.name(), &reason);
+                self.harness.stats.record_blocked(self.kind.name(), action.label(), &reason);
                 self.harness.log.record(self.label, format!("{action:?} is blocked: {reason}"));
                 sleep(Duration::from_secs(1)).await;
             }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::Runner;
+use super::{Kind, Runner};
 use crate::replica::CLUSTER;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub enum Action {
     Scale(u16),
     /// Sets the number of observers.
     Observers(u16),
-    /// Sets `maxClientCnxns`.
+    /// Sets `maxClientCnxns`. OpenSaola's package lacks it, and gets `autopurge.snapRetainCount` instead.
     Configure(u16),
     /// Sets the heap size in MB, through the pod template.
     Heap(u16),
@@ -24,6 +24,12 @@ pub enum Action {
     UndoAdoption,
     /// Turns TLS and SASL between members on or off. The plaintext port stays open.
     Security(bool),
+    /// Adds a SASL user.
+    AddUser,
+    /// Gives the super-user a second password.
+    RotatePassword,
+    /// Ends the super-user's older password.
+    RetirePassword,
     /// Replaces the lost member with this `myid`.
     Replace(usize),
     Stop,
@@ -47,11 +53,22 @@ impl Action {
             Self::Repair => "repair",
             Self::Adopt => "adopt",
             Self::UndoAdoption => "undo-adoption",
-            Self::Security(_) => "security",
+            Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => "security",
             Self::Replace(_) => "replace",
             Self::Stop => "stop",
             Self::Start => "start",
             Self::Delete { .. } => "delete",
+        }
+    }
+
+    /// Returns the name in the statistics and for `--actions`. It tells apart the actions that share a path.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Observers(_) => "observers",
+            Self::AddUser => "add-user",
+            Self::RotatePassword => "rotate",
+            Self::RetirePassword => "retire",
+            _ => self.name(),
         }
     }
 
@@ -60,7 +77,7 @@ impl Action {
         match self {
             Self::Adopt => 2,
             // Three, and one that completes an interrupted round.
-            Self::Security(_) => 4,
+            Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => 4,
             _ => 1,
         }
     }
@@ -79,11 +96,17 @@ impl Action {
             Self::Restart(by) => json!({ "by": by }),
             Self::Scale(members) => json!({ "members": members, "observers": runner.observers }),
             Self::Observers(observers) => json!({ "members": runner.size, "observers": observers }),
+            Self::Configure(count) if runner.kind == Kind::Saola => {
+                json!({ "settings": { "autopurge.snapRetainCount": count.to_string() } })
+            }
             Self::Configure(connections) => json!({ "settings": { "maxClientCnxns": connections.to_string() } }),
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
             Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),
             Self::Upgrade(version) => json!({ "version": version }),
             Self::Security(is_on) => json!({ "tls": if is_on { "menagerie" } else { "off" }, "memberSasl": is_on }),
+            Self::AddUser => json!({ "addUsers": [format!("app{}", runner.number)] }),
+            Self::RotatePassword => json!({ "rotate": ["super"] }),
+            Self::RetirePassword => json!({ "retire": ["super"] }),
             Self::Repair | Self::Adopt | Self::UndoAdoption | Self::Stop | Self::Start => json!({}),
             Self::Replace(member) => json!({ "member": member }),
             Self::Delete { volumes } => json!({ "volumes": volumes }),

@@ -114,7 +114,7 @@ impl Runner {
                 harness.log.violation(label, self.number, format!("{message} by one {}", action.name()));
             }
         }
-        harness.stats.record_operation(self.kind.name(), action.name(), &state);
+        harness.stats.record_operation(self.kind.name(), action.label(), &state);
         let reason = if failure.is_empty() { String::new() } else { format!(" ({failure}): {}", describe(operation)) };
         harness.log.print(label, format!("#{} {action:?}: {state}{reason}", self.number));
         state

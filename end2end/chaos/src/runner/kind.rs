@@ -79,9 +79,15 @@ impl Kind {
             (weight_if(is_external, 12), Action::Adopt),
             (weight_if(is_external && runner.last_action == Some(Action::Adopt), 20), Action::UndoAdoption),
             (if is_own { 6 } else { 1 }, Action::Security(rng.percent(60))),
+            (if is_own { 2 } else { 1 }, Action::AddUser),
+            (if is_own { 3 } else { 1 }, Action::RotatePassword),
+            (if runner.last_action == Some(Action::RotatePassword) { 20 } else { 1 }, Action::RetirePassword),
             (if is_own { 3 } else { 1 }, Action::Stop),
             (2, Action::Delete { volumes: rng.percent(60) }),
         ];
+        let selected = &runner.harness.args.actions;
+        let is_selected = |action: Action| selected.is_empty() || selected.iter().any(|label| label == action.label());
+        let actions = actions.map(|(weight, action)| (weight_if(is_selected(action), weight), action));
         rng.choose_weighted(&actions).unwrap_or(Action::Restart("panel"))
     }
 }

@@ -35,6 +35,9 @@ impl Runner {
             | Action::Adopt
             | Action::UndoAdoption
             | Action::Security(_)
+            | Action::AddUser
+            | Action::RotatePassword
+            | Action::RetirePassword
             | Action::Replace(_)
             | Action::ExpandVolumes(_) => {}
         }
