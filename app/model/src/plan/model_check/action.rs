@@ -6,6 +6,7 @@ use super::{
         adopt::{self, AdoptionInputs, PlannedConversion},
         configure::{self, deployed::DeployedInputs},
         example::Example,
+        expand_volumes::{self, ExpansionInputs, TemplateState},
         pod_template, repair, replace, restart, scale,
         security::{self, SecurityInputs},
         start, stop,
@@ -14,14 +15,15 @@ use super::{
     world::Owner,
 };
 use crate::{
-    EnsembleStatus, MyId,
+    EnsembleStatus, Member, MyId, ServerFault,
     action::{
         adoption::{AdoptionStage, AdoptionStep},
+        expand_volumes::{ClaimState, VolumePurpose},
         pod_template::{PodChange, PodKey},
         security::{SecurityChange, SecurityStep},
         setting::{SettingChange, SettingKey},
     },
-    ensemble::driver::DriverKind,
+    ensemble::{driver::DriverKind, finding::Finding},
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -47,6 +49,8 @@ pub enum Action {
     Deploy(Template),
     /// A new password in a `Middleware`, whose operator leaves the restarts to Menagerie.
     RotatePassword,
+    /// An expansion that was planned while every disk was full. Any member may have recovered since.
+    ExpandVolumes,
 }
 
 /// A plan step, reduced to what it changes or waits for.
@@ -61,6 +65,8 @@ pub enum Effect {
     DeleteVolume(usize),
     WriteTemplate(Template),
     ReplacePods(Vec<usize>),
+    /// Deletes those of these pods that only wait for the end of their back-off.
+    SkipBackOff(Vec<usize>),
     ReplaceMember(MyId),
     StopAll(usize),
     StartAll(usize),
@@ -82,7 +88,8 @@ impl Action {
         let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= max_servers).map(Self::Scale);
         let members = (1..=max_servers as MyId).flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
         let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
-        let others = [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start, Self::RotatePassword];
+        let others =
+            [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start, Self::RotatePassword, Self::ExpandVolumes];
         let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
         let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
         let deployments = [Self::Deploy(Template::New), Self::Deploy(Template::Bad)];
@@ -118,6 +125,14 @@ impl Action {
                 let changes = [SettingChange { key: SettingKey::SnapCount, before: None, after: Some("500".into()) }];
                 configure::deployed::plan(&example.context(), &changes, false, &Ok(DeployedInputs::default()))
             }
+            Self::ExpandVolumes => {
+                let mut status = example.status.clone();
+                let members = status.members.iter().map(|member| member.myid).collect();
+                status.findings.push(Finding::Faulty { members, fault: ServerFault::DiskFull { volumes: Vec::new() } });
+                let inputs = ExpansionInputs { template: TemplateState::Smaller("1Gi".into()), ..ExpansionInputs::default() };
+                let cx = PlanContext { status: &status, ..example.context() };
+                expand_volumes::plan(&cx, VolumePurpose::Data, "2Gi", &claims(example), &inputs)
+            }
             Self::UndoAdoption => adopt::plan_undo(&example.context(), &AdoptionInputs::default()),
             Self::Security(_) => {
                 let change = SecurityChange { member_sasl: Some(true), ..SecurityChange::default() };
@@ -135,6 +150,7 @@ impl Action {
             Self::Scale(to) | Self::Observers(to, _) => scale::blocker_for_size(&cx, to),
             Self::RotatePassword => under_opensaola(example, security::blocker),
             Self::Deploy(_) => self.plan(example).blocker().cloned(),
+            Self::ExpandVolumes => expand_volumes::blocker(&cx, &claims(example)),
             Self::Repair => repair::blocker(&cx),
             Self::Replace(myid) => replace::blocker(&cx, myid),
             Self::Stop => stop::blocker(&cx),
@@ -145,12 +161,14 @@ impl Action {
         }
     }
 
-    /// Returns the effect of a plan step, or `None` if the step only observes.
+    /// Returns the effect of a plan step, or `None` if the step changes nothing that is modelled.
     pub fn effect(self, step: &Step) -> Option<Effect> {
         let all = |myid: &MyId, others: &[MyId]| [&[*myid], others].concat();
         Some(match step {
             Step::Recheck
             | Step::Watch { .. }
+            | Step::ExpandClaims { .. }
+            | Step::RecreateStatefulSet { .. }
             | Step::Security(SecurityStep::CleanUp { .. } | SecurityStep::WritePassword { .. } | SecurityStep::EndRotation) => return None,
             Step::RestartMember { myid, .. } => Effect::Restart(*myid),
             Step::StartMember { myid, .. } => Effect::StartMember(*myid),
@@ -169,6 +187,7 @@ impl Action {
             Step::TriggerRestart { .. } => Effect::WriteTemplate(Template::New),
             Step::RestoreTemplate { .. } => Effect::WriteTemplate(Template::Verified),
             Step::ReplacePods { pods } => Effect::ReplacePods(pods.iter().map(|planned| ordinal(&planned.pod)).collect()),
+            Step::RecoverMembers { pods } => Effect::SkipBackOff(pods.iter().map(|planned| ordinal(&planned.pod)).collect()),
             Step::ReplaceMember { lost } => Effect::ReplaceMember(lost.myid),
             Step::StopAll { members, .. } => Effect::StopAll(usize::from(*members)),
             Step::StartAll { members, .. } => Effect::StartAll(usize::from(*members)),
@@ -195,6 +214,21 @@ impl Action {
 fn under_opensaola<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T) -> T {
     let status = EnsembleStatus { driver: DriverKind::OpenSaola, ..example.status.clone() };
     decide(&PlanContext { status: &status, ..example.context() })
+}
+
+fn claims(example: &Example) -> Vec<ClaimState> {
+    let claim = |member: &Member| {
+        Some(ClaimState {
+            name: member.volume.as_ref()?.claim.clone(),
+            uid: member.myid.to_string(),
+            purpose: VolumePurpose::Data,
+            requested: "1Gi".into(),
+            capacity: Some("1Gi".into()),
+            storage_class: None,
+            allows_expansion: Some(true),
+        })
+    };
+    example.status.members.iter().filter_map(claim).collect()
 }
 
 fn ordinal(name: &str) -> usize {

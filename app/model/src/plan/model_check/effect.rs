@@ -29,6 +29,7 @@ impl Effect {
                 let stuck = members.iter().filter(|ordinal| world.servers[**ordinal].pod == Pod::Stuck);
                 stuck.for_each(|ordinal| next.terminate(*ordinal));
             }
+            Self::SkipBackOff(members) => members.iter().for_each(|ordinal| next.terminate(*ordinal)),
             Self::ReplaceMember(id) => {
                 next.terminate(to_ordinal(*id));
                 wipe_data(&mut next.servers[to_ordinal(*id)]);

@@ -38,6 +38,8 @@ pub struct Engine {
     pub has_observers: bool,
     /// Off in most searches, because the owners there have no such action.
     pub waits_for_others: bool,
+    /// Off in most searches, because it only deletes pods that are down anyway.
+    pub expands_volumes: bool,
     pub bug: Option<Bug>,
 }
 
@@ -62,6 +64,8 @@ pub enum Bug {
     LeavesPods,
     /// The template is never rolled back.
     KeepsTemplate,
+    /// A pod whose disk was full is deleted without checking that its server is still down.
+    TrustsFullDisks,
 }
 
 impl Engine {
@@ -73,6 +77,7 @@ impl Engine {
         changes_security: false,
         has_observers: false,
         waits_for_others: false,
+        expands_volumes: false,
         bug: None,
     };
 
@@ -82,6 +87,7 @@ impl Engine {
             && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
             && (self.changes_security || !matches!(action, Action::Security(_)))
             && (self.waits_for_others || !matches!(action, Action::Deploy(_) | Action::RotatePassword))
+            && (self.expands_volumes || action != Action::ExpandVolumes)
             && (self.has_observers || !matches!(action, Action::Observers(..)))
     }
 
@@ -127,7 +133,7 @@ impl Engine {
     pub fn advance(&self, world: &World, operation: &Operation, view: &View) -> Option<(World, Option<Operation>)> {
         let Some(effect) = operation.remaining.first() else { return Some((world.clone(), None)) };
         if !operation.has_begun {
-            let next = self.guards_pass(view, operation, effect).then(|| effect.apply(world))?;
+            let next = self.guards_pass(view, operation, effect).then(|| self.narrow(effect, view).apply(world))?;
             let started = next.is_some().then(|| Operation { has_begun: true, ..operation.clone() });
             return Some((next.unwrap_or_else(|| world.clone()), started));
         }
@@ -137,6 +143,16 @@ impl Engine {
         }
         let remaining = effect.is_done(&view.world)?.then(|| operation.remaining[1..].to_vec());
         Some((world.clone(), remaining.map(|remaining| Operation { remaining, has_begun: false, ..operation.clone() })))
+    }
+
+    /// Leaves out the pods that the engine decides not to delete when it looks at them again.
+    fn narrow(&self, effect: &Effect, view: &View) -> Effect {
+        match effect {
+            Effect::SkipBackOff(members) if self.bug != Some(Bug::TrustsFullDisks) => {
+                Effect::SkipBackOff(members.iter().copied().filter(|ordinal| view.backing_off.contains(ordinal)).collect())
+            }
+            _ => effect.clone(),
+        }
     }
 
     fn guards_pass(&self, view: &View, operation: &Operation, effect: &Effect) -> bool {

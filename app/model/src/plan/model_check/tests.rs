@@ -5,6 +5,7 @@ use super::{
     graph::StateGraph,
     observe::observe,
     server::Template,
+    view::View,
     violation::{Violation, is_durable},
     world::{Owner, World},
 };
@@ -136,6 +137,19 @@ fn password_rotation_is_safe_only_with_its_guards() {
     let search = |engine| StateGraph::explore(World::new(Owner::Pravega, 3, 3), 1, engine).safety_violation();
     assert_eq!(search(engine), None);
     assert_eq!(search(Engine { ignores_guard: |_| true, ..engine }).map(|(violation, _)| violation), Some(Violation::QuorumLost));
+}
+
+#[test]
+fn expansion_is_safe_only_if_it_deletes_no_running_pod() {
+    let omits_action = |action| !matches!(action, Action::ExpandVolumes | Action::Template(Template::Bad));
+    let engine = Engine { expands_volumes: true, omits_action, ..Engine::CORRECT };
+    for world in [native(1), native(3), World::new(Owner::Pravega, 3, 3), stackable(), plain(&[3, 1, 1])] {
+        let graph = StateGraph::explore(world, 1, engine);
+        assert_eq!(graph.safety_violation(), None);
+        assert!(graph.worlds().any(|world| !View::new(world.clone(), &observe(world), &engine).backing_off.is_empty()));
+    }
+    let found = StateGraph::explore(native(3), 0, Engine { bug: Some(Bug::TrustsFullDisks), ..engine }).safety_violation();
+    assert!(matches!(found, Some((Violation::QuorumLost, _))), "{found:?}");
 }
 
 #[test]
