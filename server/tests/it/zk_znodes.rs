@@ -1,6 +1,6 @@
 //! Reads znodes from a real ensemble: 20,000 children, ACLs, ephemerals, a megabyte of binary data, and a broken session.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use menagerie_model::{
     EnsembleName, Verb,
@@ -63,7 +63,7 @@ async fn large_child_list_is_cached_until_it_changes() {
     assert_eq!((names.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
 
     let cached = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
-    assert!(std::sync::Arc::ptr_eq(&names, &cached), "the list was fetched twice");
+    assert!(Arc::ptr_eq(&names, &cached), "the list was fetched twice");
     client.delete("/many/n-00000", None).await.unwrap();
     let updated_stat = async {
         loop {
@@ -158,6 +158,23 @@ async fn session_in_use_gains_a_login_that_was_unreadable_at_first() {
     };
     wait_until("the session without the login is refused", 60, async || matches!(read(None).await, Some(Err(ReadError::NoAuth)))).await;
     wait_until("the session has the login", 50, async || matches!(read(Some("s3cret")).await, Some(Ok(_)))).await;
+}
+
+#[tokio::test]
+async fn session_keeps_its_route_until_its_last_user_ends() {
+    let members = Members::shared().await;
+    let route = Arc::new(());
+    let params = || {
+        let mut params = hosts(&members.addresses);
+        params.hosts.resources = Box::new(Arc::clone(&route));
+        params
+    };
+    let znode_caches = ZnodeCaches::default();
+    let session = open_session(&znode_caches, &orders(), params).await;
+    znode_caches.sessions.close(&orders());
+    assert_eq!(Arc::strong_count(&route), 2);
+    drop(session);
+    assert_eq!(Arc::strong_count(&route), 1);
 }
 
 #[tokio::test]

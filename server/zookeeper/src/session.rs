@@ -21,8 +21,10 @@ use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 
 /// A session that is unused for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
-/// How often the missing logins of a session in use are read again. Their passwords may be in a cluster that was unreachable.
-const LOGIN_RETRY_INTERVAL: Duration = Duration::from_secs(10);
+/// The time until the missing logins of a session in use are read again. Their passwords may be in a cluster that was unreachable.
+const FIRST_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(5);
+/// That time doubles up to this one, because requests wait for each retry, and members log each refused login.
+const MAX_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(160);
 /// The timeout for one member to accept a session. That is a quorum write, which usually takes 3.5 ms, and 18 ms at worst (3.8).
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The total timeout for finding routes to the members and trying each of them.
@@ -123,6 +125,8 @@ pub struct Session {
     pub user_names: Arc<[String]>,
     pub identity: Arc<Identity>,
     pub request_limit: Arc<RequestLimit>,
+    /// Shared by all clones, so that running work keeps its connection when the pool lets go of the session.
+    _resources: Arc<dyn Any + Send + Sync>,
 }
 
 /// The credentials of a session.
@@ -141,23 +145,25 @@ struct PooledSession {
     used_at: Instant,
     login_count: usize,
     logins_read_at: Instant,
-    _resources: Box<dyn Any + Send + Sync>,
+    login_retry_delay: Duration,
 }
 
 impl PooledSession {
     async fn connect(params: SessionParams, credential_ids: CredentialIds, deadline: Instant) -> Result<Self, SessionError> {
-        let SessionParams { hosts: Hosts { hosts, resources }, logins } = params;
-        let deadline = if hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
-        let session = timeout_at(deadline, connect(&hosts, &logins, credential_ids)).await.unwrap_or(Err(SessionError::new(None)))?;
+        let login_count = params.logins.len();
+        let deadline = if params.hosts.hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
+        let session = timeout_at(deadline, connect(params, credential_ids)).await.unwrap_or(Err(SessionError::new(None)))?;
         let now = Instant::now();
-        Ok(Self { session, used_at: now, login_count: logins.len(), logins_read_at: now, _resources: resources })
+        Ok(Self { session, used_at: now, login_count, logins_read_at: now, login_retry_delay: FIRST_LOGIN_RETRY_DELAY })
     }
 
     /// Replaces the session if more of its logins can be read by now. Otherwise it stays, and still reads what it could before.
     async fn retry_missing_logins(&mut self, open: impl AsyncFnOnce() -> SessionParams) {
-        if self.login_count >= self.session.credential_ids.len() || self.logins_read_at.elapsed() < LOGIN_RETRY_INTERVAL {
+        if self.login_count >= self.session.credential_ids.len() || self.logins_read_at.elapsed() < self.login_retry_delay {
             return;
         }
+        self.logins_read_at = Instant::now();
+        self.login_retry_delay = MAX_LOGIN_RETRY_DELAY.min(2 * self.login_retry_delay);
         let deadline = Instant::now() + OPEN_TIMEOUT;
         if let Ok(params) = timeout_at(deadline, open()).await
             && params.logins.len() > self.login_count
@@ -165,7 +171,6 @@ impl PooledSession {
         {
             *self = replacement;
         }
-        self.logins_read_at = Instant::now();
     }
 }
 
@@ -218,9 +223,10 @@ fn is_connected(session: &Session) -> bool {
     matches!(session.client.state(), SessionState::SyncConnected | SessionState::ConnectedReadOnly)
 }
 
-async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], credential_ids: CredentialIds) -> Result<Session, SessionError> {
+async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result<Session, SessionError> {
+    let SessionParams { hosts: Hosts { hosts, resources }, logins } = params;
     let mut last_error = None;
-    for host in hosts {
+    for host in &hosts {
         let credentials =
             logins.iter().map(|(credential, _)| credential).filter(|credential| host.uses_tls || credential.scheme != Scheme::Tls);
         let user_names = credentials.map(|credential| credential.user.clone()).collect();
@@ -244,6 +250,7 @@ async fn connect(hosts: &[Host], logins: &[(Credential, SecretString)], credenti
                     user_names,
                     identity,
                     request_limit: Arc::default(),
+                    _resources: resources.into(),
                 });
             }
             Ok(Err(error)) => last_error = Some(error),
