@@ -9,8 +9,9 @@ use super::{
         expand_volumes::{self, ExpansionInputs, TemplateState},
         pod_template, repair, replace, restart, scale,
         security::{self, SecurityInputs},
-        start, stop,
+        start, stop, upgrade,
     },
+    observe::revision,
     server::Template,
     world::Owner,
 };
@@ -47,6 +48,8 @@ pub enum Action {
     Security(Template),
     /// A setting that the user deploys, with a template that works or doesn't.
     Deploy(Template),
+    /// A version whose image works or doesn't. Where pravega's operator runs the pods, it goes through a `Middleware`.
+    Upgrade(Template),
     /// A new password in a `Middleware`, whose operator leaves the restarts to Menagerie.
     RotatePassword,
     /// An expansion that was planned while every disk was full. Any member may have recovered since.
@@ -73,7 +76,7 @@ pub enum Effect {
     AwaitServing,
     /// Sets the operator's size, so that it adds or removes members.
     SetOperatorSize(usize),
-    /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` is the equivalent for a triggered restart.
+    /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` also does, but deletes no stuck pod.
     AwaitPods,
     AwaitRestart,
     /// Enters a stage of an adoption, with its template.
@@ -83,7 +86,7 @@ pub enum Effect {
 }
 
 impl Action {
-    /// Returns every modelled action. Create and Delete aren't modelled.
+    /// Returns every modelled action. Create and Delete aren't modelled, nor are settings that Menagerie writes itself.
     pub fn all(max_servers: usize) -> impl Iterator<Item = Self> {
         let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= max_servers).map(Self::Scale);
         let members = (1..=max_servers as MyId).flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
@@ -92,7 +95,7 @@ impl Action {
             [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start, Self::RotatePassword, Self::ExpandVolumes];
         let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
         let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
-        let deployments = [Self::Deploy(Template::New), Self::Deploy(Template::Bad)];
+        let deployments = [Template::New, Template::Bad].into_iter().flat_map(|template| [Self::Deploy(template), Self::Upgrade(template)]);
         let fits = move |(to, observers): &(u16, u16)| usize::from(to + observers) <= max_servers;
         let observers = [(1, 0), (1, 2), (3, 0), (3, 1)].into_iter().filter(fits).map(|(to, observers)| Self::Observers(to, observers));
         others.into_iter().chain(observers).chain(adoptions).chain(security).chain(deployments).chain(templates).chain(sizes).chain(members)
@@ -120,6 +123,11 @@ impl Action {
                 let mut inputs = SecurityInputs::default();
                 inputs.password.accepting = example.status.members.iter().map(|member| member.pod.clone()).collect();
                 under_opensaola(example, |cx| security::plan(cx, &security::platform::rotation(), &inputs))
+            }
+            Self::Upgrade(template) => {
+                let version = version(revision(template));
+                let target = upgrade::Target { version: version.into(), image: Some(format!("zookeeper:{version}")), image_seen: true };
+                with_versions(example, |cx| upgrade::plan(cx, &target))
             }
             Self::Deploy(_) => {
                 let changes = [SettingChange { key: SettingKey::SnapCount, before: None, after: Some("500".into()) }];
@@ -151,6 +159,7 @@ impl Action {
             Self::RotatePassword => under_opensaola(example, security::blocker),
             Self::Deploy(_) => self.plan(example).blocker().cloned(),
             Self::ExpandVolumes => expand_volumes::blocker(&cx, &claims(example)),
+            Self::Upgrade(_) => with_versions(example, upgrade::blocker),
             Self::Repair => repair::blocker(&cx),
             Self::Replace(myid) => replace::blocker(&cx, myid),
             Self::Stop => stop::blocker(&cx),
@@ -177,13 +186,11 @@ impl Action {
             Step::TakeVote { myid, others, .. } => Effect::TakeVotes(all(myid, others)),
             Step::SetObservers { myids } => Effect::SetObservers(myids.clone()),
             Step::DeleteVolume { claim } => Effect::DeleteVolume(ordinal(claim)),
-            Step::WritePodTemplate { .. } | Step::AwaitSettings { .. } => {
-                Effect::WriteTemplate(if matches!(self, Self::Template(Template::Bad) | Self::Deploy(Template::Bad)) {
-                    Template::Bad
-                } else {
-                    Template::New
-                })
-            }
+            Step::WritePodTemplate { .. }
+            | Step::AwaitSettings { .. }
+            | Step::WriteImage { .. }
+            | Step::AwaitDeployment { .. }
+            | Step::Security(SecurityStep::BeginRound { .. }) => Effect::WriteTemplate(self.template()),
             Step::TriggerRestart { .. } => Effect::WriteTemplate(Template::New),
             Step::RestoreTemplate { .. } => Effect::WriteTemplate(Template::Verified),
             Step::ReplacePods { pods } => Effect::ReplacePods(pods.iter().map(|planned| ordinal(&planned.pod)).collect()),
@@ -194,26 +201,54 @@ impl Action {
             Step::AwaitServing { .. } => Effect::AwaitServing,
             Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Effect::SetOperatorSize(usize::from(*members)),
             Step::AwaitPods { .. } => Effect::AwaitPods,
-            Step::AwaitRestart { .. } => Effect::AwaitRestart,
-            Step::Adoption(AdoptionStep::Begin { .. } | AdoptionStep::Reapply) => {
-                Effect::EnterStage(AdoptionStage::Begun, if self == Self::Adopt(Template::Bad) { Template::Bad } else { Template::New })
-            }
+            Step::AwaitRestart { .. } | Step::AwaitRollout { .. } => Effect::AwaitRestart,
+            Step::Adoption(AdoptionStep::Begin { .. } | AdoptionStep::Reapply) => Effect::EnterStage(AdoptionStage::Begun, self.template()),
             Step::Adoption(AdoptionStep::Commit) => Effect::EnterStage(AdoptionStage::Committed, Template::New),
             Step::Adoption(AdoptionStep::RestoreTemplate) => Effect::EnterStage(AdoptionStage::Undoing, Template::Verified),
             Step::Adoption(AdoptionStep::Finish) => Effect::EndAdoption(Owner::Menagerie),
             Step::Adoption(AdoptionStep::CleanUp) => Effect::EndAdoption(Owner::Plain),
-            Step::Security(SecurityStep::BeginRound { .. }) => {
-                Effect::WriteTemplate(if self == Self::Security(Template::Bad) { Template::Bad } else { Template::New })
-            }
             other => unreachable!("no plan for these ensembles has {other:?}"),
         })
     }
+
+    /// Returns the template that the action writes.
+    const fn template(self) -> Template {
+        match self {
+            Self::Template(template)
+            | Self::Adopt(template)
+            | Self::Security(template)
+            | Self::Deploy(template)
+            | Self::Upgrade(template) => template,
+            _ => Template::New,
+        }
+    }
 }
 
-/// OpenSaola's pods behave like pravega's, so they share a world.
+/// Decides for OpenSaola in place of pravega. Their pods behave alike, so they share a world.
 fn under_opensaola<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T) -> T {
-    let status = EnsembleStatus { driver: DriverKind::OpenSaola, ..example.status.clone() };
+    let driver = if example.status.driver == DriverKind::Pravega { DriverKind::OpenSaola } else { example.status.driver };
+    let status = EnsembleStatus { driver, ..example.status.clone() };
     decide(&PlanContext { status: &status, ..example.context() })
+}
+
+/// Gives each revision an image that is tagged with a version of its own.
+fn with_versions<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T) -> T {
+    let image = |revision: Option<&str>| Some(format!("zookeeper:{}", version(revision?)));
+    under_opensaola(example, |cx| {
+        let mut status = EnsembleStatus { image: image(cx.last_good.newest.as_deref()), ..cx.status.clone() };
+        for facts in status.members.iter_mut().filter_map(Member::facts_mut) {
+            facts.image = image(facts.revision.as_deref());
+        }
+        decide(&PlanContext { status: &status, ..*cx })
+    })
+}
+
+fn version(name: &str) -> &'static str {
+    match name {
+        _ if name == revision(Template::New) => "3.9.98",
+        _ if name == revision(Template::Bad) => "3.9.99",
+        _ => "3.9.4",
+    }
 }
 
 fn claims(example: &Example) -> Vec<ClaimState> {

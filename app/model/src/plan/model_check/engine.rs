@@ -40,6 +40,8 @@ pub struct Engine {
     pub waits_for_others: bool,
     /// Off in most searches, because it only deletes pods that are down anyway.
     pub expands_volumes: bool,
+    /// Off in most searches, because it repeats the states of a template change.
+    pub upgrades: bool,
     pub bug: Option<Bug>,
 }
 
@@ -78,6 +80,7 @@ impl Engine {
         has_observers: false,
         waits_for_others: false,
         expands_volumes: false,
+        upgrades: false,
         bug: None,
     };
 
@@ -88,6 +91,7 @@ impl Engine {
             && (self.changes_security || !matches!(action, Action::Security(_)))
             && (self.waits_for_others || !matches!(action, Action::Deploy(_) | Action::RotatePassword))
             && (self.expands_volumes || action != Action::ExpandVolumes)
+            && (self.upgrades || !matches!(action, Action::Upgrade(_)))
             && (self.has_observers || !matches!(action, Action::Observers(..)))
     }
 

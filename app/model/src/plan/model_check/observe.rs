@@ -60,7 +60,7 @@ fn apply_owner(world: &World, example: Example) -> Example {
     }
 }
 
-const fn revision(template: Template) -> &'static str {
+pub const fn revision(template: Template) -> &'static str {
     match template {
         Template::Verified => "proven",
         Template::New => "new",

@@ -59,11 +59,11 @@ impl World {
         (!matches!(self.servers[ordinal].pod, Pod::Missing | Pod::Terminating)).then_some(next)
     }
 
-    /// Sets a new template. The previous one becomes verified if a member serves with it, and bad otherwise.
+    /// Sets a new template. The previous one becomes verified if a server has started with it, and bad otherwise.
     pub fn write_template(&mut self, template: Template) {
-        let has_served = self.servers.iter().any(|server| server.pod == Pod::Running && server.template == Template::New);
+        let has_started = self.servers.iter().any(|server| server.is_ready() && server.template == Template::New);
         for server in self.servers.iter_mut().filter(|server| server.template == Template::New) {
-            server.template = if has_served { Template::Verified } else { Template::Bad };
+            server.template = if has_started { Template::Verified } else { Template::Bad };
         }
         self.newest = template;
     }

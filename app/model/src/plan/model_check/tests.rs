@@ -132,6 +132,22 @@ fn deployed_changes_are_safe_and_need_their_guards() {
 }
 
 #[test]
+fn upgrades_are_safe_only_with_their_guards() {
+    let engine = Engine { upgrades: true, omits_action: |action| !matches!(action, Action::Upgrade(_)), ..Engine::CORRECT };
+    for owner in [Owner::Menagerie, Owner::Helm, Owner::Pravega] {
+        let graph = StateGraph::explore(World::new(owner, 3, 3), 1, engine);
+        assert_eq!(graph.safety_violation(), None, "{owner:?}");
+        assert!(graph.worlds().any(|world| world.newest == Template::Bad), "{owner:?} is never upgraded");
+    }
+    for owner in [Owner::Menagerie, Owner::Helm] {
+        let found = StateGraph::explore(World::new(owner, 3, 3), 0, Engine { ignores_guard: |_| true, ..engine }).safety_violation();
+        assert!(matches!(found, Some((Violation::QuorumLost, _))), "{owner:?}: {found:?}");
+    }
+    let with_remedies = Engine { omits_action: |action| !matches!(action, Action::Upgrade(_) | Action::Repair), ..engine };
+    assert_safe([("own", native(3), 0, 40), ("Helm", World::new(Owner::Helm, 3, 3), 0, 40)], with_remedies);
+}
+
+#[test]
 fn password_rotation_is_safe_only_with_its_guards() {
     let engine = Engine { waits_for_others: true, omits_action: |action| action != Action::RotatePassword, ..Engine::CORRECT };
     let search = |engine| StateGraph::explore(World::new(Owner::Pravega, 3, 3), 1, engine).safety_violation();
