@@ -278,3 +278,10 @@ async fn demo_without_headless_service_grows_to_three() {
     fixture.adopt().await;
     fixture.run(Intent::Scale { to: 3 }).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demos_with_metrics_and_with_five_members_are_adopted() {
+    for (name, namespace) in [("zk-payments", "payments"), ("zk-search", "search")] {
+        Fixture::from_demo(name, namespace).await.adopt().await;
+    }
+}

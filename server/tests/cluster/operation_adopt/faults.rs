@@ -31,6 +31,22 @@ async fn adoption_survives_a_killed_replica_at_every_step_and_an_election() {
     holder.assert_nothing_lost().await;
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn undo_survives_a_killed_replica_at_every_step() {
+    let fixture = Fixture::from_chart("confluent-layout", &[]).await;
+    let original = fixture.ensemble.stateful_sets().get("zk").await.unwrap().spec;
+    fixture.confirm_release();
+    let holder = fixture.hold_session().await;
+    fixture.adopt_partly(2).await;
+    let id = fixture.start(Intent::UndoAdoption).await;
+    let Fixture { server, ensemble, database, .. } = fixture;
+    drop(server);
+    let replica = || ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &[]);
+    finish_with_killed_replicas(&database, &id, replica, async |_| {}).await;
+    assert_eq!(ensemble.stateful_sets().get("zk").await.unwrap().spec, original);
+    holder.assert_nothing_lost().await;
+}
+
 /// The leader of the first round stays without `reconfigEnabled`, follows a leader that has it, and is then the only one that can win.
 #[tokio::test(flavor = "multi_thread")]
 async fn second_round_recovers_from_two_elections_without_menagerie() {
