@@ -6,11 +6,12 @@ use clap::Parser;
 
 use crate::runner::Kind;
 
-const ACTIONS: [&str; 16] = [
+const ACTIONS: [&str; 17] = [
     "restart",
     "scale",
     "observers",
     "configure",
+    "metrics",
     "pod-template",
     "expand-volumes",
     "upgrade",

@@ -14,6 +14,8 @@ pub enum Action {
     Observers(u16),
     /// Sets `maxClientCnxns`. OpenSaola's package lacks it, and gets `autopurge.snapRetainCount` instead.
     Configure(u16),
+    /// Turns the Prometheus provider on or off.
+    Metrics(bool),
     /// Sets the heap size in MB, through the pod template.
     Heap(u16),
     /// Expands the volumes to this many MiB.
@@ -46,7 +48,7 @@ impl Action {
             Self::Create => "create",
             Self::Restart(_) => "restart",
             Self::Scale(_) | Self::Observers(_) => "scale",
-            Self::Configure(_) => "configure",
+            Self::Configure(_) | Self::Metrics(_) => "configure",
             Self::Heap(_) => "pod-template",
             Self::ExpandVolumes(_) => "expand-volumes",
             Self::Upgrade(_) => "upgrade",
@@ -65,6 +67,7 @@ impl Action {
     pub const fn label(self) -> &'static str {
         match self {
             Self::Observers(_) => "observers",
+            Self::Metrics(_) => "metrics",
             Self::AddUser => "add-user",
             Self::RotatePassword => "rotate",
             Self::RetirePassword => "retire",
@@ -100,6 +103,7 @@ impl Action {
                 json!({ "settings": { "autopurge.snapRetainCount": count.to_string() } })
             }
             Self::Configure(connections) => json!({ "settings": { "maxClientCnxns": connections.to_string() } }),
+            Self::Metrics(is_on) => json!({ "settings": { "metricsProvider.className": if is_on { "prometheus" } else { "default" } } }),
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
             Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),
             Self::Upgrade(version) => json!({ "version": version }),

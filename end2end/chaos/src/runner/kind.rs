@@ -71,6 +71,7 @@ impl Kind {
             (if is_managed { 7 } else { 1 }, Action::Scale(size.unwrap_or(3))),
             (if is_own { 5 } else { 1 }, Action::Observers(u16::from(runner.observers == 0))),
             (if is_external { 1 } else { 4 }, Action::Configure(60 + rng.below(100) as u16)),
+            (if is_own { 3 } else { 1 }, Action::Metrics(rng.percent(60))),
             (3, Action::Heap(96 + 4 * rng.below(5) as u16)),
             (if is_own { 6 } else { 2 }, Action::ExpandVolumes(101 + rng.below(10_000) as u16)),
             (if is_external { 1 } else { 4 }, Action::Upgrade(if runner.version == newer { older } else { newer })),

@@ -35,6 +35,7 @@ impl Runner {
             | Action::Adopt
             | Action::UndoAdoption
             | Action::Security(_)
+            | Action::Metrics(_)
             | Action::AddUser
             | Action::RotatePassword
             | Action::RetirePassword
