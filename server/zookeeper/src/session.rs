@@ -3,7 +3,14 @@
 //! A session is opened on first use, closed when idle, and replaced if it has ended or lost its connection, or once a login that it lacks
 //! can be read. The caller supplies the members' addresses.
 
-use std::{any::Any, collections::HashMap, fmt, net::SocketAddr, sync::Arc, time::Duration};
+use std::{
+    any::Any,
+    collections::HashMap,
+    fmt,
+    net::SocketAddr,
+    sync::{Arc, Weak},
+    time::Duration,
+};
 
 use menagerie_model::{
     EnsembleName,
@@ -201,7 +208,7 @@ impl Sessions {
         let params = timeout_at(deadline, open()).await.map_err(|_| SessionError::new(None))?;
         let session = entry.insert(PooledSession::connect(params, credential_ids, deadline).await?).session.clone();
         drop(entry);
-        tokio::spawn(close_when_idle(slot));
+        tokio::spawn(close_when_idle(Arc::downgrade(&slot)));
         Ok(session)
     }
 
@@ -272,8 +279,7 @@ fn add_auth(connector: Connector, (credential, password): &(Credential, SecretSt
 }
 
 /// Closes the slot's session once it is idle, then exits. Each new session spawns its own task.
-async fn close_when_idle(slot: Arc<Slot>) {
-    let slot = Arc::downgrade(&slot);
+async fn close_when_idle(slot: Weak<Slot>) {
     let mut check_at = Instant::now() + IDLE_TIMEOUT;
     loop {
         sleep_until(check_at).await;
