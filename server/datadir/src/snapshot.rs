@@ -1,0 +1,136 @@
+//! Streams a snapshot: a header, the sessions, the ACLs, the znodes with parents first, and up to three checksummed endings.
+
+use std::{
+    collections::HashMap,
+    io::{BufRead, Read},
+    sync::Arc,
+};
+
+use menagerie_model::{Zxid, znode::Acl};
+
+use crate::{Error, ErrorKind, Lifetime, SessionId, Stat, Znode, compression, jute::Decoder};
+
+pub const MAGIC: [u8; 4] = *b"ZKSN";
+/// The ID of `world:anyone:cdrwa`, which isn't listed.
+const OPEN_ACL_ID: i64 = -1;
+/// The root's path is written as empty, so this one is free to end the znodes and each checksum.
+const END_MARK: &str = "/";
+
+/// An iterator over the paths and znodes of a snapshot. It holds the sessions, the distinct ACLs and one znode.
+///
+/// The checksum comes last, so no item is verified until the iterator has ended. It also ends after an error.
+///
+/// A snapshot is written while clients write, so it isn't the state of one moment: see [`Self::newest_zxid`].
+pub struct SnapshotReader<'a> {
+    decoder: Decoder<Box<dyn BufRead + Send + 'a>>,
+    sessions: Vec<(SessionId, i32)>,
+    acls: HashMap<i64, Arc<[Acl]>>,
+    newest_zxid: Zxid,
+    has_ended: bool,
+}
+
+impl<'a> SnapshotReader<'a> {
+    /// Reads up to the first znode. The source may be plain, gzip or snappy, and needn't be buffered.
+    pub fn new(source: impl Read + Send + 'a) -> Result<Self, Error> {
+        let mut decoder = Decoder::new(compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?);
+        decoder.header(MAGIC)?;
+        let sessions = decoder.list(|session| Ok((SessionId(session.u64()?), session.i32()?)))?;
+        let mut acls: HashMap<i64, Arc<[Acl]>> = decoder.list(|acl| Ok((acl.i64()?, acl.acl()?.into())))?.into_iter().collect();
+        acls.insert(OPEN_ACL_ID, [open_acl()].into());
+        Ok(Self { decoder, sessions, acls, newest_zxid: Zxid(0), has_ended: false })
+    }
+
+    /// Returns the open sessions, with their timeouts in milliseconds.
+    pub fn sessions(&self) -> &[(SessionId, i32)] {
+        &self.sessions
+    }
+
+    /// Returns the newest transaction that left a trace in what was read so far. The logs must be replayed at least up to it.
+    pub const fn newest_zxid(&self) -> Zxid {
+        self.newest_zxid
+    }
+
+    fn read_znode(&mut self) -> Result<Option<(String, Znode)>, Error> {
+        let decoder = &mut self.decoder;
+        let start = decoder.offset;
+        let path = match decoder.string()? {
+            path if path == END_MARK => return self.read_endings().map(|()| None),
+            path if path.is_empty() => "/".to_owned(),
+            path if path.starts_with('/') => path,
+            _ => return Err(ErrorKind::Invalid("path").at(start)),
+        };
+        let data = decoder.bytes()?;
+        let acl = self.acls.get(&decoder.i64()?).cloned();
+        let stat = Stat {
+            czxid: decoder.zxid()?,
+            mzxid: decoder.zxid()?,
+            ctime_ms: decoder.i64()?,
+            mtime_ms: decoder.i64()?,
+            version: decoder.i32()?,
+            created_children: decoder.i32()?,
+            aversion: decoder.i32()?,
+            lifetime: Lifetime::from_owner(decoder.u64()?),
+            pzxid: decoder.zxid()?,
+        };
+        // A server stamps this one with the version in its dynamic configuration file, which can outlive its data.
+        if path != "/zookeeper/config" {
+            self.newest_zxid = self.newest_zxid.max(stat.mzxid).max(stat.pzxid);
+        }
+        Ok(Some((path, Znode { data, acl, stat })))
+    }
+
+    /// Reads the checksum of the znodes. The tree's digest and, from 3.9 on, the last zxid may follow. Both begin with a zxid, and end
+    /// with another checksum.
+    fn read_endings(&mut self) -> Result<(), Error> {
+        self.read_checksum()?;
+        for _ in 0..2 {
+            if self.decoder.is_at_end()? {
+                break;
+            }
+            self.newest_zxid = self.newest_zxid.max(self.decoder.zxid()?);
+            let start = self.decoder.offset;
+            let expected = self.decoder.checksum();
+            // This is the digest's version, or the upper half of a checksum, which is zero.
+            if self.decoder.i32()? == 0 {
+                let actual = u32::from_be_bytes(self.decoder.array()?);
+                self.end_checksum(start, u64::from(actual) == expected)?;
+            } else {
+                self.decoder.u64()?;
+                self.read_checksum()?;
+            }
+        }
+        if self.decoder.is_at_end()? { Ok(()) } else { Err(ErrorKind::Invalid("data after the end").at(self.decoder.offset)) }
+    }
+
+    fn read_checksum(&mut self) -> Result<(), Error> {
+        let start = self.decoder.offset;
+        let expected = self.decoder.checksum();
+        let actual = self.decoder.u64()?;
+        self.end_checksum(start, actual == expected)
+    }
+
+    fn end_checksum(&mut self, start: u64, matches: bool) -> Result<(), Error> {
+        if !matches {
+            return Err(ErrorKind::Checksum.at(start));
+        }
+        let mark = self.decoder.offset;
+        if self.decoder.string()? == END_MARK { Ok(()) } else { Err(ErrorKind::Invalid("end mark").at(mark)) }
+    }
+}
+
+impl Iterator for SnapshotReader<'_> {
+    type Item = Result<(String, Znode), Error>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        if self.has_ended {
+            return None;
+        }
+        let item = self.read_znode().transpose();
+        self.has_ended = !matches!(item, Some(Ok(_)));
+        item
+    }
+}
+
+fn open_acl() -> Acl {
+    Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true }
+}

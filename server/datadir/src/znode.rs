@@ -1,0 +1,66 @@
+//! A znode as ZooKeeper stores it.
+
+use std::sync::Arc;
+
+use menagerie_model::{Zxid, znode::Acl};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SessionId(pub u64);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Znode {
+    /// `None` for null, which some applications tell from empty.
+    pub data: Option<Vec<u8>>,
+    /// `None` if the ACL first appeared while the snapshot was written, which lists all ACLs at its start. The log has it.
+    pub acl: Option<Arc<[Acl]>>,
+    pub stat: Stat,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stat {
+    pub czxid: Zxid,
+    pub mzxid: Zxid,
+    pub pzxid: Zxid,
+    pub ctime_ms: i64,
+    pub mtime_ms: i64,
+    pub version: i32,
+    /// The number of the next sequential child. Clients see twice this, minus the number of children, as `cversion`.
+    pub created_children: i32,
+    pub aversion: i32,
+    pub lifetime: Lifetime,
+}
+
+/// The condition under which ZooKeeper deletes a znode by itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lifetime {
+    Persistent,
+    Ephemeral(SessionId),
+    Container,
+    Ttl { ms: u64 },
+}
+
+const CONTAINER_OWNER: u64 = 1 << 63;
+/// The upper 24 bits of a TTL znode's owner. They could also start a session of server 255, an ID that TTLs rule out.
+const TTL_OWNER: u64 = 0xff << 56;
+const TTL_MASK: u64 = (1 << 40) - 1;
+
+impl Lifetime {
+    /// Decodes the stat's `ephemeralOwner`.
+    pub const fn from_owner(owner: u64) -> Self {
+        match owner {
+            0 => Self::Persistent,
+            CONTAINER_OWNER => Self::Container,
+            _ if owner & !TTL_MASK == TTL_OWNER => Self::Ttl { ms: owner & TTL_MASK },
+            _ => Self::Ephemeral(SessionId(owner)),
+        }
+    }
+
+    pub const fn to_owner(self) -> u64 {
+        match self {
+            Self::Persistent => 0,
+            Self::Ephemeral(SessionId(owner)) => owner,
+            Self::Container => CONTAINER_OWNER,
+            Self::Ttl { ms } => TTL_OWNER | ms,
+        }
+    }
+}
