@@ -40,6 +40,11 @@ seed() {
       seed_from_literals "$2" server/zookeeper/src/log/*.rs
       ;;
     decoders) seed_decoders "$2" ;;
+    data_files)
+      cp server/datadir/fixtures/recorded/3.9.4/version-2/* "$2"
+      # The first transaction of each log, without the file's header and the record's checksum and length.
+      for log in "$2"/log.*; do dd if="$log" of="$log.transaction" bs=1 skip=28 count=200 status=none; done
+      ;;
   esac
 }
 
