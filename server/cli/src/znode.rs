@@ -1,6 +1,7 @@
 //! Arguments of `menagerie znodes`.
 
 mod clear;
+mod data_dir;
 mod export;
 mod folder;
 mod import;
@@ -174,11 +175,11 @@ pub enum ZnodeCommand {
     },
     /// Show or change how often an ensemble is backed up, and how many backups are kept.
     Schedule(schedule::ScheduleArgs),
-    /// Import znodes from JSON lines or a folder. Existing znodes are left unchanged unless --replace is given.
+    /// Import znodes from JSON lines, a folder or ZooKeeper's own files. Existing znodes are left unchanged unless --replace is given.
     Import {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// A JSON lines file, a backup, a folder, or - for standard input.
+        /// A JSON lines file, a backup, a folder, ZooKeeper's data folder or a snapshot, or - for standard input.
         from: PathBuf,
         #[command(flatten)]
         options: ImportArgs,

@@ -1,8 +1,10 @@
-//! The CLI's znode commands: versioned writes, and export and import through a directory.
+//! The CLI's znode commands: versioned writes, export and import through a directory, and import of ZooKeeper's files.
 
-use std::fs;
+use std::{fs, path::Path};
 
-use crate::support::{members::Members, shell::Shell, test_server::signed_in_to, users::api_client};
+use serde_json::json;
+
+use crate::support::{environment::repository, kazoo::kazoo, members::Members, shell::Shell, test_server::signed_in_to, users::api_client};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn znode_tree_round_trips_through_directory() {
@@ -55,4 +57,40 @@ async fn znode_tree_round_trips_through_directory() {
     run_ok(&["znodes", "delete", &name, &root, "--all", "2", "--reason", "CHG-4"]).await;
     let changes = run_ok(&["znodes", "changes", &name, &root]).await;
     assert!(changes.contains("delete_znode"), "{changes}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn data_folder_of_a_server_is_imported_with_its_logs() {
+    let shared = Members::shared().await;
+    let (server, _database) = signed_in_to(shared.cluster()).await;
+    let name = format!("test/{}/zk", shared.namespace);
+    let shell = Shell::new(&server.url, &api_client(&server, "editor", "*").await.secret);
+    server.wait_until("the ensemble is serving", async || shell.run(&["znodes", "get", &name, "/"]).await.0 == 0).await;
+    let root = format!("/data-dir-{:08x}", rand::random::<u32>());
+    let import =
+        async |from: &Path| shell.run(&["znodes", "import", &name, from.to_str().unwrap(), "--under", &root, "--reason", "CHG-5"]).await;
+    let recording = repository("server/datadir/fixtures/recorded/3.9.4");
+
+    let without_logs = tempfile::tempdir().unwrap();
+    fs::copy(recording.join("version-2/snapshot.0"), without_logs.path().join("snapshot.0")).unwrap();
+    let (code, output) = import(without_logs.path()).await;
+    assert_eq!((code, output.contains("dataLogDir")), (2, true), "{output}");
+    let (code, output) = import(&recording).await;
+    assert_eq!((code, output.contains("counters were reset")), (0, false), "{output}");
+
+    let script = [
+        "import base64",
+        "zk.add_auth('digest', 'app:pw')",
+        "def read(path):",
+        "    data, stat = zk.get(root + path)",
+        "    acl = ','.join(f'{a.id.scheme}:{a.id.id}:{a.perms}' for a in zk.get_acls(root + path)[0])",
+        "    line = [path or '/', 'null' if data is None else base64.b64encode(data).decode(), acl]",
+        "    return ['\\t'.join(line)] + [other for name in zk.get_children(root + path) for other in read(f'{path}/{name}')]",
+        "result = [sorted(read('')), zk.create(root + '/queue/n-', sequence=True)[-10:]]",
+    ];
+    let recorded = fs::read_to_string(recording.join("client.tsv")).unwrap();
+    let persistent = recorded.lines().filter(|line| line.ends_with(" 0x0") && !line.starts_with("/zookeeper"));
+    let mut expected: Vec<&str> = persistent.map(|line| line.rsplit_once('\t').unwrap().0).collect();
+    expected.sort_unstable();
+    assert_eq!(kazoo(&shared.addresses[0].to_string(), &root, &script).await, json!([expected, "0000000004"]));
 }

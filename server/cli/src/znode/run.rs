@@ -132,10 +132,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
         ZnodeCommand::Import { ensemble, from, options } => {
             let mut import = Import::new(client, ensemble, options)?;
-            if from.is_dir() && options.under.is_none() {
-                return Err(Failure::Usage("a folder has no path of its own: give one with --under".into()));
-            }
-            let (znodes, total) = source::read(from)?;
+            let (znodes, total) = source::read(from, options.under.is_some())?;
             import.expected = total;
             for znode in znodes {
                 import.add(znode?).await?;

@@ -10,7 +10,7 @@ use menagerie_model::{
 use menagerie_wire::{ZnodeRecord, language::messages};
 use serde_json::Value;
 
-use super::folder;
+use super::{data_dir, folder};
 use crate::{Failure, progress};
 
 const LIMITS: Limits = Limits { in_memory: 256 << 20, total: u64::MAX };
@@ -20,8 +20,15 @@ type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 /// Returns the znodes, parents first, and their number if it is known. Warns about what is left out.
 ///
 /// A file or folder is read twice, so that a mistake near its end is found before anything is written. A pipe can't be.
-pub fn read(from: &Path) -> Result<(Znodes, Option<u64>), Failure> {
+pub fn read(from: &Path, has_target_path: bool) -> Result<(Znodes, Option<u64>), Failure> {
     progress::set("Reading the znodes");
+    if let Some(znodes) = data_dir::read(from, progress::note)? {
+        let total = znodes.len() as u64;
+        return Ok((Box::new(znodes.map(Ok)), Some(total)));
+    }
+    if from.is_dir() && !has_target_path {
+        return Err(Failure::Usage("a folder has no path of its own: give one with --under".into()));
+    }
     let mut total = None;
     if from.is_dir() || from.is_file() {
         for (count, znode) in (1_u64..).zip(open(from, |_| {})?) {
