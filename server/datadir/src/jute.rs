@@ -13,20 +13,25 @@ pub const MAX_FIELD_BYTES: usize = 128 << 20;
 const NULL: i32 = -1;
 const FORMAT_VERSION: i32 = 2;
 
-/// A reader that keeps its offset, and the checksum of all that it has read.
+/// A reader that keeps its offset.
 pub struct Decoder<R> {
     source: R,
     pub offset: u64,
-    checksum: Adler32,
+    checksum: Option<Adler32>,
 }
 
 impl<R: BufRead> Decoder<R> {
     pub fn new(source: R) -> Self {
-        Self { source, offset: 0, checksum: Adler32::new() }
+        Self { source, offset: 0, checksum: None }
     }
 
-    pub fn checksum(&self) -> u64 {
-        self.checksum.finish().into()
+    /// Creates a decoder that also keeps the checksum of all that it has read, as a snapshot needs. A log has one for each record.
+    pub fn with_checksum(source: R) -> Self {
+        Self { checksum: Some(Adler32::new()), ..Self::new(source) }
+    }
+
+    pub fn checksum(&self) -> Option<u64> {
+        self.checksum.as_ref().map(|checksum| checksum.finish().into())
     }
 
     /// Passes up to `limit` bytes to `take`, in pieces. Returns whether the file had that many.
@@ -39,7 +44,9 @@ impl<R: BufRead> Decoder<R> {
                 Err(error) => return Err(ErrorKind::from(error).at(self.offset)),
             };
             let length = buffer.len().min(limit);
-            self.checksum.write(&buffer[..length]);
+            if let Some(checksum) = &mut self.checksum {
+                checksum.write(&buffer[..length]);
+            }
             take(&buffer[..length]);
             self.source.consume(length);
             self.offset += length as u64;

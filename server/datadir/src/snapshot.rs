@@ -32,7 +32,7 @@ pub struct SnapshotReader<'a> {
 impl<'a> SnapshotReader<'a> {
     /// Reads up to the first znode. The source may be plain, gzip or snappy, and needn't be buffered.
     pub fn new(source: impl Read + Send + 'a) -> Result<Self, Error> {
-        let mut decoder = Decoder::new(compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?);
+        let mut decoder = Decoder::with_checksum(compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?);
         decoder.header(MAGIC)?;
         let sessions = decoder.list(|session| Ok((SessionId(session.u64()?), session.i32()?)))?;
         let mut acls: HashMap<i64, Arc<[Acl]>> = decoder.list(|acl| Ok((acl.i64()?, acl.acl()?.into())))?.into_iter().collect();
@@ -93,7 +93,7 @@ impl<'a> SnapshotReader<'a> {
             // This is the digest's version, or the upper half of a checksum, which is zero.
             if self.decoder.i32()? == 0 {
                 let actual = u32::from_be_bytes(self.decoder.array()?);
-                self.end_checksum(start, u64::from(actual) == expected)?;
+                self.end_checksum(start, Some(u64::from(actual)) == expected)?;
             } else {
                 self.decoder.u64()?;
                 self.read_checksum()?;
@@ -106,7 +106,7 @@ impl<'a> SnapshotReader<'a> {
         let start = self.decoder.offset;
         let expected = self.decoder.checksum();
         let actual = self.decoder.u64()?;
-        self.end_checksum(start, actual == expected)
+        self.end_checksum(start, Some(actual) == expected)
     }
 
     fn end_checksum(&mut self, start: u64, matches: bool) -> Result<(), Error> {
