@@ -30,7 +30,7 @@ use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The time until the missing logins of a session in use are read again. Their passwords may be in a cluster that was unreachable.
 const FIRST_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(5);
-/// That time doubles up to this one, because requests wait for each retry, and members log each refused login.
+/// The longest delay between retries. The delay doubles, because requests wait for each retry, and members log each refused login.
 const MAX_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(160);
 /// The timeout for one member to accept a session. That is a quorum write, which usually takes 3.5 ms, and 18 ms at worst (3.8).
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
