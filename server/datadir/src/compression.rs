@@ -12,7 +12,7 @@ const SNAPPY_HEADER_BYTES: u64 = 16;
 /// snappy-java writes blocks of 32 KiB.
 const MAX_BLOCK_BYTES: usize = 4 << 20;
 
-pub fn unpack<'a>(mut source: impl Read + Send + 'a) -> io::Result<Box<dyn BufRead + Send + 'a>> {
+pub fn unpack<'a>(mut source: impl Read + 'a) -> io::Result<Box<dyn BufRead + 'a>> {
     let mut start = Vec::new();
     source.by_ref().take(SNAPPY_HEADER_BYTES).read_to_end(&mut start)?;
     if start.starts_with(SNAPPY_MAGIC) {
@@ -20,7 +20,7 @@ pub fn unpack<'a>(mut source: impl Read + Send + 'a) -> io::Result<Box<dyn BufRe
     }
     let is_gzip = start.starts_with(GZIP_MAGIC);
     let whole = Cursor::new(start).chain(source);
-    let unpacked: Box<dyn Read + Send + 'a> = if is_gzip { Box::new(GzDecoder::new(whole)) } else { Box::new(whole) };
+    let unpacked: Box<dyn Read + 'a> = if is_gzip { Box::new(GzDecoder::new(whole)) } else { Box::new(whole) };
     Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, unpacked)))
 }
 

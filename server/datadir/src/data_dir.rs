@@ -23,6 +23,25 @@ pub struct DataDir {
     logs: Vec<(Zxid, PathBuf)>,
 }
 
+/// The name of one of a server's files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileName {
+    /// With the zxid at which it was begun.
+    Snapshot(Zxid),
+    /// With the zxid of its first transaction.
+    Log(Zxid),
+}
+
+impl FileName {
+    pub fn parse(name: &str) -> Option<Self> {
+        let zxid = |hex| u64::from_str_radix(hex, 16).ok().map(Zxid);
+        match name.strip_prefix("snapshot.") {
+            Some(rest) => zxid(rest.strip_suffix(".gz").or(rest.strip_suffix(".snappy")).unwrap_or(rest)).map(Self::Snapshot),
+            None => zxid(name.strip_prefix("log.")?).map(Self::Log),
+        }
+    }
+}
+
 /// A tree, and how it came about.
 #[derive(Debug)]
 pub struct Loaded {
@@ -100,11 +119,10 @@ impl DataDir {
             } else {
                 // In other folders, the name alone could be that of a rotated text log.
                 let counts = |magic| holds_files || has_magic(&path, magic);
-                let unpacked = name.strip_suffix(".gz").or(name.strip_suffix(".snappy")).unwrap_or(&name);
-                if let Some(zxid) = zxid_in_name(unpacked, "snapshot.").filter(|_| counts(snapshot::MAGIC)) {
-                    self.snapshots.push((zxid, path));
-                } else if let Some(zxid) = zxid_in_name(&name, "log.").filter(|_| counts(log::MAGIC)) {
-                    self.logs.push((zxid, path));
+                match FileName::parse(&name) {
+                    Some(FileName::Snapshot(zxid)) if counts(snapshot::MAGIC) => self.snapshots.push((zxid, path)),
+                    Some(FileName::Log(zxid)) if counts(log::MAGIC) => self.logs.push((zxid, path)),
+                    _ => {}
                 }
             }
         }
@@ -213,12 +231,8 @@ fn has_magic(path: &Path, magic: [u8; 4]) -> bool {
         && start == magic
 }
 
-fn zxid_in_name(name: &str, prefix: &str) -> Option<Zxid> {
-    u64::from_str_radix(name.strip_prefix(prefix)?, 16).ok().map(Zxid)
-}
-
 /// Returns whether no transaction can lie between the two, as far as zxids tell: an epoch may end with any of them.
-const fn follows(previous: Zxid, next: Zxid) -> bool {
+pub const fn follows(previous: Zxid, next: Zxid) -> bool {
     next.0 - 1 == previous.0 || next.epoch() > previous.epoch() && next.counter() == 1
 }
 

@@ -1,7 +1,9 @@
 //! Reads the files in which ZooKeeper 3.6 to 3.9 keeps its data.
 //!
 //! [`SnapshotReader`] and [`LogReader`] stream one file each. [`DataDir`] combines the files of a server into the [`Tree`] that it would
-//! load. The crate does blocking I/O, never writes, and depends on no other crate of Menagerie except the model.
+//! load, and an [`Overlay`] does the same without holding the tree. [`LogFile`] builds a log.
+//!
+//! The crate does blocking I/O, writes no file, and depends on no other crate of Menagerie except the model.
 //!
 //! # Invariants
 //!
@@ -10,6 +12,7 @@
 
 mod compression;
 mod data_dir;
+mod digest;
 mod error;
 mod jute;
 mod log;
@@ -18,14 +21,15 @@ mod transaction;
 mod tree;
 mod znode;
 
-pub use data_dir::{DataDir, Loaded, Warning, is_snapshot, load_snapshot};
+pub use data_dir::{DataDir, FileName, Loaded, Warning, follows, is_snapshot, load_snapshot};
+pub use digest::{DataDigest, TreeDigest};
 pub use error::{Error, ErrorKind, LoadError};
 pub use jute::MAX_FIELD_BYTES;
 pub use log::LogReader;
 pub use snapshot::SnapshotReader;
 pub use transaction::{Change, Transaction};
 pub use tree::Tree;
-pub use znode::{Lifetime, SessionId, Stat, Znode};
+pub use znode::{Lifetime, SessionId, Stat, Znode, parent_of};
 
 #[cfg(test)]
 mod tests;

@@ -7,7 +7,7 @@ use simd_adler32::Adler32;
 use crate::{Error, ErrorKind, Transaction, compression::BUFFER_BYTES, jute::Decoder};
 
 pub const MAGIC: [u8; 4] = *b"ZKLG";
-const END_MARK: u8 = b'B';
+pub const END_MARK: u8 = b'B';
 /// The bytes of a record's checksum and length.
 const PREFIX_BYTES: usize = 12;
 static ZEROS: [u8; BUFFER_BYTES] = [0; BUFFER_BYTES];
@@ -18,23 +18,55 @@ static ZEROS: [u8; BUFFER_BYTES] = [0; BUFFER_BYTES];
 pub struct LogReader<R> {
     decoder: Decoder<BufReader<R>>,
     record: Vec<u8>,
+    record_offset: u64,
+    checks_end: bool,
     has_ended: bool,
 }
 
 impl<R: Read> LogReader<R> {
     /// Reads the header. The source needn't be buffered.
     pub fn new(source: R) -> Result<Self, Error> {
+        let mut reader = Self::resume(source, 0);
+        reader.decoder.header(MAGIC)?;
+        Ok(reader)
+    }
+
+    /// Continues at a [`Self::record_offset`], where `source` must begin.
+    pub fn resume(source: R, offset: u64) -> Self {
         let mut decoder = Decoder::new(BufReader::with_capacity(BUFFER_BYTES, source));
-        decoder.header(MAGIC)?;
-        Ok(Self { decoder, record: Vec::new(), has_ended: false })
+        decoder.offset = offset;
+        Self { decoder, record: Vec::new(), record_offset: offset, checks_end: true, has_ended: false }
+    }
+
+    /// Ends at the first record that isn't whole, without reading the up to 64 MiB of padding behind it.
+    ///
+    /// For a log that is being written. The caller must know how far it has to reach, because damage then looks like its end.
+    #[must_use]
+    pub fn without_end_check(self) -> Self {
+        Self { checks_end: false, ..self }
+    }
+
+    /// Returns the bytes of the transaction that was just read.
+    pub fn record(&self) -> &[u8] {
+        self.record.strip_suffix(&[END_MARK]).unwrap_or_default()
+    }
+
+    /// Returns where the transaction that was just read begins in the file.
+    pub const fn record_offset(&self) -> u64 {
+        self.record_offset
     }
 
     fn read_transaction(&mut self) -> Result<Option<Transaction>, Error> {
         let start = self.decoder.offset;
+        self.record_offset = start;
         let has_prefix = self.read_record(PREFIX_BYTES)?;
         if is_zero(&self.record) {
             // ZooKeeper would stop here, and silently lose what follows a hole.
-            return if self.is_rest_zero()? { Ok(None) } else { Err(ErrorKind::Invalid("zeros between records").at(start)) };
+            return if !self.checks_end || self.is_rest_zero()? {
+                Ok(None)
+            } else {
+                Err(ErrorKind::Invalid("zeros between records").at(start))
+            };
         }
         if !has_prefix {
             return Err(ErrorKind::Truncated.at(start));
@@ -43,6 +75,9 @@ impl<R: Read> LogReader<R> {
         let checksum = prefix.u64()?;
         let length = prefix.length().ok().flatten().ok_or(ErrorKind::Invalid("length").at(start))?;
         let is_whole = self.read_record(length + 1)? && self.record[length] == END_MARK;
+        if !is_whole && !self.checks_end {
+            return Ok(None);
+        }
         if !is_whole {
             return Err(self.classify_unfinished(checksum, length)?.at(start));
         }

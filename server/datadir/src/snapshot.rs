@@ -8,7 +8,7 @@ use std::{
 
 use menagerie_model::{Zxid, znode::Acl};
 
-use crate::{Error, ErrorKind, Lifetime, SessionId, Stat, Znode, compression, jute::Decoder};
+use crate::{Error, ErrorKind, Lifetime, SessionId, Stat, Znode, compression, jute::Decoder, transaction::DIGEST_VERSION};
 
 pub const MAGIC: [u8; 4] = *b"ZKSN";
 /// The ID of `world:anyone:cdrwa`, which isn't listed.
@@ -22,22 +22,23 @@ const END_MARK: &str = "/";
 ///
 /// A snapshot is written while clients write, so it isn't the state of one moment: see [`Self::newest_zxid`].
 pub struct SnapshotReader<'a> {
-    decoder: Decoder<Box<dyn BufRead + Send + 'a>>,
+    decoder: Decoder<Box<dyn BufRead + 'a>>,
     sessions: Vec<(SessionId, i32)>,
     acls: HashMap<i64, Arc<[Acl]>>,
     newest_zxid: Zxid,
+    digest: Option<(Zxid, u64)>,
     has_ended: bool,
 }
 
 impl<'a> SnapshotReader<'a> {
     /// Reads up to the first znode. The source may be plain, gzip or snappy, and needn't be buffered.
-    pub fn new(source: impl Read + Send + 'a) -> Result<Self, Error> {
+    pub fn new(source: impl Read + 'a) -> Result<Self, Error> {
         let mut decoder = Decoder::with_checksum(compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?);
         decoder.header(MAGIC)?;
         let sessions = decoder.list(|session| Ok((SessionId(session.u64()?), session.i32()?)))?;
         let mut acls: HashMap<i64, Arc<[Acl]>> = decoder.list(|acl| Ok((acl.i64()?, acl.acl()?.into())))?.into_iter().collect();
         acls.insert(OPEN_ACL_ID, [open_acl()].into());
-        Ok(Self { decoder, sessions, acls, newest_zxid: Zxid(0), has_ended: false })
+        Ok(Self { decoder, sessions, acls, newest_zxid: Zxid(0), digest: None, has_ended: false })
     }
 
     /// Returns the open sessions, with their timeouts in milliseconds.
@@ -48,6 +49,11 @@ impl<'a> SnapshotReader<'a> {
     /// Returns the newest transaction that left a trace in what was read so far. The logs must be replayed at least up to it.
     pub const fn newest_zxid(&self) -> Zxid {
         self.newest_zxid
+    }
+
+    /// Returns the server's digest of its tree after a transaction, once the iterator has ended. `None` if digests are off.
+    pub const fn digest(&self) -> Option<(Zxid, u64)> {
+        self.digest
     }
 
     fn read_znode(&mut self) -> Result<Option<(String, Znode)>, Error> {
@@ -87,15 +93,19 @@ impl<'a> SnapshotReader<'a> {
             if self.decoder.is_at_end()? {
                 break;
             }
-            self.newest_zxid = self.newest_zxid.max(self.decoder.zxid()?);
+            let zxid = self.decoder.zxid()?;
+            self.newest_zxid = self.newest_zxid.max(zxid);
             let start = self.decoder.offset;
             let expected = self.decoder.checksum();
             // This is the digest's version, or the upper half of a checksum, which is zero.
-            if self.decoder.i32()? == 0 {
+            let version = self.decoder.i32()?;
+            if version == 0 {
                 let actual = u32::from_be_bytes(self.decoder.array()?);
                 self.end_checksum(start, Some(u64::from(actual)) == expected)?;
             } else {
-                self.decoder.u64()?;
+                let digest = self.decoder.u64()?;
+                // A server that has processed nothing since its start writes zeros.
+                self.digest = (version == DIGEST_VERSION && zxid.0 > 0).then_some((zxid, digest));
                 self.read_checksum()?;
             }
         }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{Zxid, znode::Acl};
 
-use crate::{Change, Lifetime, SessionId, Stat, Transaction, Znode};
+use crate::{Change, DataDigest, Lifetime, SessionId, Stat, Transaction, TreeDigest, Znode, parent_of};
 
 /// An estimate of what a znode costs beside its path, data and ACL.
 const OVERHEAD_BYTES: usize = 256;
@@ -68,17 +68,7 @@ impl Tree {
         for change in changes {
             match change {
                 Change::Create { path, data, acl, lifetime, parent_created_children } => {
-                    let stat = Stat {
-                        czxid: zxid,
-                        mzxid: zxid,
-                        pzxid: zxid,
-                        ctime_ms: time_ms,
-                        mtime_ms: time_ms,
-                        version: 0,
-                        created_children: 0,
-                        aversion: 0,
-                        lifetime,
-                    };
+                    let stat = Stat::created(zxid, time_ms, lifetime);
                     self.create(path, Znode { data, acl: Some(acl.into()), stat }, parent_created_children);
                 }
                 Change::Delete { path } => self.delete(&path, zxid),
@@ -127,34 +117,14 @@ impl Tree {
         self.bytes += size(path, znode);
     }
 
-    /// Returns whether a server with this tree would compute this digest. It covers paths, data and stats outside `/zookeeper/`.
-    ///
-    /// A server encodes the paths in its JVM's charset, which is ASCII in many containers. So that and UTF-8 both count.
+    /// Returns whether a server with this tree would compute this digest.
     pub fn has_digest(&self, digest: u64) -> bool {
-        let to_ascii = |path: &str| path.chars().map(|c| if c.is_ascii() { c as u8 } else { b'?' }).collect();
-        self.digest(|path| path.into()) == digest || self.digest(to_ascii) == digest
+        let mut own = TreeDigest::default();
+        for (path, znode) in &self.znodes {
+            own.add(path, DataDigest::new(path, znode.data.as_deref()), &znode.stat);
+        }
+        own.matches(digest)
     }
-
-    fn digest(&self, encode: impl Fn(&str) -> Vec<u8>) -> u64 {
-        let covered = self.znodes.iter().filter(|(path, _)| !path.starts_with("/zookeeper/"));
-        covered.map(|(path, znode)| znode_digest(&encode(if path == "/" { "" } else { path }), znode)).fold(0, u64::wrapping_add)
-    }
-}
-
-fn znode_digest(path: &[u8], znode: &Znode) -> u64 {
-    let stat = &znode.stat;
-    let mut crc = crc32fast::Hasher::new();
-    crc.update(path);
-    crc.update(znode.data.as_deref().unwrap_or_default());
-    crc.update([stat.czxid, stat.mzxid, stat.pzxid].map(|zxid| zxid.0.to_be_bytes()).as_flattened());
-    crc.update([stat.ctime_ms, stat.mtime_ms].map(i64::to_be_bytes).as_flattened());
-    crc.update([stat.version, stat.created_children, stat.aversion].map(i32::to_be_bytes).as_flattened());
-    crc.update(&stat.lifetime.to_owner().to_be_bytes());
-    crc.finalize().into()
-}
-
-fn parent_of(path: &str) -> &str {
-    path.rsplit_once('/').map(|(parent, _)| parent).filter(|parent| !parent.is_empty()).unwrap_or("/")
 }
 
 fn size(path: &str, znode: &Znode) -> u64 {

@@ -4,19 +4,19 @@ use std::sync::Arc;
 
 use menagerie_model::{Zxid, znode::Acl};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
 
+/// A znode. By default `D` is its data, with `None` for null, which some applications tell from empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Znode {
-    /// `None` for null, which some applications tell from empty.
-    pub data: Option<Vec<u8>>,
+pub struct Znode<D = Option<Vec<u8>>> {
+    pub data: D,
     /// `None` if the ACL first appeared while the snapshot was written, which lists all ACLs at its start. The log has it.
     pub acl: Option<Arc<[Acl]>>,
     pub stat: Stat,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Stat {
     pub czxid: Zxid,
     pub mzxid: Zxid,
@@ -30,8 +30,29 @@ pub struct Stat {
     pub lifetime: Lifetime,
 }
 
+impl Stat {
+    pub(crate) const fn created(zxid: Zxid, time_ms: i64, lifetime: Lifetime) -> Self {
+        Self {
+            czxid: zxid,
+            mzxid: zxid,
+            pzxid: zxid,
+            ctime_ms: time_ms,
+            mtime_ms: time_ms,
+            version: 0,
+            created_children: 0,
+            aversion: 0,
+            lifetime,
+        }
+    }
+}
+
+/// Returns a path's parent. The root is its own.
+pub fn parent_of(path: &str) -> &str {
+    path.rsplit_once('/').map(|(parent, _)| parent).filter(|parent| !parent.is_empty()).unwrap_or("/")
+}
+
 /// The condition under which ZooKeeper deletes a znode by itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Lifetime {
     Persistent,
     Ephemeral(SessionId),
