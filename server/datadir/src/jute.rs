@@ -11,7 +11,7 @@ use crate::{Error, ErrorKind};
 pub const MAX_FIELD_BYTES: usize = 128 << 20;
 /// The length that stands for null.
 const NULL: i32 = -1;
-const FORMAT_VERSION: i32 = 2;
+pub const FORMAT_VERSION: i32 = 2;
 
 /// A reader that keeps its offset.
 pub struct Decoder<R> {

@@ -6,7 +6,7 @@ use crate::{Error, ErrorKind, Lifetime, SessionId, jute::Decoder};
 
 /// Operation codes of `ZooDefs.OpCode`.
 const CREATE: i32 = 1;
-const DELETE: i32 = 2;
+pub const DELETE: i32 = 2;
 const SET_DATA: i32 = 5;
 const SET_ACL: i32 = 7;
 const CHECK: i32 = 13;
@@ -17,11 +17,11 @@ const CREATE_CONTAINER: i32 = 19;
 const DELETE_CONTAINER: i32 = 20;
 const CREATE_TTL: i32 = 21;
 const CREATE_SESSION: i32 = -10;
-const CLOSE_SESSION: i32 = -11;
+pub const CLOSE_SESSION: i32 = -11;
 const ERROR: i32 = -1;
 
 /// The only version of the digest that any release has written.
-const DIGEST_VERSION: i32 = 2;
+pub const DIGEST_VERSION: i32 = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
