@@ -1,6 +1,8 @@
-//! Backups of an ensemble's znodes, stored in a folder or a bucket, and their restores.
+//! Backups in a folder or a bucket, and their restores. This module has the portable ones, which are exports through the client API.
 
+pub mod exact;
 pub mod page;
+pub mod past;
 pub mod schedule;
 
 use serde::{Deserialize, Serialize};

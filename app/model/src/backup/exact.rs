@@ -1,0 +1,180 @@
+//! Exact backups, which hold ZooKeeper's own files, and the periods that shipped logs cover.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
+
+use super::BackupState;
+use crate::{EnsembleName, Timestamp, Zxid};
+
+/// The metadata of one exact backup.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ExactBackup {
+    /// The start time, to the second. Unique per ensemble.
+    pub at: Timestamp,
+    pub state: BackupState,
+    pub cause: BackupCause,
+    /// The pod that the files are from.
+    pub member: String,
+    /// The last transaction.
+    pub zxid: Zxid,
+    /// A time after the last transaction. The shipped logs lead from this backup to any later one.
+    pub cut_at: Timestamp,
+    pub znodes: u64,
+    /// The file size.
+    pub bytes: u64,
+    pub is_encrypted: bool,
+    /// Whether the replayed tree has the digest that ZooKeeper recorded. `None` if there is none.
+    pub matches_digest: Option<bool>,
+    pub contents: Contents,
+    /// Whether the next backup was much smaller, so that retention keeps this one.
+    pub precedes_drop: bool,
+    #[serde(skip)]
+    pub ensemble_uid: String,
+}
+
+impl ExactBackup {
+    pub fn started(at: Timestamp, cause: BackupCause, ensemble_uid: String) -> Self {
+        Self {
+            at,
+            state: BackupState::Running,
+            cause,
+            member: String::new(),
+            zxid: Zxid(0),
+            cut_at: at,
+            znodes: 0,
+            bytes: 0,
+            is_encrypted: false,
+            matches_digest: None,
+            contents: Contents::default(),
+            precedes_drop: false,
+            ensemble_uid,
+        }
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.state == BackupState::Done
+    }
+}
+
+/// Returns the name of a backup's or a log segment's file. It contains no colons, which some systems reject.
+pub fn file_name(at: Timestamp, is_encrypted: bool) -> String {
+    at.rfc3339().replace([':', '-'], "") + if is_encrypted { ".tar.gz.enc" } else { ".tar.gz" }
+}
+
+/// Why an exact backup was made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum BackupCause {
+    Schedule,
+    Request,
+    /// The earlier backups and logs don't lead to the present data, after a restore or a gap in the logs.
+    Gap,
+    /// A restore or a recovery saved what was there. It may end in writes that were never committed.
+    Restore,
+}
+
+impl BackupCause {
+    pub const ALL: [Self; 4] = [Self::Schedule, Self::Request, Self::Gap, Self::Restore];
+
+    /// Returns the key used in responses and the database.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+/// What a tree needs from the ensemble that it is restored into, and from its users.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Contents {
+    pub has_ttl: bool,
+    /// The smallest `jute.maxbuffer` that fits.
+    pub max_buffer: u64,
+    pub applications: BTreeSet<Application>,
+    /// ACL schemes other than the built-in ones.
+    pub schemes: BTreeSet<String>,
+}
+
+impl Contents {
+    /// The ACL schemes that work on every server.
+    pub const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
+}
+
+/// An application whose own data must fit its znodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase", const_into_str)]
+pub enum Application {
+    BookKeeper,
+    Kafka,
+    ClickHouse,
+    Solr,
+    HBase,
+}
+
+impl Application {
+    /// Recognizes a znode that only one application creates, under any chroot.
+    pub fn from_path(path: &str) -> Option<Self> {
+        let (parent, name) = path.rsplit_once('/')?;
+        match name {
+            "INSTANCEID" | "LAYOUT" => Some(Self::BookKeeper),
+            "topics" if parent.ends_with("/brokers") => Some(Self::Kafka),
+            "log_pointer" if parent.contains("/replicas/") => Some(Self::ClickHouse),
+            "live_nodes" => Some(Self::Solr),
+            "hbaseid" => Some(Self::HBase),
+            _ => None,
+        }
+    }
+
+    /// Returns the key used in responses and the database.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+/// A period in which every second can be restored.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestoreRange {
+    pub from: Timestamp,
+    pub until: Timestamp,
+    /// Whether logs are still added to it.
+    pub is_open: bool,
+    /// Why the last shipment failed, or why the range ended.
+    pub error: Option<String>,
+}
+
+/// The exact backups on an ensemble's page.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExactBackups {
+    /// Whether new ones are made.
+    pub is_on: bool,
+    /// Whether Menagerie is known to lack the Kubernetes permission for them.
+    pub lacks_permission: bool,
+    /// Newest first.
+    pub backups: Vec<ExactBackup>,
+    /// Newest first.
+    pub ranges: Vec<RestoreRange>,
+    /// The ensembles to offer for a restore: this one, and empty ones.
+    pub targets: Vec<EnsembleName>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn applications_are_found_under_any_chroot() {
+        for (path, expected) in [
+            ("/pulsar/ledgers/LAYOUT", Some(Application::BookKeeper)),
+            ("/brokers/topics", Some(Application::Kafka)),
+            ("/kafka/brokers/topics", Some(Application::Kafka)),
+            ("/clickhouse/tables/1/hits/replicas/a/log_pointer", Some(Application::ClickHouse)),
+            ("/solr/live_nodes", Some(Application::Solr)),
+            ("/config/topics", None),
+            ("/", None),
+        ] {
+            assert_eq!(Application::from_path(path), expected, "{path}");
+        }
+    }
+}
