@@ -1,0 +1,160 @@
+//! The streamed tree against the one that is replayed in memory.
+
+use std::sync::LazyLock;
+
+use menagerie_datadir::{Change, Lifetime};
+use proptest::{prelude::*, test_runner::RngSeed};
+
+use super::*;
+
+static HISTORY: LazyLock<Vec<(Transaction, Tree)>> = LazyLock::new(|| history("3.9.4"));
+
+/// A backup of the empty tree, and a segment with all transactions.
+fn everything_shipped() -> (Vec<u8>, Vec<u8>) {
+    let mut volume = FakeVolume::recorded("3.9.4");
+    let (backup, copied) = volume.back_up(0, 0);
+    (backup, volume.ship(&copied.last, HISTORY.len() as u64).unwrap().0)
+}
+
+#[test]
+fn backup_from_any_snapshot_has_the_tree_and_its_digest() {
+    for name in RECORDINGS {
+        let (last, tree) = history(name).pop().unwrap();
+        for snapshot in 0..4 {
+            let (file, _) = FakeVolume::recorded(name).back_up(snapshot, last.zxid.0);
+            let point = point(&[&file], Until::End);
+            let summary = point.summarize().unwrap();
+            assert_eq!((&walk(&point), &unpack(&point)), (tree.znodes(), &tree), "{name} {snapshot}");
+            assert_eq!(summary.matches_digest, (!name.ends_with("without-digests")).then_some(true));
+            assert_eq!((summary.zxid, summary.znodes, summary.contents.has_ttl), (last.zxid, tree.znodes().len() as u64, true));
+        }
+    }
+}
+
+#[test]
+fn summary_is_the_same_in_little_memory() {
+    let (file, _) = FakeVolume::recorded("3.9.4").back_up(0, HISTORY.len() as u64);
+    let opened = std::cell::Cell::new(0);
+    let mut point = point(&[&file], Until::End);
+    let expected = point.summarize().unwrap();
+    point.backup = Box::new(|| {
+        opened.set(opened.get() + 1);
+        Ok(Box::new(file.as_slice()))
+    });
+    assert_eq!(point.summarize_within(3_000, |_, _| Ok(())).unwrap().0, expected);
+    assert!(opened.get() > 4, "it was read in {} passes", opened.get());
+}
+
+#[test]
+fn fingerprint_tells_every_change_of_the_tree() {
+    let (backup, segment) = everything_shipped();
+    let fingerprint = |zxid| point(&[&backup, &segment], Until::Zxid(zxid)).summarize().unwrap().fingerprint;
+    let fingerprints: Vec<u64> = HISTORY.iter().map(|(transaction, _)| fingerprint(transaction.zxid)).collect();
+    for (states, hashes) in HISTORY.windows(2).zip(fingerprints.windows(2)) {
+        assert_eq!(states[0].1.znodes() == states[1].1.znodes(), hashes[0] == hashes[1], "{:?}", states[1].0);
+    }
+}
+
+#[test]
+fn time_leaves_out_the_writes_from_then_on() {
+    let (backup, segment) = everything_shipped();
+    let at = HISTORY[150].0.time_ms;
+    let (_, expected) = HISTORY.iter().take_while(|(transaction, _)| transaction.time_ms < at).last().unwrap();
+    assert_eq!(&walk(&point(&[&backup, &segment], Until::Time(Timestamp::from_ms(at)))), expected.znodes());
+}
+
+#[test]
+fn point_before_the_backup_or_behind_a_gap_is_refused() {
+    let mut volume = FakeVolume::recorded("3.9.4");
+    let (backup, _) = volume.back_up(1, 0x90);
+    let (later, _) = volume.ship(&LogPosition { zxid: Zxid(0xa0), at: None, record: None }, 0xb0).unwrap();
+    assert!(matches!(point(&[&backup], Until::Zxid(Zxid(0x80))).summarize(), Err(Error::TooEarly(_))));
+    assert!(matches!(point(&[&backup], Until::Zxid(Zxid(0x91))).summarize(), Err(Error::EndsEarly { .. })));
+    assert!(matches!(point(&[&backup, &later], Until::End).summarize(), Err(Error::Gap { .. })));
+    assert!(matches!(point(&[&later], Until::End).summarize(), Err(Error::Format(_))));
+    assert_eq!(point(&[&backup, &later], Until::Zxid(Zxid(0x90))).summarize().unwrap().zxid.0, 0x90);
+}
+
+#[test]
+fn file_that_was_swapped_is_refused() {
+    let (file, _) = FakeVolume::recorded("3.9.4").back_up(1, 0x90);
+    for (uid, ms, is_encrypted, is_accepted) in
+        [("uid", 0, false, true), ("other", 0, false, false), ("uid", 1, false, false), ("uid", 0, true, false)]
+    {
+        let origin = Some(Origin { ensemble_uid: uid.into(), taken_at: Timestamp::from_ms(ms), is_encrypted });
+        assert_eq!(Point { origin, ..point(&[&file], Until::End) }.summarize().is_ok(), is_accepted);
+    }
+}
+
+#[test]
+fn closing_sessions_removes_only_ephemeral_znodes() {
+    let (file, _) = FakeVolume::recorded("3.9.4").back_up(3, HISTORY.len() as u64);
+    let mut point = point(&[&file], Until::End);
+    point.close_sessions(|epoch| epoch + 5, Timestamp::from_ms(1)).unwrap();
+    let tree = unpack(&point);
+    let before = HISTORY.last().unwrap().1.znodes();
+    let lasting: Vec<&String> = before.keys().filter(|path| !matches!(before[*path].stat.lifetime, Lifetime::Ephemeral(_))).collect();
+    assert!(tree.sessions.is_empty() && lasting.len() < before.len());
+    assert_eq!((Vec::from_iter(tree.znodes().keys()), tree.znodes()), (lasting, &walk(&point)));
+    assert_eq!(point.summarize().unwrap().zxid.epoch(), 5);
+}
+
+#[test]
+fn history_has_each_write_with_the_state_before_and_after() {
+    let mut volume = FakeVolume::recorded("3.9.4");
+    let (backup, copied) = volume.back_up(1, 0x70);
+    let (segment, _) = volume.ship(&copied.last, HISTORY.len() as u64).unwrap();
+    let mut listed = 0;
+    for path in HISTORY.iter().flat_map(|(_, tree)| tree.znodes().keys()).collect::<std::collections::BTreeSet<_>>() {
+        let past = point(&[&backup, &segment], Until::End).read_past(path).unwrap();
+        let version = |zxid: u64| {
+            let znode = HISTORY[zxid as usize - 1].1.znodes().get(path)?.clone();
+            Some(Version { data: menagerie_datadir::Retained::new(path, znode.data), acl: znode.acl.unwrap() })
+        };
+        // Between the writes of a `multi`, there is no tree to compare with.
+        for write in past.writes.iter().filter(|write| HISTORY[write.zxid.0 as usize - 1].0.changes.len() == 1) {
+            assert_eq!((&write.before, &write.after), (&version(write.zxid.0 - 1), &version(write.zxid.0)), "{path}");
+        }
+        let sets = HISTORY[0x70..].iter().flat_map(|(transaction, _)| &transaction.changes);
+        let sets = sets.filter(|change| matches!(change, Change::SetData { path: set, .. } if set == path)).count();
+        assert!(past.writes.len() >= sets || past.has_earlier_writes, "{path}");
+        assert_eq!(past.znode.map(|znode| znode.stat), HISTORY.last().unwrap().1.znodes().get(path).map(|znode| znode.stat));
+        listed += past.writes.len();
+    }
+    assert!(listed > 50, "{listed}");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 64, rng_seed: RngSeed::Fixed(41), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn segments_lead_to_the_tree_after_any_transaction(cut in 0x70..0x90_u64, steps in prop::collection::vec(1..20_u64, 1..5), back in 0..9_u64) {
+        let mut volume = FakeVolume::recorded("3.9.4");
+        let (backup, _) = volume.back_up(1, cut);
+        // The first segment overlaps the backup.
+        let mut from = LogPosition { zxid: Zxid(cut - back), at: None, record: None };
+        let mut files = vec![backup];
+        for step in steps {
+            let (segment, copied) = volume.ship(&from, from.zxid.0.max(cut) + step).unwrap();
+            files.push(segment);
+            from = copied.last;
+        }
+        let until = cut.max(from.zxid.0 - back);
+        let point = point(&files.iter().map(Vec::as_slice).collect::<Vec<_>>(), Until::Zxid(Zxid(until)));
+        prop_assert_eq!(&walk(&point), HISTORY[until as usize - 1].1.znodes());
+        prop_assert_eq!(point.summarize().unwrap().matches_digest, Some(true));
+    }
+
+    #[test]
+    fn damaged_or_cut_file_is_never_accepted(is_encrypted: bool, at in 0.0..1.0_f64, bit in prop::option::of(0..8_u8)) {
+        let keys = if is_encrypted { Keys::parse(SECRET).unwrap() } else { Keys::default() };
+        let (mut file, _) = FakeVolume::recorded("3.9.4").back_up_with(1, Some(Zxid(0x90)), &keys).unwrap();
+        // The gzip header has a time and flags that nothing checks.
+        let at = 10 + (at * (file.len() - 10) as f64) as usize;
+        match bit {
+            Some(bit) => file[at] ^= 1 << bit,
+            None => file.truncate(at),
+        }
+        prop_assert!(point(&[&file], Until::End).summarize().is_err());
+    }
+}
