@@ -30,6 +30,7 @@ cluster:
 access:
   change: true # create, scale, restart, upgrade … ensembles; if false, Menagerie only shows them
   portForward: false # connect to members through the API server, if network policies block access to their pods
+  files: false # run commands in pods, for exact backups and their restores
   operators: false # manage OpenSaola's MiddlewareOperators
   packages: false # manage OpenSaola's packages
   packagesNamespace: middleware-operator

@@ -8,7 +8,7 @@ metadata:
   {{- end }}
 {{- /* Creates and binds the roles of each enabled file in roles/, cluster-wide or in one namespace. */}}
 {{- $access := .Values.access }}
-{{- $wished := dict "read" true "act" $access.change "reach" $access.portForward "operators" $access.operators "packages" $access.packages }}
+{{- $wished := dict "read" true "act" $access.change "reach" $access.portForward "files" $access.files "operators" $access.operators "packages" $access.packages }}
 {{- range $file, $is := $wished }}
 {{- if $is }}
 {{- $namespace := ternary $access.packagesNamespace $.Values.cluster.namespace (eq $file "packages") }}

@@ -59,8 +59,8 @@ open_volumes() {
 # panel_identity: the very files that an installation applies, and a token for who they name.
 panel_identity() {
   local roles=$REPO/deploy/kubernetes token
-  kubectl apply -f "$roles/service-account.yaml" -f "$roles/read.yaml" -f "$roles/reach.yaml" -f "$roles/act.yaml" \
-    -f "$roles/bind-read.yaml" -f "$roles/bind-reach.yaml" -f "$roles/bind-act.yaml"
+  kubectl apply -f "$roles/service-account.yaml" -f "$roles/read.yaml" -f "$roles/reach.yaml" -f "$roles/act.yaml" -f "$roles/files.yaml" \
+    -f "$roles/bind-read.yaml" -f "$roles/bind-reach.yaml" -f "$roles/bind-act.yaml" -f "$roles/bind-files.yaml"
   token=$(kubectl create token -n menagerie menagerie --duration=8760h)
   kubeconfig menagerie "$token" "$dir/panel.kubeconfig"
 }

@@ -10,7 +10,7 @@ use crate::support::{kube_audit::AuditedRequest, roles::granted_permissions};
 const SERVICE_ACCOUNT: &str = "system:serviceaccount:menagerie:menagerie";
 
 /// Granted because Kubernetes 1.35 and newer require it. The local node is older and doesn't.
-const UNUSED_LOCALLY: [Permission; 1] = [Permission::new("create", "", "pods/portforward")];
+const UNUSED_LOCALLY: [Permission; 2] = [Permission::new("create", "", "pods/portforward"), Permission::new("create", "", "pods/exec")];
 
 /// The permissions that Kubernetes grants all users through `system:basic-user` and `system:public-info-viewer`.
 const PUBLIC_PERMISSIONS: [Permission; 2] = [
@@ -26,7 +26,10 @@ const NON_RESOURCE_URLS: [&str; 5] =
 const OPTIONAL_URLS: [&str; 2] = ["/apis/cert-manager.io/v1", "/apis/monitoring.coreos.com/v1"];
 
 fn all_granted_permissions() -> BTreeSet<Permission> {
-    ["read.yaml", "reach.yaml", "act.yaml", "packages.yaml", "operators.yaml"].into_iter().flat_map(granted_permissions).collect()
+    ["read.yaml", "reach.yaml", "act.yaml", "files.yaml", "packages.yaml", "operators.yaml"]
+        .into_iter()
+        .flat_map(granted_permissions)
+        .collect()
 }
 
 fn used_permissions(requests: &[AuditedRequest]) -> BTreeSet<Permission> {

@@ -10,7 +10,7 @@ async fn chart_is_valid_and_omits_user_ids_on_openshift() {
     let values = folder.path().join("values.json");
     let all_options = json!({
         "postgres": {"enabled": true, "storageClass": "standard"},
-        "access": {"portForward": true, "operators": true, "packages": true, "packagesNamespace": "default"},
+        "access": {"portForward": true, "files": true, "operators": true, "packages": true, "packagesNamespace": "default"},
         "ingress": {"enabled": true, "className": "nginx", "host": "tools.example", "path": "/menagerie/", "tlsSecret": "tools-tls"},
         "metrics": {"enabled": true, "dashboard": true},
         "networkPolicy": {

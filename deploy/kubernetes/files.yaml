@@ -1,0 +1,1 @@
+../chart/roles/files.yaml
