@@ -19,7 +19,7 @@ mod validate;
 use std::{net::SocketAddr, path::PathBuf};
 
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
-pub use backup::{AzureConfig, BackupConfig, GcsConfig, S3Config};
+pub use backup::{AzureConfig, BackupConfig, ExactBackupConfig, GcsConfig, S3Config};
 pub use cargo_leptos::CargoLeptos;
 use menagerie_model::{action::create::VersionOffer, znode::ZnodePath};
 pub use oidc::OidcConfig;

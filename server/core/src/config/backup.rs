@@ -11,6 +11,9 @@ use super::{ConfigError, oidc, validate::invalid};
 
 const S3_SECRET: &str = "backup.s3.secret_access_key";
 const AZURE_KEY: &str = "backup.azure.access_key";
+const EXACT_KEY: &str = "backup.exact.key";
+/// Segments are named after their second.
+const MIN_SHIP_INTERVAL_S: u16 = 2;
 
 /// Backup settings. Backups are disabled unless one of `folder`, `s3`, `gcs` and `azure` is set.
 #[derive(Clone, Debug, Deserialize)]
@@ -31,6 +34,52 @@ pub struct BackupConfig {
     pub max_mib: u32,
     /// The scopes to back up.
     pub ensembles: Vec<Scope>,
+    pub exact: ExactBackupConfig,
+}
+
+/// Settings of exact backups. They follow the schedule and the limits of the portable ones.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ExactBackupConfig {
+    /// The scopes to back up. None by default, because it takes a Kubernetes role of its own.
+    pub ensembles: Vec<Scope>,
+    /// The scopes among them whose logs are shipped.
+    pub ship_logs: Vec<Scope>,
+    pub ship_every_s: u16,
+    /// A file with one secret per line. The first encrypts.
+    pub key_file: Option<PathBuf>,
+    /// Inline alternative to `key_file`, intended for the environment.
+    pub key: Option<SecretString>,
+}
+
+impl Default for ExactBackupConfig {
+    fn default() -> Self {
+        Self { ensembles: Vec::new(), ship_logs: Vec::new(), ship_every_s: 60, key_file: None, key: None }
+    }
+}
+
+impl ExactBackupConfig {
+    /// Reads the current secrets, if any are configured.
+    pub fn read_key(&self) -> Result<Option<SecretString>, ConfigError> {
+        let has_key = self.key.is_some() || self.key_file.is_some();
+        has_key.then(|| oidc::read_secret(EXACT_KEY, self.key.as_ref(), self.key_file.as_deref())).transpose()
+    }
+
+    fn validate(&self, has_store: bool) -> Result<(), ConfigError> {
+        if !self.ensembles.is_empty() && !has_store {
+            return Err(invalid("backup.exact.ensembles", "needs `backup.folder` or a bucket"));
+        }
+        if !self.ship_logs.is_empty() && self.ensembles.is_empty() {
+            return Err(invalid("backup.exact.ship_logs", "needs `backup.exact.ensembles`"));
+        }
+        if self.ship_every_s < MIN_SHIP_INTERVAL_S {
+            return Err(invalid("backup.exact.ship_every_s", format!("must be at least {MIN_SHIP_INTERVAL_S}")));
+        }
+        if self.key.is_some() {
+            oidc::require_one_source(EXACT_KEY, self.key.as_ref(), self.key_file.as_deref())?;
+        }
+        Ok(())
+    }
 }
 
 /// A bucket of an S3-compatible store.
@@ -94,6 +143,7 @@ impl Default for BackupConfig {
             max_minutes: 120,
             max_mib: 8_192,
             ensembles: vec![Scope::Everything],
+            exact: ExactBackupConfig::default(),
         }
     }
 }
@@ -105,6 +155,7 @@ impl BackupConfig {
         }
         let stores =
             [("folder", self.folder.is_some()), ("s3", self.s3.is_some()), ("gcs", self.gcs.is_some()), ("azure", self.azure.is_some())];
+        self.exact.validate(stores.iter().any(|(_, is_set)| *is_set))?;
         let mut configured = stores.into_iter().filter_map(|(key, is_set)| is_set.then_some(key));
         if let (Some(first), Some(second)) = (configured.next(), configured.next()) {
             return Err(invalid(format!("backup.{second}"), format!("conflicts with `backup.{first}`: choose one")));
