@@ -71,7 +71,7 @@ impl Cluster {
         Ok(stream::try_unfold(Box::pin(log), next).boxed())
     }
 
-    fn container_name(&self, namespace: &str, pod: &str, image: Option<&str>) -> Option<String> {
+    pub(crate) fn container_name(&self, namespace: &str, pod: &str, image: Option<&str>) -> Option<String> {
         let pod = self.objects.pods.find(namespace, pod)?;
         pod.spec.containers.iter().find(|container| container.image.as_deref() == image).map(|container| container.name.clone())
     }
