@@ -1,5 +1,7 @@
 //! Backup metadata. The files themselves are in the archive.
 
+mod exact;
+mod log_chain;
 mod schedule;
 
 use menagerie_model::{
@@ -8,6 +10,7 @@ use menagerie_model::{
 };
 use time::OffsetDateTime;
 
+pub use self::log_chain::{LogChain, LogSegment};
 use super::{Error, Result, Store, error::run_query, sanitize_text};
 
 /// The time without progress after which a backup or restore counts as interrupted. Longer than any single step waits.
@@ -154,7 +157,8 @@ impl Store {
     /// Marks backups and restores as failed if their heartbeat has stopped.
     pub async fn sweep_backups(&self, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "with backups as (update backup set state = 'failed', why = $2 where state = 'running' and alive_at < $1)
+            "with backups as (update backup set state = 'failed', why = $2 where state = 'running' and alive_at < $1),
+             exact as (update exact_backup set state = 'failed', error = $2 where state = 'running' and alive_at < $1)
              update restore set state = 'failed', why = $2 where state = 'running' and alive_at < $1",
             now.plus_ms(-HEARTBEAT_TIMEOUT_MS).to_datetime(),
             "Menagerie stopped before it was finished",
