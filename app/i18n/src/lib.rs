@@ -28,6 +28,7 @@ pub mod destinations;
 pub mod direct_change;
 mod en;
 pub mod ensemble;
+pub mod exact_backups;
 pub mod expand_volumes;
 pub mod finding;
 pub mod fleet;
@@ -175,6 +176,7 @@ pub struct PageMessages {
     pub znode_search: znode_search::ZnodeSearchMessages,
     pub znode_usage: znode_usage::ZnodeUsageMessages,
     pub backups: backups::BackupMessages,
+    pub exact_backups: exact_backups::ExactBackupMessages,
     pub znodes: znodes::ZnodeMessages,
 }
 

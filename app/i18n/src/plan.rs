@@ -204,6 +204,7 @@ pub(crate) enum Impact {
     Repair,
     Replace,
     ExpandVolumes,
+    Restore,
     Start,
     SaveOnly,
     BriefOutage { seconds: u16 },
@@ -223,6 +224,7 @@ impl Impact {
             Intent::Repair => Self::Repair,
             Intent::Replace { .. } => Self::Replace,
             Intent::ExpandVolumes { .. } => Self::ExpandVolumes,
+            Intent::Restore { .. } | Intent::Recover { .. } => Self::Restore,
             Intent::Start => Self::Start,
             Intent::Configure { later: true, .. } => Self::SaveOnly,
             _ => plan.guards.iter().find_map(Self::from_outage).unwrap_or_else(|| Self::without_outage(plan)),
@@ -251,13 +253,18 @@ impl Impact {
 pub(crate) fn has_form(intent: &Intent) -> bool {
     matches!(
         intent,
-        Intent::Create(_) | Intent::Configure { .. } | Intent::PodTemplate { .. } | Intent::ExpandVolumes { .. } | Intent::Security(_)
+        Intent::Create(_)
+            | Intent::Configure { .. }
+            | Intent::PodTemplate { .. }
+            | Intent::ExpandVolumes { .. }
+            | Intent::Security(_)
+            | Intent::Restore { .. }
     )
 }
 
 pub(crate) fn has_form_input(intent: &Intent) -> bool {
     match intent {
-        Intent::Create(_) | Intent::ExpandVolumes { .. } | Intent::Security(_) => true,
+        Intent::Create(_) | Intent::ExpandVolumes { .. } | Intent::Security(_) | Intent::Restore { .. } => true,
         Intent::Configure { changes, .. } => !changes.is_empty(),
         Intent::PodTemplate { changes } => !changes.is_empty(),
         _ => false,

@@ -26,6 +26,7 @@ mod deployment;
 mod destinations;
 mod direct_change;
 mod ensemble;
+mod exact_backups;
 mod expand_volumes;
 mod finding;
 mod fleet;
@@ -163,6 +164,7 @@ pub static PAGES: PageMessages = PageMessages {
     znode_search: znode_search::ZNODE_SEARCH,
     znode_usage: znode_usage::ZNODE_USAGE,
     backups: backups::BACKUPS,
+    exact_backups: exact_backups::EXACT_BACKUPS,
     znodes: znodes::ZNODES,
 };
 

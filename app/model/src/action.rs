@@ -5,6 +5,7 @@ pub mod create;
 pub mod expand_volumes;
 pub mod forms;
 pub mod pod_template;
+pub mod restore;
 pub mod security;
 pub mod setting;
 pub mod size;
@@ -49,10 +50,14 @@ pub enum ActionKind {
     UndoAdoption,
     /// Changes TLS, SASL users and passwords.
     Security,
+    /// Replaces all data with that of an exact backup.
+    Restore,
+    /// Rebuilds an ensemble that has lost its quorum for good.
+    Recover,
 }
 
 impl ActionKind {
-    pub const ALL: [ActionKind; 15] = [
+    pub const ALL: [ActionKind; 17] = [
         ActionKind::Create,
         ActionKind::Scale,
         ActionKind::Restart,
@@ -67,11 +72,14 @@ impl ActionKind {
         ActionKind::Replace,
         ActionKind::Adopt,
         ActionKind::UndoAdoption,
+        ActionKind::Restore,
+        ActionKind::Recover,
         ActionKind::Delete,
     ];
 
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
-    pub const MENU: [ActionKind; 14] = [
+    pub const MENU: [ActionKind; 16] = [
+        ActionKind::Recover,
         ActionKind::Repair,
         ActionKind::Replace,
         ActionKind::Scale,
@@ -85,6 +93,7 @@ impl ActionKind {
         ActionKind::Start,
         ActionKind::Adopt,
         ActionKind::UndoAdoption,
+        ActionKind::Restore,
         ActionKind::Delete,
     ];
 
@@ -104,6 +113,9 @@ impl ActionKind {
             Self::PodTemplate => Descriptor::new("pod-template", Verb::Configure, AuditAction::PodTemplate),
             // A new user gets whatever the ACLs grant to its name.
             Self::Security => Descriptor::new("security", Verb::Admin, AuditAction::Security),
+            // Both replace every znode, whatever its ACL.
+            Self::Restore => Descriptor { deletes_data: true, ..Descriptor::new("restore", Verb::Admin, AuditAction::Restore) },
+            Self::Recover => Descriptor { deletes_data: true, ..Descriptor::new("recover", Verb::Admin, AuditAction::Recover) },
             Self::Stop => Descriptor {
                 simple: Some(SimpleAction { intent: &Intent::Stop, needs_typed_name: true }),
                 ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop)
@@ -138,7 +150,7 @@ impl ActionKind {
 
     /// Returns whether the action writes to the object that users declare, rather than only to its pods and claims.
     pub const fn writes_declared_object(self) -> bool {
-        !matches!(self, Self::Restart | Self::Replace | Self::ExpandVolumes)
+        !matches!(self, Self::Restart | Self::Replace | Self::ExpandVolumes | Self::Restore | Self::Recover)
     }
 
     pub const fn is_adoption(self) -> bool {

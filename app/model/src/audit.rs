@@ -77,6 +77,10 @@ pub enum AuditAction {
     ExpandVolumes,
     Adopt,
     UndoAdoption,
+    /// Replace an ensemble's data with that of an exact backup.
+    Restore,
+    /// Rebuild an ensemble that has lost its quorum.
+    Recover,
     /// Change TLS, SASL users or passwords.
     Security,
     /// Menagerie renews a certificate that its CA has issued.
@@ -126,6 +130,8 @@ pub enum AuditAction {
     RestoreBackup,
     /// Request a member's native snapshot.
     TakeSnapshot,
+    /// Download an exact backup, or a subtree of one.
+    DownloadBackup,
     /// Set or reset an ensemble's backup schedule.
     SetBackupSchedule,
     AcknowledgeAlert,
@@ -155,7 +161,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 86] = [
+    pub const ALL: [AuditAction; 89] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -197,6 +203,8 @@ impl AuditAction {
         AuditAction::ExpandVolumes,
         AuditAction::Adopt,
         AuditAction::UndoAdoption,
+        AuditAction::Restore,
+        AuditAction::Recover,
         AuditAction::Security,
         AuditAction::RenewCertificate,
         AuditAction::PublishPackage,
@@ -227,6 +235,7 @@ impl AuditAction {
         AuditAction::BackUp,
         AuditAction::RestoreBackup,
         AuditAction::TakeSnapshot,
+        AuditAction::DownloadBackup,
         AuditAction::SetBackupSchedule,
         AuditAction::AcknowledgeAlert,
         AuditAction::MuteAlerts,

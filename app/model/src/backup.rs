@@ -203,6 +203,14 @@ pub enum BackupBlocker {
     SnapshotTooSoon,
     /// A lower retention would remove these stored backups, and that was not confirmed.
     DeletesBackups { count: u32, oldest: Timestamp, newest: Timestamp },
+    /// `backup.exact.ensembles` doesn't cover the ensemble, or there is no folder or bucket.
+    ExactOff,
+    /// No exact backup has that time, and the shipped logs don't cover it.
+    NotCovered,
+    /// The file is encrypted with a key that isn't configured.
+    UnknownKey,
+    /// Too many of the requested znodes have changed since the backup to hold them in memory.
+    TooManyChanges,
 }
 
 #[cfg(test)]

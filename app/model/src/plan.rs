@@ -23,6 +23,7 @@ pub mod remedy;
 pub mod repair;
 pub mod replace;
 pub mod restart;
+pub mod restore;
 mod rollback;
 pub mod scale;
 mod scheduling;
@@ -191,6 +192,10 @@ impl Plan {
     pub fn can_pause_after(&self, step: usize) -> bool {
         // Once triggered, the owner continues the restart whether or not Menagerie watches it.
         if self.steps.get(step).is_some_and(|planned| matches!(planned.step, Step::TriggerRestart { .. })) {
+            return false;
+        }
+        // The outage would last as long as the pause.
+        if self.steps.get(step).is_some_and(|planned| matches!(&planned.step, Step::Restore(step) if step.leaves_members_held())) {
             return false;
         }
         // With `OrderedReady`, Menagerie's template couldn't start after the loss of all pods: none is Ready without a quorum.

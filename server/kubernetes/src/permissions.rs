@@ -15,7 +15,7 @@ use std::{
 };
 
 use kube::Client;
-use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
+use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::restore::EXEC};
 use parking_lot::RwLock;
 
 use self::actions::{CREATE_NAMESPACE, all_permissions};
@@ -96,7 +96,11 @@ impl Cluster {
 
     /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the cache.
     pub fn missing_for_action(&self, action: ActionKind, driver: DriverKind, namespace: &str) -> Vec<Permission> {
-        self.missing_permissions(required_permissions(action, driver), namespace)
+        let mut missing = self.missing_permissions(required_permissions(action, driver), namespace);
+        if matches!(action, ActionKind::Restore | ActionKind::Recover) {
+            missing.extend(self.missing_permissions(&[EXEC], namespace));
+        }
+        missing
     }
 
     /// Returns whether the cache shows that all of these are granted in a namespace. Background work uses this to avoid denied requests.

@@ -70,6 +70,8 @@ const fn from_action(action: ActionKind) -> Option<Maintenance> {
     Some(match action {
         ActionKind::Create => Maintenance::Creating,
         ActionKind::Start => Maintenance::Starting,
+        // Every member is down, as during a start.
+        ActionKind::Restore => Maintenance::Starting,
         ActionKind::Stop => Maintenance::Stopping,
         ActionKind::Delete => Maintenance::Deleting,
         ActionKind::Restart => Maintenance::Restarting,
@@ -79,8 +81,8 @@ const fn from_action(action: ActionKind) -> Option<Maintenance> {
         ActionKind::Configure | ActionKind::PodTemplate | ActionKind::Security | ActionKind::Adopt | ActionKind::UndoAdoption => {
             Maintenance::Changing
         }
-        // It stops no member, so it explains no outage.
-        ActionKind::ExpandVolumes => return None,
+        // An expansion stops no member, and the outage that a recovery ends is real.
+        ActionKind::ExpandVolumes | ActionKind::Recover => return None,
     })
 }
 

@@ -19,7 +19,7 @@ pub struct OperationRow {
     pub namespace: String,
     pub ensemble: String,
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
-    /// `undo_adoption`, `stop`, `start` or `delete`.
+    /// `undo_adoption`, `restore`, `recover`, `stop`, `start` or `delete`.
     pub action: String,
     /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
     pub state: String,

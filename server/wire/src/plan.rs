@@ -23,7 +23,7 @@ pub struct Plan {
     pub namespace: String,
     pub ensemble: String,
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
-    /// `undo_adoption`, `stop`, `start` or `delete`.
+    /// `undo_adoption`, `restore`, `recover`, `stop`, `start` or `delete`.
     pub action: String,
     /// `allowed`, `warned` or `blocked`.
     pub verdict: String,

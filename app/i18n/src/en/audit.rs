@@ -22,6 +22,8 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::ExpandVolumes => "Expand volumes",
         AuditAction::Adopt => "Adopt",
         AuditAction::UndoAdoption => "Undo adoption",
+        AuditAction::Restore => "Restore from an exact backup",
+        AuditAction::Recover => "Recover from a lost quorum",
         AuditAction::Security => "Change TLS and SASL",
         AuditAction::RenewCertificate => "Renew certificate",
         AuditAction::Start => "Start",
@@ -99,6 +101,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::RestoreBackup => "Restore backup",
         AuditAction::SetBackupSchedule => "Set backup schedule",
         AuditAction::TakeSnapshot => "Take snapshot",
+        AuditAction::DownloadBackup => "Download exact backup",
     },
     result: |result| match result {
         AuditResult::Started => "Started",

@@ -31,7 +31,7 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     none: "No backups",
     none_yet: "The first one starts soon after the ensemble is up.",
     disabled: "To turn them on, set backup.folder or backup.s3 in Menagerie's configuration.",
-    stored: "Stored backups",
+    stored: "Portable backups",
     state: |state| match state {
         BackupState::Running => "Running",
         BackupState::Done => "Done",
@@ -121,6 +121,18 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             "Add a digest credential with all permissions on / under Access, ZooKeeper credentials.",
         ),
         BackupBlocker::SnapshotTooSoon => ("The member has just written a snapshot.", "Try again in a few minutes."),
+        BackupBlocker::ExactOff => {
+            ("Exact backups are not set up for this ensemble.", "Set backup.exact.ensembles in Menagerie's configuration.")
+        }
+        BackupBlocker::NotCovered => {
+            ("No exact backup has that time, and the shipped logs do not cover it.", "Choose a time from the backups page.")
+        }
+        BackupBlocker::UnknownKey => {
+            ("The backup is encrypted with a key that Menagerie doesn't have.", "Add that key as another line of backup.exact.key_file.")
+        }
+        BackupBlocker::TooManyChanges => {
+            ("Too many of these znodes have changed since the backup.", "Choose a smaller subtree, or a time closer to a backup.")
+        }
     };
     (message.into(), advice.into())
 }

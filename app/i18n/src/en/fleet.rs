@@ -173,6 +173,8 @@ fn running(operation: &OperationRow) -> String {
         (ActionKind::ExpandVolumes, _) => "Expand volumes".into(),
         (ActionKind::Adopt, _) => "Adopt".into(),
         (ActionKind::UndoAdoption, _) => "Undo adoption".into(),
+        (ActionKind::Restore, _) => "Restore".into(),
+        (ActionKind::Recover, _) => "Recover".into(),
         (ActionKind::Security, _) => "Change TLS and SASL".into(),
         (ActionKind::Start, _) => "Start".into(),
         (ActionKind::Delete, _) => "Delete".into(),

@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 
 use super::{
-    adoption, configure, count, data_at_risk, deployment, expand_volumes,
+    adoption, configure, count, data_at_risk, deployment, exact_backups, expand_volumes,
     finding::down_cause,
     list, node,
     owner::OWNER,
@@ -48,6 +48,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
         GuardFact::Security(fact) => security::guard(fact),
+        GuardFact::Restore(fact) => exact_backups::guard(fact),
         GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => format!("Deployed from {deployer}."),
         GuardFact::ManagedByOther { kind, name } => format!("Managed by {kind} {name}."),
@@ -202,6 +203,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
         GuardFact::Security(fact) => security::guard_note(fact).into(),
+        GuardFact::Restore(fact) => exact_backups::guard_note(fact).into(),
         GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),

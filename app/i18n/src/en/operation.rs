@@ -7,7 +7,7 @@ use menagerie_model::{
 
 use super::{
     super::operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
-    count, data_at_risk, expand_volumes,
+    count, data_at_risk, exact_backups, expand_volumes,
     fleet::FLEET,
     guard::GUARDS,
     owner,
@@ -112,6 +112,8 @@ fn summary(row: &OperationRow) -> String {
         ActionKind::ExpandVolumes => "Volumes expanded",
         ActionKind::Adopt => "Adopted",
         ActionKind::UndoAdoption => "Adoption undone",
+        ActionKind::Restore => "Restored",
+        ActionKind::Recover => "Recovered",
         ActionKind::Security => "TLS and SASL changed",
     };
     match (row.action, row.sizes) {
@@ -127,7 +129,9 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
         Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::RecreateStatefulSet { .. } => format!("Recreated after {took}"),
-        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => format!("Done after {took}"),
+        Step::Adoption(_) | Step::Security(_) | Step::Restore(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => {
+            format!("Done after {took}")
+        }
         Step::StartMember { .. } => format!("Started and in sync after {took}"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("Voting after {took}"),
         Step::TakeVote { .. } => format!("No longer voting after {took}"),
@@ -199,6 +203,12 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::BackedUp => "Complete backup",
         Condition::AccessVerified => "Accepts and refuses clients as configured",
         Condition::CertificateReady => "Usable certificate",
+        Condition::BackupVerified => "The backup is whole",
+        Condition::MembersHeld => "Every pod waits",
+        Condition::DataSaved => "The present data is saved",
+        Condition::FilesStaged => "The files are on every volume",
+        Condition::FilesSwitched => "Switched to the restored files",
+        Condition::TreeEqual => "Equal to the backup",
         Condition::SizeWritten => "Replicas set",
         Condition::OwnerCaughtUp => "The operator has caught up",
         Condition::ObjectGone => "Object gone",
@@ -288,6 +298,7 @@ fn failure(failure: &FailureReason) -> String {
             )
         }
         FailureReason::PodNotAsWritten { pod, actual } => format!("{pod} has unexpected values: {actual}."),
+        FailureReason::RestoreFailed { reason, has_switched } => exact_backups::failure(reason, *has_switched),
         FailureReason::ImageNotPulled { pod, image, reason, .. } => {
             format!("{pod} can't pull the image {image}: {reason}. {}", (UPGRADE.pull_advice)(failure))
         }

@@ -5,7 +5,9 @@ use menagerie_model::{
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{adoption, count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{
+    adoption, count, exact_backups, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME,
+};
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
@@ -29,6 +31,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Repair => ("Repair".into(), String::new()),
         Intent::Adopt => ("Adopt".into(), String::new()),
         Intent::UndoAdoption => ("Undo the adoption of".into(), String::new()),
+        Intent::Restore { at, .. } => ("Restore".into(), format!("to {}", at.format_utc())),
+        Intent::Recover { .. } => ("Recover".into(), "from its lost quorum".into()),
         Intent::Security(_) => ("Change TLS and SASL of".into(), String::new()),
         Intent::Replace { myid } => (format!("Replace member {myid} of"), String::new()),
         Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("Expand the data volumes of".into(), format!("to {storage}")),
@@ -45,6 +49,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         ActionKind::Repair => "Repair",
         ActionKind::Adopt => "Adopt",
         ActionKind::UndoAdoption => "Undo adoption",
+        ActionKind::Restore => "Restore",
+        ActionKind::Recover => "Recover",
         ActionKind::Security => "Security",
         ActionKind::Replace => "Replace member",
         ActionKind::ExpandVolumes => "Expand volumes",
@@ -96,6 +102,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Repair => "Repair".into(),
         Intent::Adopt => "Adopt the ensemble".into(),
         Intent::UndoAdoption => "Undo adoption".into(),
+        Intent::Restore { .. } => "Replace all data".into(),
+        Intent::Recover { .. } => "Rebuild every member".into(),
         Intent::Security(_) => "Change TLS and SASL".into(),
         Intent::Replace { myid } => format!("Replace member {myid}"),
         Intent::ExpandVolumes { storage, .. } => format!("Expand to {storage}"),
@@ -146,6 +154,8 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Repair => "repair",
         ActionKind::Adopt => "adoption",
         ActionKind::UndoAdoption => "undoing the adoption",
+        ActionKind::Restore => "restore",
+        ActionKind::Recover => "recovery",
         ActionKind::Security => "security change",
         ActionKind::Replace => "member replacement",
         ActionKind::ExpandVolumes => "volume expansion",
@@ -190,6 +200,7 @@ fn detail(plan: &Plan) -> String {
         }
         Impact::Replace => "The healthy members are not touched; they copy their data to the new one.".to_owned(),
         Impact::ExpandVolumes => "No serving member is restarted.".to_owned(),
+        Impact::Restore => "Every member is stopped until its files are replaced.".to_owned(),
         Impact::Start => "Clients are served again once a leader is elected.".to_owned(),
         Impact::SaveOnly => "No member is restarted.".to_owned(),
         Impact::BriefOutage { seconds } => format!("All clients are disconnected for about {seconds} s. {IN_PROGRESS}"),
@@ -250,6 +261,7 @@ fn step(step: &Step) -> String {
         Step::RecreateStatefulSet { storage, .. } => format!("Recreate the StatefulSet, so that new members get {storage}"),
         Step::Adoption(step) => adoption::step(step).into(),
         Step::Security(step) => security::step(step),
+        Step::Restore(step) => exact_backups::step(step).into(),
         Step::AwaitSettings { .. } => "Wait until you have deployed the settings".into(),
         Step::AwaitDeployment { version, .. } => format!("Wait until you have deployed the image tag {version}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
@@ -313,6 +325,7 @@ fn step_note(step: &Step) -> String {
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
         Step::Security(step) => security::step_note(step).into(),
+        Step::Restore(step) => exact_backups::step_note(step).into(),
         Step::AwaitSettings { .. } => {
             "With Helm or through Git. The operation pauses if that takes long, or changes more than these settings.".into()
         }

@@ -22,6 +22,8 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::ExpandVolumes => "卷扩容",
         AuditAction::Adopt => "接管",
         AuditAction::UndoAdoption => "撤销接管",
+        AuditAction::Restore => "从精确备份恢复",
+        AuditAction::Recover => "重建失去法定人数的集群",
         AuditAction::Security => "修改 TLS 和 SASL",
         AuditAction::RenewCertificate => "续期证书",
         AuditAction::Start => "启动",
@@ -99,6 +101,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::RestoreBackup => "恢复备份",
         AuditAction::SetBackupSchedule => "设置备份计划",
         AuditAction::TakeSnapshot => "获取快照",
+        AuditAction::DownloadBackup => "下载精确备份",
     },
     result: |result| match result {
         AuditResult::Started => "已开始",

@@ -31,7 +31,7 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     none: "没有备份",
     none_yet: "集群就绪后不久将开始第一次备份。",
     disabled: "如需启用，请在 Menagerie 的配置中设置 backup.folder 或 backup.s3。",
-    stored: "已保存的备份",
+    stored: "可移植备份",
     state: |state| match state {
         BackupState::Running => "进行中",
         BackupState::Done => "已完成",
@@ -94,6 +94,10 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::SnapshotsOff => ("此集群已关闭快照。", "请改用备份，或先收紧 / 的 ACL，再设置 admin.snapshot.enabled=true。"),
         BackupBlocker::SnapshotDenied => ("/ 的 ACL 不允许获取快照。", "请添加对 / 拥有全部权限的 digest 凭据。"),
         BackupBlocker::SnapshotTooSoon => ("该成员刚刚写过快照。", "请几分钟后重试。"),
+        BackupBlocker::ExactOff => ("此集群未配置精确备份。", "请在 Menagerie 的配置中设置 backup.exact.ensembles。"),
+        BackupBlocker::NotCovered => ("没有该时间的精确备份，归档的日志也未覆盖它。", "请从备份页面选择一个时间。"),
+        BackupBlocker::UnknownKey => ("此备份的加密密钥不在 Menagerie 的配置中。", "请把该密钥作为新的一行加入 backup.exact.key_file。"),
+        BackupBlocker::TooManyChanges => ("备份之后发生变化的 znode 太多。", "请选择更小的子树，或更接近某个备份的时间。"),
     };
     (message.into(), advice.into())
 }

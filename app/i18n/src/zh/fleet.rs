@@ -165,6 +165,8 @@ fn running(operation: &OperationRow) -> String {
         (ActionKind::ExpandVolumes, _) => "卷扩容".into(),
         (ActionKind::Adopt, _) => "接管".into(),
         (ActionKind::UndoAdoption, _) => "撤销接管".into(),
+        (ActionKind::Restore, _) => "恢复".into(),
+        (ActionKind::Recover, _) => "重建".into(),
         (ActionKind::Security, _) => "修改 TLS 和 SASL".into(),
         (ActionKind::Start, _) => "启动".into(),
         (ActionKind::Delete, _) => "删除".into(),

@@ -6,7 +6,7 @@ use menagerie_model::{
 
 use super::{
     super::operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
-    count, data_at_risk, expand_volumes,
+    count, data_at_risk, exact_backups, expand_volumes,
     fleet::FLEET,
     guard::GUARDS,
     owner,
@@ -98,7 +98,9 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::ReplaceMember { .. } => format!("{took}后完成替换和同步"),
         Step::ExpandClaims { .. } => format!("{took}后完成扩容"),
         Step::RecreateStatefulSet { .. } => format!("{took}后完成重建"),
-        Step::Adoption(_) | Step::Security(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => format!("{took}后完成"),
+        Step::Adoption(_) | Step::Security(_) | Step::Restore(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => {
+            format!("{took}后完成")
+        }
         Step::StartMember { .. } => format!("{took}后启动并完成同步"),
         Step::GiveVote { .. } | Step::GrowByOwner { .. } => format!("{took}后参与投票"),
         Step::TakeVote { .. } => format!("{took}后不再参与投票"),
@@ -168,6 +170,12 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::BackedUp => "完整的备份",
         Condition::AccessVerified => "按配置接受和拒绝客户端",
         Condition::CertificateReady => "证书可用",
+        Condition::BackupVerified => "备份完整",
+        Condition::MembersHeld => "所有 Pod 都在等待",
+        Condition::DataSaved => "当前数据已保存",
+        Condition::FilesStaged => "文件已写入每个卷",
+        Condition::FilesSwitched => "已切换到恢复的文件",
+        Condition::TreeEqual => "与备份一致",
         Condition::SizeWritten => "数量已写入",
         Condition::OwnerCaughtUp => "Operator 已跟上",
         Condition::ObjectGone => "对象已消失",
@@ -253,6 +261,7 @@ fn failure(failure: &FailureReason) -> String {
             format!("没有节点接纳 {pod}：“{}”。其他成员未受影响。请把 Pod 模板改回去。", message.trim_end_matches('.'))
         }
         FailureReason::PodNotAsWritten { pod, actual } => format!("{pod} 的值与写入的不同：{actual}。"),
+        FailureReason::RestoreFailed { reason, has_switched } => exact_backups::failure(reason, *has_switched),
         FailureReason::ImageNotPulled { pod, image, reason, .. } => {
             format!("{pod} 无法获得镜像 {image}：{reason}。{}", (UPGRADE.pull_advice)(failure))
         }

@@ -5,7 +5,9 @@ use menagerie_model::{
     plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
 };
 
-use super::{adoption, count, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME};
+use super::{
+    adoption, count, exact_backups, expand_volumes, guard::GUARDS, quorum_bar::QUORUM_BAR, repair, replace, restart, scale, time::TIME,
+};
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 
 pub const PLAN: PlanMessages = PlanMessages {
@@ -27,6 +29,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Repair => ("修复".into(), String::new()),
         Intent::Adopt => ("接管".into(), String::new()),
         Intent::UndoAdoption => ("撤销接管".into(), String::new()),
+        Intent::Restore { at, .. } => ("恢复".into(), format!("到 {}", at.format_utc())),
+        Intent::Recover { .. } => ("重建".into(), String::new()),
         Intent::Security(_) => ("修改".into(), "的 TLS 和 SASL".into()),
         Intent::Replace { myid } => ("替换".into(), format!("的成员 {myid}")),
         Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => ("扩容".into(), format!("的数据卷到 {storage}")),
@@ -78,6 +82,8 @@ pub const PLAN: PlanMessages = PlanMessages {
         Intent::Repair => "修复".into(),
         Intent::Adopt => "接管集群".into(),
         Intent::UndoAdoption => "撤销接管".into(),
+        Intent::Restore { .. } => "替换所有数据".into(),
+        Intent::Recover { .. } => "重建所有成员".into(),
         Intent::Security(_) => "修改 TLS 和 SASL".into(),
         Intent::Replace { myid } => format!("替换成员 {myid}"),
         Intent::ExpandVolumes { storage, .. } => format!("扩容到 {storage}"),
@@ -128,6 +134,8 @@ const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::Repair => "修复",
         ActionKind::Adopt => "接管",
         ActionKind::UndoAdoption => "撤销接管",
+        ActionKind::Restore => "恢复",
+        ActionKind::Recover => "重建",
         ActionKind::Security => "安全",
         ActionKind::Replace => "替换成员",
         ActionKind::ExpandVolumes => "卷扩容",
@@ -169,6 +177,7 @@ fn detail(plan: &Plan) -> String {
         Impact::Repair => "恢复正常成员所运行的内容，只替换没有服务的 Pod。正常的成员不受影响。".to_owned(),
         Impact::Replace => "正常的成员不受影响，它们会把数据复制给新成员。".to_owned(),
         Impact::ExpandVolumes => "不会重启正在服务的成员。".to_owned(),
+        Impact::Restore => "所有成员都会停止，直到其文件被替换。".to_owned(),
         Impact::Start => "选出 Leader 后客户端恢复服务。".to_owned(),
         Impact::SaveOnly => "不影响任何成员。".to_owned(),
         Impact::BriefOutage { seconds } => format!("所有客户端将断开约 {seconds} 秒。{IN_PROGRESS}"),
@@ -224,6 +233,7 @@ fn step(step: &Step) -> String {
         Step::RecreateStatefulSet { storage, .. } => format!("重建 StatefulSet，使新成员获得 {storage}"),
         Step::Adoption(step) => adoption::step(step).into(),
         Step::Security(step) => security::step(step),
+        Step::Restore(step) => exact_backups::step(step).into(),
         Step::AwaitSettings { .. } => "等待你部署配置".into(),
         Step::AwaitDeployment { version, .. } => format!("等待你部署镜像标签 {version}"),
         Step::TriggerRestart { trigger, .. } => restart::step(trigger),
@@ -286,6 +296,7 @@ fn step_note(step: &Step) -> String {
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
         Step::Security(step) => security::step_note(step).into(),
+        Step::Restore(step) => exact_backups::step_note(step).into(),
         Step::AwaitSettings { .. } => "通过 Helm 或 Git 部署。如果耗时过长，或改动不止这些配置，操作会暂停。".into(),
         Step::AwaitDeployment { .. } => "通过 Helm 或 Git 部署。如果耗时过长，或改动不止标签，操作会暂停。".into(),
         Step::TriggerRestart { trigger, .. } => restart::step_note(trigger).into(),

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, Timestamp,
-    backup::{Backup, BackupState, Restore, schedule::ScheduleSettings},
+    backup::{Backup, BackupState, Restore, exact::ExactBackups, schedule::ScheduleSettings},
 };
 
 /// An ensemble's backups and restores, and the actions available to the viewer.
@@ -16,6 +16,8 @@ pub struct BackupsPage {
     pub schedule: Option<ScheduleSettings>,
     /// Newest first.
     pub backups: Vec<Backup>,
+    #[serde(default)]
+    pub exact: ExactBackups,
     /// Newest first, each with the client address of its target ensemble.
     pub restores: Vec<(Restore, Option<String>)>,
     /// Whether the viewer can create, download and restore backups.
@@ -31,6 +33,7 @@ impl BackupsPage {
     /// Returns whether a backup or a restore is running.
     pub fn is_busy(&self) -> bool {
         let restores = self.restores.iter().map(|(restore, _)| &restore.state);
-        self.backups.iter().map(|backup| &backup.state).chain(restores).any(|state| *state == BackupState::Running)
+        let exact = self.exact.backups.iter().map(|backup| &backup.state);
+        self.backups.iter().map(|backup| &backup.state).chain(exact).chain(restores).any(|state| *state == BackupState::Running)
     }
 }

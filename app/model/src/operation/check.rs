@@ -102,4 +102,16 @@ pub enum Condition {
     AccessVerified,
     /// The Secret has a certificate with which members can start.
     CertificateReady,
+    /// The backup was read and replayed without a fault.
+    BackupVerified,
+    /// Every pod runs without its server.
+    MembersHeld,
+    /// The data that was on the volumes is in an exact backup.
+    DataSaved,
+    /// Every volume has the files, with the right checksums.
+    FilesStaged,
+    /// The members are told to start from the restored files.
+    FilesSwitched,
+    /// What ZooKeeper has loaded equals the backup, in data, ACLs and stats.
+    TreeEqual,
 }

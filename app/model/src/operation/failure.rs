@@ -81,6 +81,11 @@ pub enum FailureReason {
         image: String,
         reason: String,
     },
+    /// A step of a restore or a recovery failed. Unless `has_switched`, the members have their earlier data.
+    RestoreFailed {
+        reason: String,
+        has_switched: bool,
+    },
 }
 
 impl FailureReason {

@@ -1,6 +1,6 @@
 //! Guards, the safety checks of a plan. Their messages are in the catalogue.
 
-use crate::action::security::SecurityFact;
+use crate::action::{restore::RestoreFact, security::SecurityFact};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -538,6 +538,7 @@ pub enum GuardFact {
     Adoption(AdoptionFact),
     Deployment(DeploymentFact),
     Security(SecurityFact),
+    Restore(RestoreFact),
 }
 
 impl GuardFact {
@@ -556,6 +557,7 @@ impl GuardFact {
                 | Self::Deployment(DeploymentFact::NeedsOnDelete | DeploymentFact::SettingsUnreadable { .. })
                 | Self::Adoption(AdoptionFact::NotAdoptable)
                 | Self::Security(SecurityFact::Unsupported)
+                | Self::Restore(RestoreFact::Unsupported)
                 | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })
         )
     }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::RestartBy;
 use crate::{
-    MyId,
+    EnsembleName, MyId, Timestamp,
     action::{
         ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange, security::SecurityChange,
         setting::SettingChange,
@@ -73,6 +73,15 @@ pub enum Intent {
     UndoAdoption,
     /// Change TLS, SASL users or passwords.
     Security(Box<SecurityChange>),
+    /// Replace all data with that of `source` at this time, which is that of an exact backup or within its shipped logs.
+    Restore {
+        source: EnsembleName,
+        at: Timestamp,
+    },
+    /// Rebuild every member from the most recent volume or exact backup. The volumes of `lost` are given up.
+    Recover {
+        lost: Vec<MyId>,
+    },
 }
 
 impl Intent {
@@ -117,6 +126,8 @@ impl Intent {
             Intent::Adopt => ActionKind::Adopt,
             Intent::UndoAdoption => ActionKind::UndoAdoption,
             Intent::Security(_) => ActionKind::Security,
+            Intent::Restore { .. } => ActionKind::Restore,
+            Intent::Recover { .. } => ActionKind::Recover,
         }
     }
 }

@@ -36,6 +36,18 @@ pub struct LostMember {
 }
 
 impl LostMember {
+    pub(super) fn new(member: &Member, resources: &MemberResources) -> Self {
+        let claim = member.volume.as_ref().zip(resources.claim_uid.clone());
+        Self {
+            myid: member.myid,
+            pod: member.pod.clone(),
+            uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
+            claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
+            log_claim: resources.log_claim.clone(),
+            node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| resources.node_is_lost),
+        }
+    }
+
     /// Returns the claims that are deleted.
     pub fn claims(&self) -> impl Iterator<Item = &PlannedClaim> {
         self.claim.iter().chain(&self.log_claim)
@@ -76,15 +88,7 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Pl
     let mut guards = preconditions(cx, myid);
     let mut sim = QuorumSimulation::new(cx);
     if let Some(member) = find_member(cx, myid) {
-        let claim = member.volume.as_ref().zip(resources.claim_uid.clone());
-        let lost = LostMember {
-            myid,
-            pod: member.pod.clone(),
-            uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
-            claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
-            log_claim: resources.log_claim.clone(),
-            node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| resources.node_is_lost),
-        };
+        let lost = LostMember::new(member, resources);
         guards.extend(lost.node.clone().map(|node| Guard::warns(GuardFact::NodeLost { node })));
         let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
         guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: claims }));

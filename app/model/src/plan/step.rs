@@ -1,6 +1,6 @@
 //! The steps of an operation, and their writes.
 
-use crate::action::security::SecurityStep;
+use crate::action::{restore::RestoreStep, security::SecurityStep};
 use serde::{Deserialize, Serialize};
 
 use super::{LostMember, PlannedPod, RestartTrigger, configure::deployed::DeployedSettings, expand_volumes::GrowingClaim};
@@ -115,6 +115,8 @@ pub enum Step {
     Adoption(AdoptionStep),
     /// Run one step of a change to TLS or SASL.
     Security(SecurityStep),
+    /// Run one step of a restore or a recovery.
+    Restore(RestoreStep),
     /// Wait until Helm or GitOps has written a template with this version, and check what else it has changed.
     AwaitDeployment { version: String, replicas: u16 },
     /// Like `AwaitDeployment`, for the intent's settings. `before` is what the members ran at planning time.

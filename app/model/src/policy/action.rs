@@ -84,6 +84,7 @@ impl From<ActionKind> for PolicyAction {
             ActionKind::Start => Self::Start,
             ActionKind::Repair | ActionKind::UndoAdoption => Self::Repair,
             ActionKind::Replace => Self::Replace,
+            ActionKind::Restore | ActionKind::Recover => Self::Restore,
         }
     }
 }

@@ -86,6 +86,13 @@ impl<'a> ProposedChange<'a> {
                 Self { size: Quantity::parse(storage).map(SizeChange::VolumesGrowTo), time_limits: Some(TimeLimits::Freezes), ..change }
             }
             Intent::Adopt => Self::new(&[PolicyAction::Upgrade, PolicyAction::Configure, PolicyAction::PodTemplate], None),
+            // The rule `restore` alone is for filling an empty ensemble that keeps running.
+            Intent::Restore { .. } => {
+                Self::new(&[PolicyAction::Restore, PolicyAction::Stop, PolicyAction::ZnodeWrite, PolicyAction::ZnodeDelete], None)
+            }
+            Intent::Recover { .. } => {
+                Self { time_limits: Some(TimeLimits::None), ..Self::new(&[PolicyAction::Restore, PolicyAction::Replace], None) }
+            }
             Intent::Restart { .. }
             | Intent::RestartMember { .. }
             | Intent::Delete { .. }

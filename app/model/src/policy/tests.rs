@@ -51,6 +51,7 @@ fn actions_share_keys_with_operations() {
             ActionKind::Security => "configure",
             ActionKind::Adopt => "upgrade",
             ActionKind::UndoAdoption => "repair",
+            ActionKind::Recover => "restore",
             _ => kind.key(),
         };
         assert_eq!(PolicyAction::from(kind).key(), expected);

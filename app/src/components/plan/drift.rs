@@ -4,7 +4,13 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsemblePage, EnsembleStatus, MyId,
-    action::{expand_volumes::ExpandForm, pod_template::PodForm, security::SecurityForm, setting::ConfigureForm},
+    action::{
+        expand_volumes::ExpandForm,
+        pod_template::PodForm,
+        restore::{RecoverQuery, RestorePointForm},
+        security::SecurityForm,
+        setting::ConfigureForm,
+    },
     ensemble::page::ActionButton,
     error::AppError,
     operation::OperationRow,
@@ -94,6 +100,10 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
             }
             Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
             Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,
+            Intent::Restore { source, at } => {
+                server_fns::get_restore(name, RestorePointForm::for_review(&source, at)).await.and_then(|page| require_plan(page.plan))
+            }
+            Intent::Recover { lost } => server_fns::plan_recover(name, RecoverQuery::new(&lost)).await,
             Intent::ExpandVolumes { volume, storage } => server_fns::get_expand_volumes(name, ExpandForm::for_review(volume, &storage))
                 .await
                 .and_then(|page| require_plan(page.plan)),

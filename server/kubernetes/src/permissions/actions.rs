@@ -2,7 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
+use menagerie_model::{
+    Permission,
+    action::ActionKind,
+    ensemble::driver::DriverKind,
+    plan::{RestartBy, restore::EXEC},
+};
 
 use crate::{MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, metrics::MANAGE_SERVICE_MONITORS, preflight::PERMISSIONS};
 
@@ -161,6 +166,19 @@ const REPLACE_BY_OWNER: &[Permission] = &[
     Permission::new("get", "", "persistentvolumeclaims"),
     Permission::new("delete", "", "persistentvolumeclaims"),
     Permission::new("delete", "", "pods"),
+];
+
+/// Holds the members through the ConfigMap, and recreates their pods. Both actions also need [`EXEC`], which has a role of its own.
+const RESTORE: &[Permission] =
+    &[Permission::new("get", "", "configmaps"), Permission::new("patch", "", "configmaps"), Permission::new("delete", "", "pods")];
+
+/// Also deletes the claims of lost members.
+const RECOVER: &[Permission] = &[
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("delete", "", "pods"),
+    Permission::new("get", "", "persistentvolumeclaims"),
+    Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
 /// Raises the claims' requests, and recreates a pod that crashed on a full disk.
@@ -350,6 +368,9 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Replace, DriverKind::Foreign) => &[],
         (ActionKind::Replace, _) => REPLACE_BY_OWNER,
         (ActionKind::ExpandVolumes, _) => EXPAND_VOLUMES,
+        (ActionKind::Restore, DriverKind::StatefulSet) => RESTORE,
+        (ActionKind::Recover, DriverKind::StatefulSet) => RECOVER,
+        (ActionKind::Restore | ActionKind::Recover, _) => &[],
         (ActionKind::Adopt | ActionKind::UndoAdoption, DriverKind::StatefulSet) => ADOPT,
         (ActionKind::Adopt | ActionKind::UndoAdoption, _) => &[],
         (ActionKind::Security, DriverKind::StatefulSet) => SECURITY,
@@ -391,7 +412,7 @@ pub(super) fn all_permissions() -> BTreeSet<Permission> {
     let for_action = |action| DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver));
     let for_restart = |method| DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver));
     let restarts = RestartBy::ALL.into_iter().flat_map(for_restart);
-    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS].into_iter().chain(PERMISSIONS);
+    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC].into_iter().chain(PERMISSIONS);
     ActionKind::ALL
         .into_iter()
         .flat_map(for_action)

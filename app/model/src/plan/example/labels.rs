@@ -43,6 +43,7 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => "await deployment".into(),
         Step::Adoption(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
         Step::Security(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
+        Step::Restore(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
         Step::TriggerRestart { trigger, .. } => format!("trigger {}", trigger.object()),
         Step::AwaitRestart { object, pods } => format!("await {} of {object}", pods.len()),
     };

@@ -1,0 +1,166 @@
+//! The forms, steps and facts of a restore from an exact backup, and of the recovery from a lost quorum.
+
+use serde::{Deserialize, Serialize};
+
+use super::setting::SettingKey;
+use crate::{
+    EnsembleName, MyId, Timestamp, Zxid,
+    backup::exact::{Application, RestoreRange},
+    plan::{GuardFact, LostMember, Plan},
+};
+
+/// The form of a restore, as typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RestorePointForm {
+    /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that is restored.
+    pub source: String,
+    /// A backup's time, or one that the shipped logs cover.
+    pub time: String,
+    /// Asks for the plan unless it is empty.
+    pub review: String,
+}
+
+impl RestorePointForm {
+    pub fn for_review(source: &EnsembleName, at: Timestamp) -> Self {
+        Self { source: source.to_string(), time: at.rfc3339(), review: "yes".into() }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct RestorePage {
+    pub name: EnsembleName,
+    pub form: RestorePointForm,
+    /// The times of the source's backups, newest first.
+    pub backups: Vec<Timestamp>,
+    pub ranges: Vec<RestoreRange>,
+    /// Why the form gives no plan.
+    pub error: Option<crate::error::AppError>,
+    /// Shown in place of the form.
+    pub blocked_by: Option<GuardFact>,
+    pub plan: Option<Plan>,
+    pub now: Timestamp,
+}
+
+/// The query of the recovery page.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RecoverQuery {
+    /// The IDs of the members whose volumes are given up, separated by commas.
+    pub lost: String,
+}
+
+impl RecoverQuery {
+    pub fn new(lost: &[MyId]) -> Self {
+        Self { lost: lost.iter().map(MyId::to_string).collect::<Vec<_>>().join(",") }
+    }
+
+    /// Returns the IDs. One that can't be parsed becomes 0, which a plan refuses as an unknown member.
+    pub fn members(&self) -> Vec<MyId> {
+        self.lost.split(',').map(str::trim).filter(|id| !id.is_empty()).map(|id| id.parse().unwrap_or(0)).collect()
+    }
+}
+
+/// A step of a restore or a recovery.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "phase", rename_all = "snake_case")]
+pub enum RestoreStep {
+    /// Check the guards again, and replay the backup.
+    Verify,
+    /// Recreate every pod so that it waits instead of starting its server. The claims of `lost` are deleted.
+    Hold { lost: Vec<LostMember> },
+    /// Back up the volume with the newest write.
+    Save,
+    /// Put the files beside the data on every volume, with a server list that has these voters.
+    Stage { voters: Vec<MyId> },
+    /// Tell all members at once to switch to those files and start.
+    Switch,
+    /// Compare what ZooKeeper has loaded with the backup. Then remove the earlier data, if it was saved.
+    Compare,
+}
+
+impl RestoreStep {
+    /// Returns whether the members are held after this step, and would return with their earlier data.
+    pub const fn leaves_members_held(&self) -> bool {
+        matches!(self, Self::Hold { .. } | Self::Save | Self::Stage { .. })
+    }
+}
+
+/// The newest write in a copy of the data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct LastWrite {
+    pub zxid: Zxid,
+    /// `None` if only a snapshot has it.
+    pub at: Option<Timestamp>,
+}
+
+/// What a member's volume holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum VolumeContent {
+    Data(LastWrite),
+    Empty,
+    /// Its container doesn't run. It is read once the pod is held.
+    Unread,
+}
+
+/// A finding of the plan.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RestoreFact {
+    /// The ensemble isn't one of Menagerie's own.
+    Unsupported,
+    /// No folder or bucket can take the data that is there now.
+    NoStore,
+    /// Menagerie lacks permission to run commands in the pods.
+    NeedsExec,
+    /// The ensemble has a quorum, so there is nothing to recover.
+    HasQuorum,
+    /// The member's pod can't run, or its volume would go with it.
+    MemberUnavailable {
+        myid: MyId,
+        pod: String,
+    },
+    /// A member that is to be given up runs, so its volume can be read.
+    MemberNotLost {
+        pod: String,
+    },
+    ClaimsDeleted {
+        claims: Vec<String>,
+    },
+    VolumeHolds {
+        pod: String,
+        content: VolumeContent,
+    },
+    /// The end of the newest backup and its shipped logs, if there is one.
+    BackupHolds {
+        last: Option<LastWrite>,
+    },
+    /// Neither a volume nor a backup has data.
+    NothingLeft,
+    /// Later writes than this may have been on the lost volumes only.
+    WritesMayBeLost {
+        after: LastWrite,
+    },
+    /// The ensemble goes back to this time.
+    WritesUndone {
+        after: Timestamp,
+    },
+    /// The ensemble gets the data of another one.
+    DataReplaced {
+        source: EnsembleName,
+    },
+    SessionsClosed,
+    Application(Application),
+    /// The data needs at least this value.
+    NeedsSetting {
+        key: SettingKey,
+        value: String,
+    },
+    /// ACLs name identities that the target must be able to authenticate.
+    AclSchemes {
+        schemes: Vec<String>,
+    },
+    /// The backup lacks the digest that ZooKeeper logged.
+    DigestDiffers,
+}
