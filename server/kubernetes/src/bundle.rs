@@ -10,6 +10,7 @@ mod formed;
 mod opensaola;
 mod policy;
 mod pravega;
+pub(crate) mod restore;
 pub(crate) mod secret;
 mod stackable;
 pub(crate) mod stateful_set;

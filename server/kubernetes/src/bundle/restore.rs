@@ -1,0 +1,172 @@
+//! Replaces the files of Menagerie's own members. `restore.sh` is the members' part.
+//!
+//! While the ConfigMap has `hold`, a starting member waits, and its volume can be written. One update then removes that key and sets
+//! `restored`, so every member starts either with its earlier data or with the restored files. A restore's ID is a time in milliseconds.
+
+use std::io;
+
+use k8s_openapi::api::core::v1::ConfigMap;
+use kube::{
+    Api,
+    api::{Patch, PatchParams},
+};
+use menagerie_core::observed::Directories;
+use menagerie_model::EnsembleName;
+use serde_json::{Value, json};
+
+use super::config_map::{FORMED_KEY, SCRIPT_KEY};
+use crate::{Cluster, Container, WriteError, mark, write::with_timeout};
+
+const HOLD_KEY: &str = "hold";
+const RESTORED_KEY: &str = "restored";
+/// Every released start script has this line, before it writes to the volume.
+const FIRST_WRITE: &str = "\nmkdir -p \"$conf\"\n";
+const SOURCE_SCRIPT: &str = "\nif [[ -f /config/restore.sh ]]; then . /config/restore.sh; fi";
+const MAX_OUTPUT_BYTES: usize = 4 << 20;
+/// For the first logs and the server list.
+const SPARE_BYTES: u64 = 8 << 20;
+
+impl Cluster {
+    /// Makes members wait from their next start on.
+    pub async fn hold_members(&self, name: &EnsembleName, id: i64, dry_run: bool) -> Result<(), WriteError> {
+        let map = self.start_config_map(name).await?;
+        let script = value(&map, SCRIPT_KEY).and_then(add_source_line);
+        let script = script.ok_or_else(|| refused(name, "its start.sh was changed in a way that Menagerie doesn't understand"))?;
+        if value(&map, RESTORED_KEY).and_then(|last| last.parse().ok()).is_some_and(|last: i64| last >= id) {
+            return Err(refused(name, "it records a later restore"));
+        }
+        let data = json!({SCRIPT_KEY: script, "restore.sh": include_str!("restore.sh"), HOLD_KEY: id.to_string()});
+        self.patch_start_config_map(name, &map, data, dry_run).await
+    }
+
+    /// Lets the members start with the restored files. Fails if they aren't held any more, because they may be running again.
+    pub async fn switch_members(&self, name: &EnsembleName, id: i64) -> Result<(), WriteError> {
+        let map = self.start_config_map(name).await?;
+        let id = id.to_string();
+        if value(&map, RESTORED_KEY) == Some(&id) {
+            return Ok(());
+        }
+        if value(&map, HOLD_KEY) != Some(&id) {
+            return Err(refused(name, "its key `hold` was removed"));
+        }
+        self.patch_start_config_map(name, &map, json!({HOLD_KEY: null, RESTORED_KEY: id, FORMED_KEY: "yes"}), false).await
+    }
+
+    /// Lets held members start with their earlier data. Returns whether the restore has switched them instead.
+    pub async fn release_members(&self, name: &EnsembleName, id: i64) -> Result<bool, WriteError> {
+        let map = self.start_config_map(name).await?;
+        let id = id.to_string();
+        if value(&map, HOLD_KEY) == Some(&id) {
+            self.patch_start_config_map(name, &map, json!({HOLD_KEY: null}), false).await?;
+        }
+        Ok(value(&map, RESTORED_KEY) == Some(&id))
+    }
+
+    async fn start_config_map(&self, name: &EnsembleName) -> Result<ConfigMap, WriteError> {
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
+        let map = with_timeout(title(name), maps.get(&format!("{}-start", name.name))).await?;
+        if mark::is_managed(&map.metadata) { Ok(map) } else { Err(refused(name, "Menagerie didn't create it")) }
+    }
+
+    async fn patch_start_config_map(&self, name: &EnsembleName, seen: &ConfigMap, data: Value, dry_run: bool) -> Result<(), WriteError> {
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
+        let patch = json!({"metadata": {"resourceVersion": seen.metadata.resource_version}, "data": data});
+        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        with_timeout(title(name), maps.patch_metadata(&format!("{}-start", name.name), &params, &Patch::Merge(&patch))).await.map(drop)
+    }
+}
+
+fn value<'a>(map: &'a ConfigMap, key: &str) -> Option<&'a str> {
+    map.data.as_ref()?.get(key).map(String::as_str)
+}
+
+fn title(name: &EnsembleName) -> String {
+    format!("ConfigMap {}-start", name.name)
+}
+
+fn refused(name: &EnsembleName, message: &str) -> WriteError {
+    WriteError::Refused { object: title(name), message: message.into() }
+}
+
+fn add_source_line(script: &str) -> Option<String> {
+    let both = format!("{SOURCE_SCRIPT}{FIRST_WRITE}");
+    (script.matches(FIRST_WRITE).count() == 1)
+        .then(|| if script.contains(&both) { script.to_owned() } else { script.replace(FIRST_WRITE, &both) })
+}
+
+/// The files of one restore on one member's volumes.
+#[derive(Clone)]
+pub struct StagedFiles {
+    pub container: Container,
+    pub directories: Directories,
+    pub id: i64,
+}
+
+impl StagedFiles {
+    /// Returns whether the member waits for this restore.
+    pub async fn is_held(&self) -> io::Result<bool> {
+        Ok(self.run("cat /dev/shm/held 2>/dev/null || true", &[], None).await?.trim() == self.id.to_string())
+    }
+
+    /// Returns the highest epoch that the member has promised to a leader, or 0.
+    pub async fn accepted_epoch(&self) -> io::Result<u32> {
+        Ok(self.run(r#"cat "$data/version-2/acceptedEpoch" 2>/dev/null || true"#, &[], None).await?.trim().parse().unwrap_or(0))
+    }
+
+    /// Removes the staged files of this and earlier attempts.
+    pub async fn discard(&self) -> io::Result<()> {
+        self.run(r#"rm -rf "$data"/restore-* "$log"/restore-*"#, &[], None).await.map(drop)
+    }
+
+    /// Appends to a snapshot or a log.
+    pub async fn append(&self, name: &str, is_log: bool, bytes: &[u8]) -> io::Result<()> {
+        let script = r#"mkdir -p "$1/restore-$id" && head -c "$3" >>"$1/restore-$id/$2""#;
+        let folder = if is_log { &self.directories.log } else { &self.directories.data };
+        self.run(script, &[folder, name, &bytes.len().to_string()], Some(bytes)).await.map(drop)
+    }
+
+    /// Fails unless another snapshot fits on the volume. The first leader writes one before it serves.
+    pub async fn check_space(&self, snapshot_bytes: u64) -> io::Result<()> {
+        let report = self.run(r#"stat -fc '%a %S' "$data""#, &[], None).await?;
+        let free: Result<u64, _> = report.split_whitespace().map(str::parse::<u64>).product();
+        let needed = snapshot_bytes + SPARE_BYTES;
+        match free {
+            Ok(free) if free >= needed => Ok(()),
+            Ok(free) => Err(io::Error::other(format!("{} needs {} MiB more space", self.container.pod, (needed - free).div_ceil(1 << 20)))),
+            Err(error) => Err(io::Error::other(error)),
+        }
+    }
+
+    /// Checks the files against lines of `sha256sum`, and marks them as complete with the server list's version and the pods' roles.
+    pub async fn complete(&self, checksums: &str, version: u64, are_voters: &[bool]) -> io::Result<()> {
+        let found =
+            self.run(r#"cd "$data/restore-$id" && sha256sum snapshot.* && cd "$log/restore-$id" && sha256sum log.*"#, &[], None).await?;
+        let sorted = |text| {
+            let mut lines: Vec<&str> = str::lines(text).collect();
+            lines.sort_unstable();
+            lines
+        };
+        if sorted(&found) != sorted(checksums) {
+            return Err(io::Error::other(format!("the files in {} have other checksums", self.container.pod)));
+        }
+        let roles: Vec<&str> = are_voters.iter().map(|votes| if *votes { "participant" } else { "observer" }).collect();
+        let script = r#"sync && echo "$1" >"$data/restore-$id.servers" && sync"#;
+        self.run(script, &[&format!("{version:x} {}", roles.join(" "))], None).await.map(drop)
+    }
+
+    /// Removes the data that the member had before this restore.
+    pub async fn remove_earlier_data(&self) -> io::Result<()> {
+        self.run(r#"rm -rf "$data/version-2.before-$id" "$log/version-2.before-$id""#, &[], None).await.map(drop)
+    }
+
+    /// Runs a script that has `$data`, `$log` and `$id`. All values are passed as arguments.
+    async fn run(&self, script: &str, arguments: &[&str], input: Option<&[u8]>) -> io::Result<String> {
+        let script = format!("data=$1 log=$2 id=$3; shift 3; {script}");
+        let id = self.id.to_string();
+        let command = [&["sh", "-c", &script, "sh", &self.directories.data, &self.directories.log, &id], arguments].concat();
+        Ok(String::from_utf8_lossy(&self.container.run(&command, input, MAX_OUTPUT_BYTES).await?).into_owned())
+    }
+}
+
+#[cfg(test)]
+mod tests;
