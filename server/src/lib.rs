@@ -50,6 +50,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         .map_err(|error| Error::internal("could not read the encryption key for credentials").with_source(error))?;
     let archive = menagerie_integrations::archive::from_config(&config.backup)
         .map_err(|error| Error::internal("could not set up backups").with_source(error))?;
+    menagerie_service::backup::read_keys(&config.backup.exact)?;
     let state = Arc::new(FleetState::default());
     let services = Arc::new(Services::from(Components {
         stored_actions: Default::default(),
@@ -58,7 +59,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         receivers: ReceiverCache::new(&config.alerts.receivers, key.as_ref()),
         credentials: Credentials::new(key.as_ref()),
         backups: Default::default(),
-        archive,
+        archive: archive.map(Arc::from),
         znode_caches: ZnodeCaches::default(),
         accounts: Arc::new(Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender)),
         clock,

@@ -4,6 +4,7 @@
 
 mod check;
 mod create;
+mod exact;
 mod file;
 mod restore;
 mod retention;
@@ -27,6 +28,7 @@ use menagerie_state::metrics::LastBackup;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::watch;
 
+pub use self::exact::{RestoreMember, Saved, read_keys};
 use super::{Services, ownership::may_see_deleted};
 
 const HOUR_MS: i64 = 3_600_000;
@@ -44,6 +46,7 @@ pub struct Download {
 pub struct BackupCache {
     latest: watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>,
     schedules: watch::Sender<schedule::Schedules>,
+    exact: exact::ExactCache,
 }
 
 #[derive(Clone, Default)]
@@ -59,6 +62,7 @@ impl Services {
     /// Reloads the cache of latest backups and schedules.
     pub async fn refresh_backups(&self) -> Result<()> {
         self.refresh_schedules().await?;
+        self.refresh_exact_backups().await?;
         let mut cache: HashMap<EnsembleName, LatestBackups> = HashMap::new();
         for (name, period, backup) in self.store.newest_backups().await? {
             if self.state.observed(&name).is_some() && !self.is_backup_of_current(&name, &backup) {
@@ -125,7 +129,7 @@ impl Services {
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
         let can_download = rights.may(Verb::Admin, name);
-        let needs_schedule = self.is_backed_up(name) && self.cached_schedule(name).earlier.is_some();
+        let needs_schedule = self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
         (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download, needs_schedule })
     }
 
@@ -151,8 +155,9 @@ impl Services {
 
     /// Loads the backups page, which outlives the ensemble.
     pub async fn get_backups_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<BackupsPage> {
-        let (backups, restores) = tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name))?;
-        if backups.is_empty() {
+        let (backups, restores, exact) =
+            tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name), self.get_exact_backups(cx, name))?;
+        if backups.is_empty() && exact.backups.is_empty() {
             self.status_of(name)?;
         }
         let with_address = |restore: Restore| {
@@ -160,11 +165,12 @@ impl Services {
             (restore, address)
         };
         let rights = cx.rights();
-        let is_scheduled = self.is_backed_up(name) && self.status_of(name).is_ok();
+        let is_scheduled = self.has_schedule(name) && self.status_of(name).is_ok();
         Ok(BackupsPage {
             ensemble: name.clone(),
             schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
             backups,
+            exact,
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),
             can_manage: rights.may(Verb::Admin, name),
@@ -193,6 +199,10 @@ impl Services {
 
     fn archive(&self) -> Result<&dyn Archive> {
         self.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::Off))
+    }
+
+    fn has_schedule(&self, name: &EnsembleName) -> bool {
+        self.is_backed_up(name) || self.has_exact_backups(name)
     }
 
     pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {

@@ -115,7 +115,7 @@ pub struct Components {
     /// The latest backups, refreshed by `menagerie_tasks::backups`.
     pub backups: backup::BackupCache,
     /// Storage for backup files, or `None` if backups are disabled.
-    pub archive: Option<Box<dyn Archive>>,
+    pub archive: Option<Arc<dyn Archive>>,
     /// ZooKeeper sessions of users who browse znodes.
     pub znode_caches: ZnodeCaches,
     /// Open event streams.

@@ -18,6 +18,7 @@ impl Services {
                 clusters,
                 open_operations,
                 last_backups: self.last_backups(),
+                last_exact_backups: self.last_exact_backups(),
                 unreadable_rows: self.store.unreadable.counts(),
             },
             self.clock.now(),

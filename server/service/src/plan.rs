@@ -8,6 +8,7 @@ mod expand_volumes;
 mod inputs;
 mod preflight;
 mod remedies;
+mod restore;
 mod security;
 mod upgrade;
 
@@ -43,7 +44,7 @@ impl Services {
     pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         cx.authorize(intent.action().descriptor().verb, name)?;
         self.sync_ended_operation(name).await;
-        let inputs = self.fetch_plan_inputs(name, intent).await?;
+        let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
         self.apply_policies(&mut plan).await?;
         if plan.verdict != PlanVerdict::Blocked {
@@ -82,6 +83,8 @@ impl Services {
             Intent::UndoAdoption => Ok(plan::adopt::plan_undo(&context, &inputs.adoption)),
             Intent::Security(change) => Ok(plan::security::plan(&context, change, &inputs.security)),
             Intent::Start => Ok(plan::start::plan(&context)),
+            Intent::Restore { source, at } => Ok(plan::restore::plan(&context, source, *at, self.archive.is_some(), &inputs.restore)),
+            Intent::Recover { lost } => Ok(plan::restore::plan_recovery(&context, lost, self.archive.is_some(), &inputs.restore)),
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
             Intent::ExpandVolumes { volume, storage } => {
@@ -114,6 +117,8 @@ impl Services {
             Intent::UndoAdoption => plan::adopt::undo_blocker(context),
             Intent::Security(_) => plan::security::blocker(context),
             Intent::Start => plan::start::blocker(context),
+            Intent::Restore { .. } => plan::restore::blocker(context, self.archive.is_some()),
+            Intent::Recover { .. } => plan::restore::recovery_blocker(context, self.archive.is_some()),
             Intent::Repair => plan::repair::blocker(context),
             Intent::Replace { myid } => plan::replace::blocker(context, *myid),
             Intent::ExpandVolumes { .. } => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),

@@ -57,7 +57,7 @@ use menagerie_zookeeper::{
     znodes::{ReadError, StatResult},
 };
 
-use self::error::ZnodeAccessError;
+pub(crate) use self::error::ZnodeAccessError;
 pub(super) use self::{restore::RestoreTarget, search::search_pattern};
 use super::Services;
 
@@ -216,7 +216,7 @@ fn first_readable(cx: &RequestContext, name: &EnsembleName, requested: &ZnodePat
     readable.into_iter().find(|root| !is_readable && requested.contains(root))
 }
 
-fn parse_path(path: &str) -> Result<ZnodePath> {
+pub(crate) fn parse_path(path: &str) -> Result<ZnodePath> {
     let path = ZnodePath::or_root(path);
     ZnodePath::parse_input(path)
         .map_err(|error| Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), error }, "could not parse the znode path"))

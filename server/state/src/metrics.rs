@@ -18,7 +18,7 @@ use prometheus_client::{
 };
 use requests::RequestMetrics;
 use snapshot::StateGauges;
-pub use snapshot::{LastBackup, Snapshot};
+pub use snapshot::{LastBackup, LastExactBackup, Snapshot};
 
 type Labels<const N: usize> = [(&'static str, String); N];
 type Counters<const N: usize> = Family<Labels<N>, Counter>;

@@ -1,4 +1,5 @@
-//! Runs scheduled backups. Several run at once, but only one per namespace, so that no team delays the others.
+//! Runs scheduled backups, and ships logs. Several backups of each format run at once, but only one per namespace, so that no team delays
+//! the others.
 //!
 //! # Invariants
 //!
@@ -9,7 +10,10 @@ use std::{collections::HashMap, sync::Arc, time::Duration};
 use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_model::EnsembleName;
 use menagerie_service::Services;
-use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
+use tokio::{
+    task::JoinSet,
+    time::{Instant, MissedTickBehavior, interval, sleep},
+};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
@@ -23,11 +27,21 @@ const SETTLE_DELAY: Duration = Duration::from_secs(30);
 const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 
 const PARALLEL_BACKUPS: usize = 3;
+const PARALLEL_SHIPMENTS: usize = 8;
+const SHIP_POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+#[derive(Clone, Copy)]
+enum Format {
+    Portable,
+    Exact,
+}
 
 /// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.archive.is_some() {
-        stop.run_until_cancelled(async { tokio::join!(refresh(&services), check_older(&services), run_scheduled(&services)) }).await;
+        let portable = async { tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable)) };
+        let exact = async { tokio::join!(run_scheduled(&services, Format::Exact), ship_logs(&services)) };
+        stop.run_until_cancelled(async { tokio::join!(refresh(&services), portable, Box::pin(exact)) }).await;
     }
 }
 
@@ -47,7 +61,33 @@ async fn check_older(services: &Services) {
     }
 }
 
-async fn run_scheduled(services: &Services) {
+async fn ship_logs(services: &Arc<Services>) {
+    if services.config.backup.exact.ensembles.is_empty() {
+        return;
+    }
+    let mut busy: Vec<i64> = Vec::new();
+    let mut shipments = JoinSet::new();
+    loop {
+        while let Some(finished) = shipments.try_join_next() {
+            busy.retain(|id| finished.as_ref().is_ok_and(|finished| finished != id));
+        }
+        let claimed = if shipments.len() < PARALLEL_SHIPMENTS { services.claim_due_logs(&busy).await } else { Ok(None) };
+        let Some(chain) = claimed.inspect_err(|error| debug!("{}", error.chain())).ok().flatten() else {
+            sleep(if shipments.len() < PARALLEL_SHIPMENTS { SHIP_POLL_INTERVAL } else { SHIP_POLL_INTERVAL / 20 }).await;
+            continue;
+        };
+        busy.push(chain.id);
+        let services = services.clone();
+        shipments.spawn(async move {
+            if let Err(error) = services.ship_logs(&chain).await {
+                debug!("{}", error.chain());
+            }
+            chain.id
+        });
+    }
+}
+
+async fn run_scheduled(services: &Services, format: Format) {
     let mut due: HashMap<EnsembleName, Instant> = HashMap::new();
     let mut waiting: Vec<EnsembleName> = Vec::new();
     let mut running: Vec<EnsembleName> = Vec::new();
@@ -59,7 +99,11 @@ async fn run_scheduled(services: &Services) {
             Some(finished) = backups.next() => running.retain(|name| *name != finished),
             _ = ticks.tick() => {
                 let since = |name: EnsembleName| (name.clone(), due.get(&name).copied().unwrap_or_else(Instant::now));
-                due = services.due_backups().into_iter().map(since).collect();
+                let names = match format {
+                    Format::Portable => services.due_backups(),
+                    Format::Exact => services.due_exact_backups(),
+                };
+                due = names.into_iter().map(since).collect();
                 // Waiting ensembles keep their place in the queue, so that one that keeps failing can't starve the others.
                 for (name, since) in &due {
                     if since.elapsed() >= SETTLE_DELAY && !waiting.contains(name) && !running.contains(name) {
@@ -71,7 +115,7 @@ async fn run_scheduled(services: &Services) {
         while let Some(index) = next_to_start(&waiting, &running) {
             let name = waiting.remove(index);
             running.push(name.clone());
-            backups.push(back_up(services, name));
+            backups.push(back_up(services, format, name));
         }
     }
 }
@@ -81,8 +125,12 @@ fn next_to_start(waiting: &[EnsembleName], running: &[EnsembleName]) -> Option<u
     waiting.iter().position(is_free).filter(|_| running.len() < PARALLEL_BACKUPS)
 }
 
-async fn back_up(services: &Services, name: EnsembleName) -> EnsembleName {
-    if let Err(error) = services.back_up_when_due(&name).await {
+async fn back_up(services: &Services, format: Format, name: EnsembleName) -> EnsembleName {
+    let result = match format {
+        Format::Portable => services.back_up_when_due(&name).await,
+        Format::Exact => services.back_up_exactly_when_due(&name).await,
+    };
+    if let Err(error) = result {
         debug!("{}", error.chain());
     }
     name

@@ -20,6 +20,7 @@ use menagerie_model::{
     backup::{Backup, BackupBlocker, BackupState, Restore, RestoreForm, RestoreGaps},
     direct_change::{DirectPreview, Effect},
     error::AppError,
+    plan::restore::MAX_ZNODES_WHEN_EMPTY,
     request::Submitted,
     znode::Acl,
 };
@@ -30,8 +31,6 @@ use tokio::time::timeout;
 use super::{blocked, state_after};
 use crate::{Services, audited::Change, direct_change::Handling, operation::validate_reason, znode::parse_substitute_acl};
 
-/// Even an empty ensemble has ZooKeeper's own znodes and those of its operator.
-const MAX_ZNODES_WHEN_EMPTY: u64 = 7;
 /// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
 const MAX_TRIED_TARGETS: usize = 16;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);

@@ -45,7 +45,7 @@ impl Services {
         if self.status_of(name).is_ok() {
             return self.plan_backup_schedule(cx, name, form).await;
         }
-        if !self.is_backed_up(name) {
+        if !self.has_schedule(name) {
             return Err(blocked(BackupBlocker::Off));
         }
         // A stored schedule is that of a deleted ensemble, whose retention stays valid.
@@ -86,15 +86,18 @@ impl Services {
 
     async fn plan_schedule(&self, name: &EnsembleName, current: ScheduleSettings, form: &ScheduleForm) -> Result<SchedulePlan> {
         let settings = ScheduleSettings { custom: parse(form, current)?, earlier: None, ..current };
-        let backups = self.current_backups(name).await?;
-        let keep = equivalent_keep(&backups, current.effective(), settings.effective(), self.clock.now());
-        let deletes = retention::lost_by_change(&backups, current.effective().keep.into(), keep);
+        let mut deletes = Vec::new();
+        for backups in [self.current_backups(name).await?, self.counted_exact_backups(name).await?] {
+            let keep = equivalent_keep(&backups, current.effective(), settings.effective(), self.clock.now());
+            deletes.extend(retention::lost_by_change(&backups, current.effective().keep.into(), keep));
+        }
+        deletes.sort_unstable_by(|a, b| b.cmp(a));
         Ok(SchedulePlan { settings, deletes })
     }
 
     pub(super) async fn load_schedule(&self, name: &EnsembleName) -> Result<ScheduleSettings> {
         let uid = self.status_of(name)?.uid.clone();
-        if !self.is_backed_up(name) {
+        if !self.has_schedule(name) {
             return Err(blocked(BackupBlocker::Off));
         }
         Ok(self.schedule_settings(&uid, self.store.find_backup_schedule(name).await?.as_ref()))

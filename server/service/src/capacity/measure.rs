@@ -40,7 +40,7 @@ impl Services {
             Intent::ScaleWithObservers { to, observers } => (Some(to.saturating_add(*observers)), [].as_slice()),
             Intent::PodTemplate { changes } => (None, changes.as_slice()),
             // A stopped ensemble counts in full, and no ceiling may stand in the way of a recovery.
-            Intent::Start | Intent::Repair | Intent::Replace { .. } => return None,
+            Intent::Start | Intent::Repair | Intent::Replace { .. } | Intent::Restore { .. } | Intent::Recover { .. } => return None,
             Intent::Restart { .. }
             | Intent::RestartMember { .. }
             | Intent::Delete { .. }

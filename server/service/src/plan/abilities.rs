@@ -32,6 +32,8 @@ impl Services {
             ActionKind::Adopt => plan::adopt::is_adoptable(status),
             ActionKind::Security => plan::security::is_offered(status),
             ActionKind::UndoAdoption => plan::adopt::can_undo(&context),
+            ActionKind::Restore => !self.config.backup.exact.ensembles.is_empty() && plan::restore::is_supported(status),
+            ActionKind::Recover => self.archive.is_some() && running.is_none() && plan::restore::is_recovery_offered(&context),
             ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),
         };
@@ -68,6 +70,8 @@ impl Services {
             ActionKind::PodTemplate => plan::pod_template::blocker(context),
             ActionKind::Security => plan::security::blocker(context),
             ActionKind::Delete => plan::delete::blocker(context),
+            ActionKind::Restore => plan::restore::blocker(context, self.archive.is_some()),
+            ActionKind::Recover => plan::restore::recovery_blocker(context, self.archive.is_some()),
             ActionKind::Replace => plan::replace::blocker(context, plan::replace::candidate(context)?),
             ActionKind::ExpandVolumes => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),
             _ => self.intent_blocker(context, action.descriptor().simple?.intent),

@@ -50,6 +50,7 @@ impl Services {
             Step::TriggerRestart { trigger, .. } => Some(FirstWrite::Trigger(trigger.clone())),
             Step::ExpandClaims { claims, storage } => Some(FirstWrite::Claims(claims.clone(), storage.clone())),
             Step::StartAll { members, .. } => Some(FirstWrite::Stop(StopCommand::Start { members: *members })),
+            Step::Restore(_) => Some(FirstWrite::Hold),
             _ => None,
         });
         let mut settings_guards = Vec::new();
@@ -121,6 +122,7 @@ impl Services {
                     Err(error) => Err(error),
                 }
             }
+            Some(FirstWrite::Hold) => cluster.hold_members(name, plan.planned_at.ms(), true).await,
             None => return Ok(()),
         };
         // They belong to the step of the first write, the settings.
@@ -132,6 +134,7 @@ impl Services {
 }
 
 enum FirstWrite {
+    Hold,
     Pod(String, String),
     Replicas(u16),
     OwnerSize(u16),

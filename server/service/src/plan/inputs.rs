@@ -1,7 +1,11 @@
 //! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, a member's resources for a
-//! replacement, quotas and the claim template for an expansion, the whole layout for an adoption, and the certificate for TLS.
+//! replacement, quotas and the claim template for an expansion, the whole layout for an adoption, the certificate for TLS, and the
+//! backup for a restore.
 
-use menagerie_core::error::{Error, Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, MyId,
@@ -21,6 +25,7 @@ use menagerie_model::{
         repair::RollbackTarget,
         replace,
         replace::{MemberResources, PlannedClaim},
+        restore::RestoreInputs,
         security::SecurityInputs,
     },
 };
@@ -37,12 +42,13 @@ pub(super) struct PlanInputs {
     pub expansion: ExpansionInputs,
     pub adoption: AdoptionInputs,
     pub security: SecurityInputs,
+    pub restore: RestoreInputs,
     pub deployed: Option<Result<DeployedInputs, DeploymentFact>>,
 }
 
 impl Services {
     /// Fetches the inputs that an intent needs. Most need none.
-    pub(super) async fn fetch_plan_inputs(&self, name: &EnsembleName, intent: &Intent) -> Result<PlanInputs> {
+    pub(super) async fn fetch_plan_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<PlanInputs> {
         match intent {
             Intent::Repair => Ok(PlanInputs { rollback: self.rollback_target(name).await?, ..PlanInputs::default() }),
             Intent::Replace { myid } => Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() }),
@@ -55,6 +61,9 @@ impl Services {
             Intent::Security(change) => Ok(PlanInputs { security: self.security_inputs(name, change).await?, ..PlanInputs::default() }),
             Intent::Configure { changes, .. } => {
                 Ok(PlanInputs { deployed: self.deployed_inputs(name, changes).await?, ..PlanInputs::default() })
+            }
+            Intent::Restore { .. } | Intent::Recover { .. } => {
+                Ok(PlanInputs { restore: Box::pin(self.restore_inputs(cx, name, intent)).await?, ..PlanInputs::default() })
             }
             _ => Ok(PlanInputs::default()),
         }
@@ -110,7 +119,7 @@ impl Services {
     }
 
     /// Returns the current UIDs of a member's claims, and whether its node is lost.
-    async fn member_resources(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
+    pub(super) async fn member_resources(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
         let status = self.status_of(name)?;
         let Some(member) = status.members.iter().find(|member| member.myid == myid) else { return Ok(MemberResources::default()) };
         let cluster = self.cluster(&name.cluster)?;

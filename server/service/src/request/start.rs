@@ -126,7 +126,7 @@ impl Services {
         let is_stopped = status.health == Health::Stopped;
         let mut decisions = request.approval.iter().chain(&request.emergency);
         let is_attended = decisions.any(|decision| plan.planned_at < decision.at.plus_ms(RECENT_DECISION_MS));
-        matches!(plan.intent, Intent::Delete { .. } | Intent::Stop) && !is_counted && !is_stopped && !is_attended
+        matches!(plan.intent, Intent::Delete { .. } | Intent::Stop | Intent::Restore { .. }) && !is_counted && !is_stopped && !is_attended
     }
 
     async fn start_request(self: &Arc<Self>, mut stored: StoredRequest, review: Review) -> Result<()> {

@@ -141,7 +141,7 @@ impl Services {
         self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some())
     }
 
-    pub(super) async fn require_session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {
+    pub(crate) async fn require_session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {
         self.session(cx, name, path).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, path))
     }
 
@@ -229,7 +229,7 @@ impl Services {
         }
     }
 
-    fn is_secret(&self, path: &ZnodePath) -> bool {
+    pub(crate) fn is_secret(&self, path: &ZnodePath) -> bool {
         self.config.znodes.secret.iter().any(|secret| secret.contains(path))
     }
 

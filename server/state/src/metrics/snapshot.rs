@@ -17,8 +17,20 @@ pub struct Snapshot {
     pub open_operations: Option<usize>,
     /// The last backup of each ensemble.
     pub last_backups: Vec<LastBackup>,
+    pub last_exact_backups: Vec<LastExactBackup>,
     /// The number of stored rows that this process could not read, by table.
     pub unreadable_rows: Vec<(&'static str, usize)>,
+}
+
+/// The state of an ensemble that is configured for exact backups.
+#[derive(Clone, Debug)]
+pub struct LastExactBackup {
+    pub ensemble: EnsembleName,
+    /// The start time of the latest one.
+    pub at: Option<Timestamp>,
+    pub ships_logs: bool,
+    /// `None` if shipping has stopped, or hasn't begun.
+    pub shipped_until: Option<Timestamp>,
 }
 
 /// The latest finished backup of an ensemble.
@@ -40,6 +52,8 @@ pub(super) struct StateGauges {
     open_operations: Gauges<0>,
     backup_timestamp: Gauges<3>,
     backup_complete: Gauges<3>,
+    exact_backup_timestamp: Gauges<3>,
+    logs_shipped_timestamp: Gauges<3>,
     can_record: Gauge,
     unreadable_rows: Gauges<1>,
 }
@@ -56,6 +70,10 @@ impl StateGauges {
         let help = "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete.";
         registry.register("ensemble_backup_timestamp_seconds", help, self.backup_timestamp.clone());
         registry.register("ensemble_backup_complete", "0 if ACLs excluded znodes from the last backup.", self.backup_complete.clone());
+        let help = "When the last exact backup of an ensemble began, in seconds since 1970; 0 if there is none.";
+        registry.register("ensemble_exact_backup_timestamp_seconds", help, self.exact_backup_timestamp.clone());
+        let help = "Until when an ensemble's transaction logs are shipped, in seconds since 1970; 0 during a gap.";
+        registry.register("ensemble_logs_shipped_timestamp_seconds", help, self.logs_shipped_timestamp.clone());
         registry.register("can_record", "1 while Postgres is available; no operation starts without it.", self.can_record.clone());
         registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
     }
@@ -69,8 +87,17 @@ impl StateGauges {
         self.open_operations.clear();
         self.backup_timestamp.clear();
         self.backup_complete.clear();
+        self.exact_backup_timestamp.clear();
+        self.logs_shipped_timestamp.clear();
         for (table, rows) in &snapshot.unreadable_rows {
             self.unreadable_rows.get_or_create(&[("table", (*table).to_owned())]).set(*rows as i64);
+        }
+        for backup in &snapshot.last_exact_backups {
+            let labels = ensemble_labels(&backup.ensemble);
+            self.exact_backup_timestamp.get_or_create(&labels).set(backup.at.map_or(0, |at| at.ms() / 1000));
+            if backup.ships_logs {
+                self.logs_shipped_timestamp.get_or_create(&labels).set(backup.shipped_until.map_or(0, |at| at.ms() / 1000));
+            }
         }
         for backup in &snapshot.last_backups {
             self.backup_timestamp.get_or_create(&ensemble_labels(&backup.ensemble)).set(backup.complete_at.map_or(0, |at| at.ms() / 1000));

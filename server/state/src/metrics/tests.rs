@@ -11,7 +11,7 @@ use menagerie_model::{
     operation::OperationState,
 };
 
-use super::{LastBackup, Metrics, Snapshot};
+use super::{LastBackup, LastExactBackup, Metrics, Snapshot};
 use crate::fixtures::ensemble;
 
 const DOCUMENT: &str = include_str!("../../../../docs/permissions.md");
@@ -62,6 +62,12 @@ fn snapshot() -> Snapshot {
         statuses: vec![orders(Health::AtRisk, Some(Maintenance::Restarting))],
         clusters: vec![cluster],
         open_operations: Some(2),
+        last_exact_backups: vec![LastExactBackup {
+            ensemble: EnsembleName::new("alpha", "orders", "zk"),
+            at: Some(Timestamp::from_ms(5_000)),
+            ships_logs: true,
+            shipped_until: None,
+        }],
         last_backups: vec![LastBackup {
             ensemble: EnsembleName::new("alpha", "prod", "orders"),
             is_complete: true,

@@ -1,0 +1,216 @@
+//! Lists and downloads exact backups, and tells which are due.
+//!
+//! Their files hold every znode whatever its ACL, so only the ensemble's administrators may download or restore them.
+//!
+//! # Invariants
+//!
+//! - A backup is done only after its stored file was read back and replayed.
+//! - A restore or a download never mixes the files of two ensembles that have had the same name.
+
+mod blocking;
+mod create;
+mod member;
+mod past;
+mod point;
+mod restore;
+mod retention;
+mod ship;
+
+use std::{collections::HashMap, sync::Arc};
+
+use menagerie_backup::Keys;
+use menagerie_core::{
+    config::ExactBackupConfig,
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_integrations::archive::Archive;
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Rights,
+    audit::AuditAction,
+    backup::{
+        BackupBlocker,
+        exact::{ExactBackup, ExactBackups, file_name},
+    },
+    plan::restore::{EXEC, MAX_ZNODES_WHEN_EMPTY, is_supported},
+};
+use menagerie_state::metrics::LastExactBackup;
+use menagerie_store::{AuditIntent, AuditOutcome};
+use parking_lot::Mutex;
+use secrecy::ExposeSecret;
+use serde_json::{Value, json};
+use tokio::sync::{Semaphore, watch};
+use uuid::Uuid;
+
+pub use self::restore::{RestoreMember, Saved};
+use super::{Download, blocked, file::unreadable};
+use crate::{Services, ownership::may_see_deleted, time_param::parse_time};
+
+/// Each read of a backup takes a core, and up to 256 MiB.
+const PARALLEL_READS: usize = 2;
+const PARALLEL_COPIES: usize = 3;
+const MAX_OFFERED_TARGETS: usize = 20;
+
+pub(super) struct ExactCache {
+    /// By the ensemble's UID: when its newest backup began, and how far its logs are shipped.
+    newest: watch::Sender<HashMap<String, (Timestamp, Option<Timestamp>)>>,
+    reads: Arc<Semaphore>,
+    /// Each account has one read at a time, so that it can't take all.
+    readers: Mutex<HashMap<Uuid, Arc<Semaphore>>>,
+    copies: Semaphore,
+}
+
+impl Default for ExactCache {
+    fn default() -> Self {
+        Self {
+            newest: watch::Sender::default(),
+            reads: Arc::new(Semaphore::new(PARALLEL_READS)),
+            readers: Mutex::default(),
+            copies: Semaphore::new(PARALLEL_COPIES),
+        }
+    }
+}
+
+/// Reads the configured secrets.
+pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
+    let failed = || Error::internal("could not read `backup.exact.key`");
+    let Some(text) = config.read_key().map_err(|error| failed().with_source(error))? else { return Ok(Keys::default()) };
+    Keys::parse(text.expose_secret()).map_err(|problem| failed().with_source(format!("it {problem}")))
+}
+
+impl Services {
+    /// Lists an ensemble's exact backups, and what its logs cover. Cluster administrators also get those of deleted ensembles.
+    pub async fn get_exact_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackups> {
+        cx.authorize(Verb::View, name)?;
+        let rights = cx.rights();
+        let backups = self.visible_exact_backups(&rights, name).await?;
+        let is_on = self.has_exact_backups(name) && self.status_of(name).is_ok();
+        if backups.is_empty() {
+            return Ok(ExactBackups { is_on, lacks_permission: is_on && self.lacks_exec(name), ..ExactBackups::default() });
+        }
+        let ranges = point::ranges(&backups, &self.store.log_chains(name).await?);
+        let targets = self.exact_restore_targets(&rights, name);
+        Ok(ExactBackups { is_on, lacks_permission: is_on && self.lacks_exec(name), backups, ranges, targets })
+    }
+
+    /// Opens the file of the exact backup taken at `at`, or of the newest one, as it is stored.
+    pub async fn download_exact_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
+        cx.authorize(Verb::Admin, name)?;
+        let at = parse_time("at", at)?.map(Timestamp::from);
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let backup = backups.iter().find(|backup| backup.is_done() && at.is_none_or(|at| at == backup.at));
+        let backup = backup.ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
+        self.audit_backup_read(cx, name, json!({ "backup": backup.at.rfc3339() })).await?;
+        let content = self.archive()?.get(&backup_key(name, backup)).await.map_err(unreadable)?;
+        Ok(Download { name: format!("{}-{}", name.name, file_name(backup.at, backup.is_encrypted)), bytes: Some(backup.bytes), content })
+    }
+
+    /// Returns the serving ensembles that have no exact backup for the current period, or whose log shipping needs a new one.
+    pub fn due_exact_backups(&self) -> Vec<EnsembleName> {
+        if self.config.backup.exact.ensembles.is_empty() {
+            return Vec::new();
+        }
+        let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
+        let is_due = |name: &EnsembleName, uid: &str| {
+            let is_shipping = self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
+            self.has_exact_backups(name) && (self.lacks_scheduled_backup(name, uid) || self.ships_logs(name) && !is_shipping)
+        };
+        serving.filter(|status| is_due(&status.name, &status.uid)).map(|status| status.name.clone()).collect()
+    }
+
+    /// Returns the state of each ensemble that should have exact backups.
+    pub fn last_exact_backups(&self) -> Vec<LastExactBackup> {
+        if self.config.backup.exact.ensembles.is_empty() {
+            return Vec::new();
+        }
+        let covered = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
+        let lasts = covered.map(|status| {
+            let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
+            LastExactBackup {
+                ensemble: status.name.clone(),
+                at,
+                ships_logs: self.ships_logs(&status.name),
+                shipped_until: shipped.flatten(),
+            }
+        });
+        lasts.collect()
+    }
+
+    pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
+        if !self.config.backup.exact.ensembles.is_empty() {
+            let newest = self.store.newest_exact_backups().await?;
+            self.backups.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
+        }
+        Ok(())
+    }
+
+    /// Records that someone gets znodes regardless of their ACLs.
+    async fn audit_backup_read(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> Result<()> {
+        let intent =
+            AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details));
+        let number = self.store.begin_audit(&intent).await?;
+        self.store.complete_audit(number, &AuditOutcome::done(self.clock.now())).await?;
+        Ok(())
+    }
+
+    fn newest_exact_backup(&self, uid: &str) -> Option<(Timestamp, Option<Timestamp>)> {
+        self.backups.exact.newest.borrow().get(uid).copied()
+    }
+
+    fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &str) -> bool {
+        self.newest_exact_backup(uid).is_none_or(|(at, _)| at.ms() < self.period_start(name, self.clock.now()))
+    }
+
+    pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
+        self.archive.is_some() && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
+    }
+
+    fn ships_logs(&self, name: &EnsembleName) -> bool {
+        self.has_exact_backups(name) && self.config.backup.exact.ship_logs.iter().any(|scope| scope.covers(name))
+    }
+
+    fn lacks_exec(&self, name: &EnsembleName) -> bool {
+        self.clusters.find(&name.cluster).is_some_and(|cluster| !cluster.missing_permissions(&[EXEC], &name.namespace).is_empty())
+    }
+
+    async fn visible_exact_backups(&self, rights: &Rights, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+        let mut backups = self.store.exact_backups(name).await?;
+        backups.retain(|backup| may_see_deleted(rights, name) || self.is_exact_backup_of_current(name, backup));
+        Ok(backups)
+    }
+
+    /// Lists the backups of the ensemble that has this name now.
+    async fn current_exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+        let mut backups = self.store.exact_backups(name).await?;
+        backups.retain(|backup| self.is_exact_backup_of_current(name, backup));
+        Ok(backups)
+    }
+
+    fn is_exact_backup_of_current(&self, name: &EnsembleName, backup: &ExactBackup) -> bool {
+        self.belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
+    }
+
+    fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
+        let mut statuses = self.state.statuses.statuses();
+        statuses.retain(|status| status.name == *source || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
+        statuses.retain(|status| is_supported(status) && rights.may(Verb::Admin, &status.name));
+        let mut names: Vec<EnsembleName> = statuses.iter().map(|status| status.name.clone()).collect();
+        names.sort_by_cached_key(|name| (name != source, name.namespace != source.namespace, name.clone()));
+        names.truncate(MAX_OFFERED_TARGETS);
+        names
+    }
+
+    /// Returns what a blocking task needs to read or write the files.
+    fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
+        Ok((self.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?, read_keys(&self.config.backup.exact)?))
+    }
+}
+
+fn backup_key(name: &EnsembleName, backup: &ExactBackup) -> String {
+    format!("{name}/exact/{}", file_name(backup.at, backup.is_encrypted))
+}
+
+fn segment_key(name: &EnsembleName, shipped_at: Timestamp, is_encrypted: bool) -> String {
+    format!("{name}/exact/logs/{}", file_name(shipped_at, is_encrypted))
+}

@@ -1,0 +1,140 @@
+//! The members' files, read through commands in their containers.
+
+use std::{io, time::Duration};
+
+use menagerie_backup::{BLOCK_BYTES, RemoteFile, Volume};
+use menagerie_core::observed::{Directories, Mode, ProbeOutcome};
+use menagerie_kubernetes::Container;
+use menagerie_model::{EnsembleName, Member, MemberState, Timestamp, Zxid};
+use tokio::{
+    task::JoinHandle,
+    time::{Instant, sleep},
+};
+
+use super::blocking::Runtime;
+use crate::Services;
+
+const READ_ATTEMPTS: u8 = 3;
+const RETRY_DELAY: Duration = Duration::from_secs(1);
+/// How long a member may take to log what it has applied.
+const LOG_WAITS: u8 = 10;
+const LOG_WAIT: Duration = Duration::from_millis(300);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const POLL_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The place of one member's snapshots and logs.
+#[derive(Clone)]
+pub struct MemberFiles {
+    pub container: Container,
+    pub directories: Directories,
+}
+
+impl MemberFiles {
+    pub async fn list(&self) -> io::Result<Vec<RemoteFile>> {
+        let entries = self.container.list_files(&self.directories).await?;
+        Ok(entries.into_iter().map(|entry| RemoteFile { path: entry.path, bytes: entry.bytes }).collect())
+    }
+
+    pub const fn into_volume(self, runtime: Runtime) -> MemberVolume {
+        MemberVolume { files: self, runtime, prefetched: None, waits: 0 }
+    }
+}
+
+impl Services {
+    /// Returns the files of the serving members, with the leader last.
+    pub(super) fn serving_files(&self, name: &EnsembleName) -> Result<Vec<MemberFiles>, String> {
+        if self.lacks_exec(name) {
+            return Err("Menagerie lacks permission to run commands in the pods: bind the role menagerie-files".into());
+        }
+        let mut members = self.status_of(name).map_err(|error| error.chain())?.members.clone();
+        members.retain(Member::keeps_serving);
+        if members.is_empty() {
+            return Err("no member is serving".into());
+        }
+        // An observer may keep no log.
+        members.sort_by_key(|member| (member.state == MemberState::Leader, member.state == MemberState::Observer));
+        let reported =
+            |member: &Member| self.state.update_probe(name, &member.pod, |probe| probe.conf.clone())?.map(|conf| conf.directories);
+        let files: Vec<MemberFiles> = members.iter().filter_map(|member| self.member_files(name, member, reported(member))).collect();
+        if files.is_empty() {
+            return Err("the members don't report their dataDir: allow the command `conf`, or enable the AdminServer".into());
+        }
+        Ok(files)
+    }
+
+    /// Without `reported` directories, uses those that the pod template implies.
+    pub(super) fn member_files(&self, name: &EnsembleName, member: &Member, reported: Option<Directories>) -> Option<MemberFiles> {
+        let observed = self.state.observed(name)?;
+        let implied = || observed.members.iter().find(|observed| observed.pod == member.pod)?.mounts.default_dirs.clone();
+        let image = member.facts.as_ref()?.image.as_deref();
+        let container = self.clusters.find(&name.cluster)?.container(&name.namespace, &member.pod, image);
+        Some(MemberFiles { container, directories: reported.or_else(implied)? })
+    }
+
+    /// Asks a member for the last transaction that it has applied, which is committed while it serves. Also returns the time of that.
+    pub(super) async fn committed_zxid(&self, name: &EnsembleName, pod: &str) -> io::Result<(Zxid, Timestamp)> {
+        let asked = Instant::now();
+        self.state.poll_requests.request(name);
+        while asked.elapsed() < POLL_TIMEOUT {
+            sleep(POLL_INTERVAL).await;
+            let last = self.state.update_probe(name, pod, |probe| probe.last.clone().filter(|_| probe.polled_at > Some(asked)));
+            match last.flatten() {
+                Some((at, ProbeOutcome::Serving { mode, srvr })) if mode != Mode::ReadOnly => return Ok((srvr.zxid, at)),
+                Some(_) => break,
+                None => {}
+            }
+        }
+        Err(io::Error::other("it has stopped serving"))
+    }
+}
+
+type Range = (String, u64, u64);
+
+pub struct MemberVolume {
+    files: MemberFiles,
+    runtime: Runtime,
+    /// If it isn't needed, the task still reads its range to the end.
+    prefetched: Option<(Range, JoinHandle<io::Result<Vec<u8>>>)>,
+    waits: u8,
+}
+
+impl Volume for MemberVolume {
+    fn list(&mut self) -> io::Result<Vec<RemoteFile>> {
+        self.runtime.wait(self.files.list())
+    }
+
+    fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
+        let range = (path.to_owned(), first_block, blocks);
+        let task =
+            self.prefetched.take().filter(|(prefetched, _)| *prefetched == range).map_or_else(|| self.spawn_read(range), |(_, task)| task);
+        self.runtime.wait(async { task.await? })
+    }
+
+    fn prefetch(&mut self, path: &str, first_block: u64, blocks: u64) {
+        let range = (path.to_owned(), first_block, blocks);
+        self.prefetched = Some((range.clone(), self.spawn_read(range)));
+    }
+
+    fn wait(&mut self) -> bool {
+        self.waits += 1;
+        if self.waits <= LOG_WAITS {
+            std::thread::sleep(LOG_WAIT);
+        }
+        self.waits <= LOG_WAITS
+    }
+}
+
+impl MemberVolume {
+    fn spawn_read(&self, (path, first_block, blocks): Range) -> JoinHandle<io::Result<Vec<u8>>> {
+        let container = self.files.container.clone();
+        self.runtime.handle.spawn(async move {
+            for _ in 1..READ_ATTEMPTS {
+                match container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await {
+                    Ok(bytes) => return Ok(bytes),
+                    Err(_) => sleep(RETRY_DELAY).await,
+                }
+            }
+            container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await
+        })
+    }
+}

@@ -1,0 +1,207 @@
+//! Reads znodes from exact backups and shipped logs: one znode with its history, or a subtree as an export.
+//!
+//! ZooKeeper's ACLs don't protect its files, so this module applies them. Only the ensemble's administrators see past them.
+
+use std::{io, sync::Arc, time::Duration};
+
+use futures::{StreamExt, TryStreamExt, stream};
+use menagerie_backup::{Excerpt, Past, Version};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_datadir::{Lifetime, Znode};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    backup::{
+        BackupBlocker,
+        exact::ExactBackup,
+        past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
+    },
+    error::AppError,
+    znode::{Acl, ZnodePath},
+};
+use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
+use serde_json::json;
+use tokio::{
+    sync::{OwnedSemaphorePermit, Semaphore},
+    time::timeout,
+};
+use tracing::warn;
+
+use super::{
+    blocking::{self, Size},
+    point::{StoredPoint, find_start, read_error},
+};
+use crate::{
+    Services,
+    backup::{Download, blocked},
+    time_param::parse_time,
+    znode::{Record, ZnodeAccessError, parse_path},
+};
+
+/// Binary data is shown as hex, which is of little use at length.
+const MAX_HEX_BYTES: usize = 64;
+const READ_WAIT_S: u32 = 20;
+
+impl Services {
+    /// Returns a znode as it was, and the writes to it before then.
+    pub async fn get_past_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastPage> {
+        let path = parse_path(&query.path)?;
+        cx.authorize_at(Verb::ZnodeRead, name, &path)?;
+        let is_admin = cx.rights().may(Verb::Admin, name);
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
+        if !is_admin {
+            self.check_readable_now(cx, name, &path).await?;
+        }
+        let open = self.opener(&stored)?;
+        let permit = self.acquire_read(cx).await?;
+        let wanted = path.clone();
+        let past = blocking::run(move |runtime| {
+            let _permit = permit;
+            open(&runtime).read_past(wanted.as_str())
+        });
+        let Past { zxid, znode, children, child_count, writes, has_earlier_writes } = past.await.map_err(read_error)?;
+
+        let version = znode.map(|znode| Version { data: znode.data, acl: znode.acl.unwrap_or_default() });
+        // An ACL may have been added because the earlier data shouldn't have been open.
+        let can_read = is_admin || {
+            let mut versions = writes.iter().flat_map(|write| write.before.iter().chain(&write.after)).chain(&version);
+            versions.all(|version| is_readable_by_anyone(&version.acl))
+        };
+        let shows_data = can_read && !self.is_secret(&path);
+        let convert = |version: Version| PastVersion {
+            data: if shows_data { to_data(&version.data) } else { PastData::Hidden },
+            acl: version.acl.iter().filter(|_| can_read).map(|entry| entry.clone().masked().to_string()).collect(),
+        };
+        let writes_since = writes.first().filter(|_| has_earlier_writes).map_or(stored.backup.cut_at, |oldest| oldest.at);
+        // The oldest millisecond is listed again, because it may have more writes.
+        let earlier = if has_earlier_writes { writes_since.plus_ms(1).min(at.plus_ms(-1)) } else { writes_since.plus_ms(-1) };
+        let chains = self.store.log_chains(name).await?;
+        let writes = writes.into_iter().rev().map(|write| PastWrite {
+            zxid: write.zxid,
+            at: write.at,
+            session: (write.session.0 != 0).then(|| format!("{:#x}", write.session.0)),
+            before: write.before.map(convert),
+            after: write.after.map(convert),
+        });
+        Ok(PastPage {
+            ensemble: name.clone(),
+            at,
+            zxid,
+            writes: writes.collect(),
+            version: version.map(convert),
+            children: if can_read { children } else { Vec::new() },
+            child_count: if can_read { child_count } else { 0 },
+            writes_since,
+            earlier: find_start(&backups, &chains, earlier).map(|_| earlier),
+            can_export: is_admin,
+            path,
+            read_at: self.clock.now(),
+        })
+    }
+
+    /// Streams a subtree as it was, in the format of an export. Leaves out ephemeral znodes and ZooKeeper's own.
+    pub async fn export_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<Download> {
+        cx.authorize(Verb::Admin, name)?;
+        let root = parse_path(&query.path)?;
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
+        let open = self.opener(&stored)?;
+        let permit = self.acquire_read(cx).await?;
+        self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root })).await?;
+        let subtree = root.clone();
+        let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
+            let _permit = permit;
+            let keeps = |path: &str| is_within(path, subtree.as_str()) && !is_within(path, "/zookeeper");
+            open(&runtime).walk(keeps, |path, znode| match to_record(path, znode)? {
+                Some(record) => target.write_all(record.to_line().as_bytes()),
+                None => Ok(()),
+            })
+        });
+        let ensemble = name.clone();
+        let task =
+            tokio::spawn(async move { work.await.inspect_err(|error| warn!(%ensemble, %error, "could not export from an exact backup")) });
+        // Until something is sent, a failure can still become an error response.
+        let first = match content.try_next().await {
+            Ok(Some(first)) => first,
+            Ok(None) => return Err(Error::new(AppError::NoZnode { path: root }, "could not find the znode in the backup")),
+            Err(error) => return Err(read_error(task.await.ok().and_then(Result::err).unwrap_or(error.into()))),
+        };
+        let name = format!("{}-{}.jsonl", name.name, at.floor_to_second().rfc3339().replace([':', '-'], ""));
+        Ok(Download { name, bytes: None, content: stream::iter([Ok(first)]).chain(content).boxed() })
+    }
+
+    /// Also returns the time that names the point.
+    async fn find_requested_point(&self, name: &EnsembleName, backups: &[ExactBackup], at: &str) -> Result<(StoredPoint, Timestamp)> {
+        if let Some(at) = parse_time("at", at)?.map(Timestamp::from) {
+            return Ok((self.find_point(name, backups, at).await?, at));
+        }
+        let latest = self.find_latest_point(name, backups).await?.ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
+        let at = latest.last.at.filter(|at| *at > latest.backup.cut_at).unwrap_or(latest.backup.at);
+        Ok((self.find_point(name, backups, at).await?, at))
+    }
+
+    /// Fails if the ensemble or the znode's present ACL refuses the caller.
+    async fn check_readable_now(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
+        match self.require_session(cx, name, path).await?.data(path).await {
+            Ok(_) | Err(ReadError::NoNode) => Ok(()),
+            Err(error) => Err(ZnodeAccessError::from(error).into_error(name, path)),
+        }
+    }
+
+    async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
+        let cache = &self.backups.exact;
+        let own = {
+            let mut readers = cache.readers.lock();
+            readers.retain(|_, semaphore| Arc::strong_count(semaphore) > 1);
+            readers.entry(cx.account()).or_insert_with(|| Arc::new(Semaphore::new(1))).clone()
+        };
+        let acquire = async { Some([own.acquire_owned().await.ok()?, cache.reads.clone().acquire_owned().await.ok()?]) };
+        let busy = || Error::new(AppError::RateLimited { wait_s: READ_WAIT_S }, "could not read a backup while others are being read");
+        timeout(Duration::from_secs(READ_WAIT_S.into()), acquire).await.ok().flatten().ok_or_else(busy)
+    }
+}
+
+fn is_within(path: &str, root: &str) -> bool {
+    root == "/" || path.strip_prefix(root).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+fn is_readable_by_anyone(acl: &[Acl]) -> bool {
+    acl.iter().any(|entry| entry.read && entry.scheme == "world" && entry.id == "anyone")
+}
+
+fn to_data(excerpt: &Excerpt) -> PastData {
+    let Some(bytes) = excerpt.bytes else { return PastData::Null };
+    // The excerpt may end within a character.
+    let cuts = if excerpt.start.len() < bytes { 0..4 } else { 0..1 };
+    match cuts.into_iter().find_map(|cut| as_text(excerpt.start.get(..excerpt.start.len().checked_sub(cut)?)?)) {
+        Some(text) => PastData::Text { start: text.to_owned(), bytes: bytes as u64 },
+        None => PastData::Binary { hex: hex::encode(&excerpt.start[..excerpt.start.len().min(MAX_HEX_BYTES)]), bytes: bytes as u64 },
+    }
+}
+
+fn to_record(path: &str, znode: Znode) -> io::Result<Option<Record>> {
+    if let Lifetime::Ephemeral(_) = znode.stat.lifetime {
+        return Ok(None);
+    }
+    let path = ZnodePath::parse(path).map_err(|_| io::Error::other("a path can't be exported"))?;
+    // An import would open a record without an ACL to everyone.
+    let acl = znode.acl.filter(|acl| !acl.is_empty()).ok_or_else(|| io::Error::other("a znode has no ACL"))?.to_vec();
+    let sequence = znode.stat.created_children.try_into().unwrap_or(0);
+    Ok(Some(Record { path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn excerpt_that_ends_within_a_character_is_text() {
+        let excerpt = |start: &[u8], bytes| to_data(&Excerpt { start: start.into(), bytes });
+        assert_eq!(excerpt(&"a订".as_bytes()[..3], Some(9)), PastData::Text { start: "a".into(), bytes: 9 });
+        assert_eq!(excerpt(&[b'a', 0xff], Some(2)), PastData::Binary { hex: "61ff".into(), bytes: 2 });
+        assert_eq!(excerpt(&[], None), PastData::Null);
+    }
+}

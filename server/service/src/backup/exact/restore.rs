@@ -1,0 +1,244 @@
+//! The parts of a restore or a recovery that read backups and volumes. The engine decides when each runs.
+
+use std::time::Duration;
+
+use futures::future::{join_all, try_join_all};
+use menagerie_backup::{Error as FileError, Files, fingerprint_snapshot, last_write};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_datadir::FileName;
+use menagerie_kubernetes::StagedFiles;
+use menagerie_model::{
+    EnsembleName, MyId, Timestamp, Verb, Zxid,
+    action::restore::{LastWrite, VolumeContent},
+    backup::{
+        BackupBlocker,
+        exact::{BackupCause, Contents},
+    },
+    plan::{Intent, restore::BackupFacts},
+};
+use tokio::time::{sleep, timeout};
+
+use super::{
+    blocking,
+    create::Candidate,
+    member::MemberFiles,
+    point::{StoredPoint, read_error},
+};
+use crate::{Services, backup::blocked};
+
+/// Members that can't be asked may have held more elections.
+const EPOCH_MARGIN: u32 = 100;
+/// How long a plan waits for a volume to be read.
+const INSPECTION_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// A member whose files are replaced.
+#[derive(Clone)]
+pub struct RestoreMember {
+    pub myid: MyId,
+    pub files: StagedFiles,
+}
+
+impl RestoreMember {
+    fn own_files(&self) -> MemberFiles {
+        MemberFiles { container: self.files.container.clone(), directories: self.files.directories.clone() }
+    }
+
+    async fn last_write(&self) -> Result<Option<LastWrite>, FileError> {
+        let files = self.own_files();
+        Ok(blocking::run(move |runtime| last_write(&mut files.into_volume(runtime))).await?.map(|(zxid, at)| LastWrite { zxid, at }))
+    }
+}
+
+/// What became of the data that was on the volumes.
+pub struct Saved {
+    /// Whether a backup has its newest write, or there was none. Otherwise the files must stay on the volumes.
+    pub is_complete: bool,
+    pub evidence: String,
+}
+
+impl Services {
+    /// Returns the members that have a pod, in the order of their ordinals.
+    pub fn restore_members(&self, name: &EnsembleName, id: i64) -> Vec<RestoreMember> {
+        let Ok(status) = self.status_of(name) else { return Vec::new() };
+        let members = status.members.iter().filter(|member| status.position(member.myid) <= status.replicas);
+        let members = members.filter_map(|member| {
+            // The start script goes by the template. Some releases report the two directories swapped.
+            let MemberFiles { container, directories } = self.member_files(name, member, None)?;
+            Some(RestoreMember { myid: member.myid, files: StagedFiles { container, directories, id } })
+        });
+        members.collect()
+    }
+
+    /// Describes the backup for a restore of `source` into `target`. The caller must administer both.
+    pub(crate) async fn restore_source(
+        &self,
+        cx: &RequestContext,
+        target: &EnsembleName,
+        source: &EnsembleName,
+        at: Timestamp,
+    ) -> Result<BackupFacts> {
+        cx.authorize(Verb::Admin, source)?;
+        let point = self.find_point(source, &self.visible_exact_backups(&cx.rights(), source).await?, at).await?;
+        Ok(self.describe_point(target, point))
+    }
+
+    /// Describes the most recent backup of an ensemble, and what its volumes hold.
+    pub(crate) async fn recovery_sources(&self, name: &EnsembleName) -> Result<(Option<BackupFacts>, Vec<(MyId, VolumeContent)>)> {
+        let backup = self.find_recovery_point(name, Zxid(u64::MAX)).await?.map(|point| self.describe_point(name, point));
+        Ok((backup, self.inspect_volumes(name).await))
+    }
+
+    async fn inspect_volumes(&self, name: &EnsembleName) -> Vec<(MyId, VolumeContent)> {
+        let members = if self.lacks_exec(name) { Vec::new() } else { self.restore_members(name, 0) };
+        let inspect = async |member: RestoreMember| {
+            let content = match timeout(INSPECTION_TIMEOUT, member.last_write()).await {
+                Ok(Ok(last)) => last.map_or(VolumeContent::Empty, VolumeContent::Data),
+                _ => VolumeContent::Unread,
+            };
+            (member.myid, content)
+        };
+        join_all(members.into_iter().map(inspect)).await
+    }
+
+    fn describe_point(&self, target: &EnsembleName, StoredPoint { name, backup, last, .. }: StoredPoint) -> BackupFacts {
+        let is_own = name == *target && self.is_exact_backup_of_current(target, &backup);
+        BackupFacts { last, bytes: backup.bytes, contents: backup.contents, matches_digest: backup.matches_digest, is_own }
+    }
+
+    /// Returns the later of the newest backup with its logs, and the data that a restore has saved last. Both end before `limit`.
+    async fn find_recovery_point(&self, name: &EnsembleName, limit: Zxid) -> Result<Option<StoredPoint>> {
+        let mut backups = self.current_exact_backups(name).await?;
+        backups.retain(|backup| backup.is_done() && backup.zxid < limit);
+        let saved = backups.iter().find(|backup| backup.cause == BackupCause::Restore).map(|backup| StoredPoint::at_backup(name, backup));
+        Ok(self.find_latest_point(name, &backups).await?.into_iter().chain(saved).max_by_key(|point| point.last.zxid))
+    }
+
+    /// Finds the point of a confirmed operation. `limit` leaves out backups that were made after it.
+    async fn find_planned_point(&self, name: &EnsembleName, intent: &Intent, limit: Zxid) -> Result<StoredPoint> {
+        match intent {
+            Intent::Restore { source, at } => self.find_point(source, &self.store.exact_backups(source).await?, *at).await,
+            _ => self.find_recovery_point(name, limit).await?.ok_or_else(|| blocked(BackupBlocker::NoBackup)),
+        }
+    }
+
+    /// Tests the store, and replays the backup that will be needed. Returns evidence, and what its tree needs.
+    pub async fn verify_restore(&self, name: &EnsembleName, intent: &Intent) -> Result<(String, Contents)> {
+        let (archive, _) = self.exact_store()?;
+        archive.check().await.map_err(|error| Error::internal("could not write to the folder or bucket").with_source(error))?;
+        if let Intent::Recover { .. } = intent {
+            let (backup, volumes) = self.recovery_sources(name).await?;
+            let is_as_recent = |last: &LastWrite| backup.as_ref().is_none_or(|backup| last.zxid >= backup.last.zxid);
+            if backup.is_none() || volumes.iter().any(|(_, content)| matches!(content, VolumeContent::Data(last) if is_as_recent(last))) {
+                return Ok(("–".into(), Contents::default()));
+            }
+        }
+        let point = self.find_planned_point(name, intent, Zxid(u64::MAX)).await?;
+        let open = self.opener(&point)?;
+        let summary = blocking::run(move |runtime| open(&runtime).summarize()).await.map_err(read_error)?;
+        // The plan has warned of a backup that lacked its digest from the start.
+        if summary.matches_digest == Some(false) && point.backup.matches_digest != Some(false) {
+            return Err(Error::internal(format!("the tree at {} lacks the digest that ZooKeeper logged", summary.zxid)));
+        }
+        Ok((format!("zxid {}, {} znodes", summary.zxid, summary.znodes), summary.contents))
+    }
+
+    /// Backs up the held member with the newest write. If its files are damaged, takes the next one.
+    pub async fn save_before_restore(&self, name: &EnsembleName, members: &[RestoreMember]) -> Result<Saved> {
+        let lasts = try_join_all(members.iter().map(RestoreMember::last_write)).await;
+        let lasts = lasts.map_err(|error| Error::internal("could not read a volume").with_source(error))?;
+        let candidate =
+            |(last, member): (Option<LastWrite>, &RestoreMember)| Some(Candidate { files: member.own_files(), last_write: last?.zxid });
+        let mut with_data: Vec<Candidate> = lasts.into_iter().zip(members).filter_map(candidate).collect();
+        with_data.sort_by_key(|candidate| std::cmp::Reverse(candidate.last_write));
+        let Some(newest) = with_data.first().map(|candidate| candidate.last_write) else {
+            return Ok(Saved { is_complete: true, evidence: "–".into() });
+        };
+        let started = loop {
+            match self.begin_exact_backup(name, BackupCause::Restore, None).await? {
+                Some(started) => break started,
+                // Another one has this second.
+                None => sleep(Duration::from_secs(1)).await,
+            }
+        };
+        match self.complete_exact_backup(name, started, Ok(with_data)).await {
+            Ok(backup) => {
+                let evidence = format!("{}: {}, zxid {} of {newest}", backup.at.format_utc(), backup.member, backup.zxid);
+                Ok(Saved { is_complete: backup.zxid >= newest && backup.matches_digest != Some(false), evidence })
+            }
+            Err(failure) if failure.is_in_data => Ok(Saved { is_complete: false, evidence: failure.reason }),
+            Err(failure) => Err(Error::internal("could not save the present data").with_source(failure.reason)),
+        }
+    }
+
+    /// Puts the files on every held member's volume. Returns their last zxid, which is in an epoch of its own.
+    pub async fn stage_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], voters: &[MyId]) -> Result<Zxid> {
+        let failed = |error: FileError| Error::internal("could not put the files on the volumes").with_source(error);
+        let point = self.find_planned_point(name, intent, Zxid(u64::MAX)).await?;
+        try_join_all(members.iter().map(|member| member.files.discard())).await.map_err(|error| failed(error.into()))?;
+        let accepted =
+            try_join_all(members.iter().map(|member| member.files.accepted_epoch())).await.map_err(|error| failed(error.into()))?;
+        let seen_epoch = accepted.into_iter().chain(self.known_epochs(name).await?).max().unwrap_or(0);
+        let open = self.opener(&point)?;
+        let targets = members.to_vec();
+        let now = self.clock.now();
+        let unpacked = blocking::run(move |runtime| {
+            let mut point = open(&runtime);
+            let tree = point.close_sessions(|epoch| epoch.max(seen_epoch).saturating_add(EPOCH_MARGIN), now)?;
+            let unpacked = point.unpack(|kind, file, bytes| {
+                let is_log = matches!(kind, FileName::Log(_));
+                runtime.wait(try_join_all(targets.iter().map(|member| member.files.append(file, is_log, &bytes)))).map(drop)
+            })?;
+            Ok((unpacked, tree.snapshot_bytes))
+        });
+        let (unpacked, snapshot_bytes) = unpacked.await.map_err(failed)?;
+        try_join_all(members.iter().map(|member| member.files.check_space(snapshot_bytes))).await.map_err(|error| failed(error.into()))?;
+        let are_voters: Vec<bool> = members.iter().map(|member| voters.contains(&member.myid)).collect();
+        // A server adopts the list with the highest version, which is a zxid.
+        let version = u64::from(unpacked.zxid.epoch()) << 32;
+        let completed = try_join_all(members.iter().map(|member| member.files.complete(&unpacked.checksums, version, &are_voters))).await;
+        completed.map(|_| unpacked.zxid).map_err(|error| failed(error.into()))
+    }
+
+    async fn known_epochs(&self, name: &EnsembleName) -> Result<Vec<u32>> {
+        let status = self.status_of(name)?;
+        let polled = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.zxid));
+        let backups = self.current_exact_backups(name).await?.into_iter().map(|backup| backup.zxid);
+        let chains = self.store.log_chains(name).await?.into_iter().filter(|chain| chain.ensemble_uid == status.uid);
+        Ok(polled.chain(backups).chain(chains.map(|chain| chain.last_zxid)).map(Zxid::epoch).collect())
+    }
+
+    /// Compares the backup with the snapshot that the first leader wrote from its memory, before it served. Returns evidence.
+    ///
+    /// That needs no credential, and holds however soon clients have written. No staged snapshot has the zxid `staged` in its name.
+    pub async fn compare_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], staged: Zxid) -> Result<String> {
+        let failed = |error: FileError| Error::internal("could not read the restored tree").with_source(error);
+        let mut written = None;
+        for member in members {
+            let Ok(listed) = member.own_files().list().await else { continue };
+            written =
+                Files::from(listed).snapshots.into_iter().find(|(zxid, _)| *zxid == staged).map(|(_, file)| (member.own_files(), file));
+            if written.is_some() {
+                break;
+            }
+        }
+        let (member, file) = written.ok_or_else(|| Error::internal(format!("no member has written a snapshot of zxid {staged}")))?;
+        let pod = member.container.pod.clone();
+        let actual = blocking::run(move |runtime| fingerprint_snapshot(&mut member.into_volume(runtime), &file)).await.map_err(failed)?;
+        let open = self.opener(&self.find_planned_point(name, intent, Zxid(u64::from(staged.epoch()) << 32)).await?)?;
+        let now = self.clock.now();
+        let expected = blocking::run(move |runtime| {
+            let mut point = open(&runtime);
+            point.close_sessions(|_| staged.epoch(), now)?;
+            point.summarize()
+        });
+        let expected = expected.await.map_err(read_error)?;
+        if actual == (expected.znodes, expected.fingerprint) && expected.zxid == staged {
+            Ok(format!("{pod}: {} znodes", expected.znodes))
+        } else {
+            Err(Error::internal(format!("the tree of {pod} differs from the backup: it has {} of {} znodes", actual.0, expected.znodes)))
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! Ships the transactions that follow an exact backup, one segment at a time.
+//!
+//! A chain ends only if every voter's logs prove that it can't be continued. A new backup then begins the next one.
+
+use std::time::Duration;
+
+use menagerie_backup::{Error as FileError, LogPosition, Manifest, write_segment};
+use menagerie_core::error::Result;
+use menagerie_model::{Timestamp, Zxid};
+use menagerie_store::{LogChain, LogSegment};
+use tokio::time::timeout;
+use tracing::warn;
+
+use super::{
+    blocking::{self, Size, WriteFailure},
+    member::MemberFiles,
+    segment_key,
+};
+use crate::Services;
+
+/// Why a chain wasn't extended.
+struct Stall {
+    reason: String,
+    is_final: bool,
+}
+
+impl Stall {
+    fn passing(reason: impl ToString) -> Self {
+        Self { reason: reason.to_string(), is_final: false }
+    }
+}
+
+impl Services {
+    /// Claims a chain whose next segment is due, other than those in `busy`.
+    pub async fn claim_due_logs(&self, busy: &[i64]) -> Result<Option<LogChain>> {
+        let now = self.clock.now();
+        Ok(self.store.claim_log_chain(now, now.plus_ms(-1000 * i64::from(self.config.backup.exact.ship_every_s)), busy).await?)
+    }
+
+    pub async fn ship_logs(&self, chain: &LogChain) -> Result<()> {
+        let name = &chain.ensemble;
+        // A replica that hasn't listed the cluster yet would take the ensemble for deleted.
+        if !self.state.is_listed(&name.cluster) {
+            return Ok(());
+        }
+        if !self.ships_logs(name) || self.state.observed(name).is_some_and(|observed| observed.uid != chain.ensemble_uid) {
+            return Ok(self.store.close_log_chain(&chain.ensemble_uid).await?);
+        }
+        let limit = Duration::from_secs(u64::from(self.config.backup.max_minutes) * 60);
+        let result = timeout(limit, self.ship_from_any_member(chain)).await;
+        if let Err(stall) = result.unwrap_or_else(|_| Err(Stall::passing("it took too long (backup.max_minutes)"))) {
+            if chain.error.is_none() || stall.is_final {
+                warn!(ensemble = %name, error = stall.reason, is_final = stall.is_final, "could not ship transaction logs");
+            }
+            self.store.fail_log_chain(chain, &stall.reason, stall.is_final).await?;
+        }
+        Ok(())
+    }
+
+    async fn ship_from_any_member(&self, chain: &LogChain) -> Result<(), Stall> {
+        let name = &chain.ensemble;
+        if self.status_of(name).is_err() {
+            // A StatefulSet is briefly missing while Menagerie recreates it.
+            return Err(Stall { reason: "the ensemble is gone".into(), is_final: self.running_operation(name).is_none() });
+        }
+        let mut members = self.serving_files(name).map_err(Stall::passing)?;
+        // The last member saves reading a log from its start.
+        members.sort_by_key(|member| member.container.pod != chain.last_member);
+        let mut reasons = Vec::new();
+        let mut is_final = self.status_of(name).is_ok_and(|status| status.leader.is_some());
+        let shipped_at = self.clock.now().floor_to_second();
+        for member in &members {
+            match self.ship_from(member, chain, shipped_at).await {
+                Ok(()) => return Ok(()),
+                Err(WriteFailure::Store(error)) => {
+                    // It would only get larger.
+                    let is_final = error.kind() == std::io::ErrorKind::FileTooLarge;
+                    return Err(Stall { reason: format!("could not store a segment: {error}"), is_final });
+                }
+                Err(WriteFailure::Source(error)) => {
+                    is_final &= error.is_in_data();
+                    reasons.push(format!("{}: {error}", member.container.pod));
+                }
+            }
+        }
+        Err(Stall { reason: reasons.join("; "), is_final })
+    }
+
+    async fn ship_from(&self, member: &MemberFiles, chain: &LogChain, shipped_at: Timestamp) -> Result<(), WriteFailure> {
+        let pod = member.container.pod.clone();
+        let asked_at = self.clock.now();
+        let (committed, _) = self.committed_zxid(&chain.ensemble, &pod).await.map_err(|error| WriteFailure::Source(error.into()))?;
+        let mut extended = LogChain { covered_until: asked_at, ..chain.clone() };
+        let is_idle = committed == chain.last_zxid;
+        if committed < chain.last_zxid {
+            return Err(WriteFailure::Source(FileError::EndsEarly { reached: committed, needed: chain.last_zxid }));
+        }
+        let segment = if is_idle { None } else { self.store_segment(member, committed, shipped_at, &mut extended).await? };
+        let failed = |error: menagerie_store::Error| WriteFailure::Store(std::io::Error::other(error));
+        let is_extended = self.store.extend_log_chain(&extended, chain.last_zxid, segment).await.map_err(failed)?;
+        // Another replica was faster, or the chain was closed. Retention would never find a file without a row.
+        if let Some((segment, archive)) = segment.filter(|_| !is_extended).zip(self.archive.as_ref()) {
+            archive.remove(&segment_key(&chain.ensemble, shipped_at, segment.is_encrypted)).await.map_err(WriteFailure::Store)?;
+        }
+        Ok(())
+    }
+
+    /// Moves the end of `chain`. Returns `None` if there was an election, but no write.
+    async fn store_segment(
+        &self,
+        member: &MemberFiles,
+        committed: Zxid,
+        shipped_at: Timestamp,
+        chain: &mut LogChain,
+    ) -> Result<Option<LogSegment>, WriteFailure> {
+        let (archive, keys) = self.exact_store().map_err(|error| WriteFailure::Store(std::io::Error::other(error.chain())))?;
+        let is_encrypted = !keys.is_empty();
+        let key = segment_key(&chain.ensemble, shipped_at, is_encrypted);
+        let pod = member.container.pod.clone();
+        let record = chain.last_record.clone().filter(|_| pod == chain.last_member);
+        let from = LogPosition { zxid: chain.last_zxid, at: chain.last_at, record };
+        let manifest = Manifest::new(chain.ensemble.to_string(), chain.ensemble_uid.clone(), pod.clone(), shipped_at);
+        let member = member.clone();
+        let copied = blocking::put(&*archive, &key, Size::up_to(self.config.backup.max_mib), move |runtime, target| {
+            write_segment(&mut member.into_volume(runtime), from, committed, (manifest, &keys), target)
+        });
+        let copied = copied.await?;
+        chain.last_zxid = copied.last.zxid;
+        chain.last_at = copied.last.at;
+        chain.last_member = pod;
+        chain.last_record = copied.last.record;
+        match copied.first_at {
+            Some(first_at) => Ok(Some(LogSegment { last_zxid: chain.last_zxid, shipped_at, is_encrypted, first_at })),
+            None => archive.remove(&key).await.map(|()| None).map_err(WriteFailure::Store),
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! The forms and the planning inputs of a restore and of a recovery.
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, OperationId, Timestamp,
+    access::Scope,
+    action::{
+        ActionKind,
+        restore::{RestorePage, RestorePointForm},
+        setting::{SettingValues, SettingsObject},
+    },
+    backup::exact::ExactBackups,
+    error::AppError,
+    plan::{
+        Intent, Plan,
+        restore::{self, RestoreInputs},
+    },
+    request::Submitted,
+};
+
+use super::inputs::ignore_refusal;
+use crate::{
+    Services,
+    time_param::{bad_parameter, parse_time},
+};
+
+const ACTION: ActionKind = ActionKind::Restore;
+
+impl Services {
+    /// Loads the form with the times that can be restored. For a review, adds its error or its plan.
+    pub async fn get_restore(&self, cx: &RequestContext, name: &EnsembleName, form: RestorePointForm) -> Result<RestorePage> {
+        cx.authorize(ACTION.descriptor().verb, name)?;
+        let (status, observed) = self.ensemble_state(name)?;
+        let missing = self.missing_permissions(name, ACTION, status.driver);
+        let running = self.running_operation(name);
+        let blocker = restore::blocker(&self.plan_context(&status, &observed, running.as_ref(), &missing), self.archive.is_some());
+        let mut error = None;
+        let mut plan = None;
+        if !form.review.is_empty() {
+            match self.plan_restore(cx, name, &form).await {
+                Ok(planned) => plan = Some(planned),
+                Err(failure) if matches!(failure.kind, AppError::BadParameter { .. } | AppError::BackupBlocked { .. }) => {
+                    error = Some(failure.kind)
+                }
+                Err(failure) => return Err(failure),
+            }
+        }
+        let ExactBackups { backups, ranges, .. } = match parse_source(name, &form.source) {
+            Ok(source) if plan.is_none() => self.get_exact_backups(cx, &source).await?,
+            _ => ExactBackups::default(),
+        };
+        let backups = backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
+        let blocked_by = blocker.filter(|_| plan.is_none());
+        Ok(RestorePage { name: name.clone(), form, backups, ranges, error, blocked_by, plan, now: self.clock.now() })
+    }
+
+    /// Plans the restore, or fails with the form's error.
+    pub async fn plan_restore(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Plan> {
+        self.plan(cx, name, &parse_form(cx, name, form)?).await
+    }
+
+    /// Requests the restore that was reviewed with this fingerprint. A form also passes the name that the user has typed.
+    pub async fn request_restore(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RestorePointForm,
+        typed_name: Option<&str>,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<Submitted<OperationId>> {
+        match parse_form(cx, name, form) {
+            Ok(intent) => self.request_with_confirmation(cx, name, intent, typed_name.unwrap_or(&name.name), reason, fingerprint).await,
+            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+        }
+    }
+
+    pub(super) async fn restore_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<RestoreInputs> {
+        let (status, observed) = self.ensemble_state(name)?;
+        let mut inputs = RestoreInputs::default();
+        if !restore::is_supported(&status) || self.archive.is_none() {
+            return Ok(inputs);
+        }
+        if let Intent::Restore { source, at } = intent {
+            inputs.backup = Some(self.restore_source(cx, name, source, *at).await?);
+            inputs.settings = self.own_settings(name).await?;
+        } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
+            (inputs.backup, inputs.volumes) = self.recovery_sources(name).await?;
+        }
+        for member in &status.members {
+            inputs.resources.push((member.myid, self.member_resources(name, member.myid).await?));
+        }
+        Ok(inputs)
+    }
+
+    /// Reads the settings that the members of one of Menagerie's own ensembles start with.
+    pub async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
+        let Some(object) = SettingsObject::for_ensemble(&*self.status_of(name)?, &self.stateful_set(name)) else {
+            return Ok(SettingValues::new());
+        };
+        let settings = self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
+        Ok(ignore_refusal(name, settings)?.flatten().unwrap_or_default())
+    }
+}
+
+fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
+    cx.authorize(ACTION.descriptor().verb, name)?;
+    let at = parse_time("time", &form.time)?.ok_or_else(|| bad_parameter("time", "Give a backup's time, or one that the logs cover."))?;
+    Ok(Intent::Restore { source: parse_source(name, &form.source)?, at: Timestamp::from(at) })
+}
+
+fn parse_source(name: &EnsembleName, source: &str) -> Result<EnsembleName> {
+    match source.trim() {
+        "" => Ok(name.clone()),
+        source => match source.parse() {
+            Ok(Scope::Ensemble(source)) => Ok(source),
+            _ => Err(bad_parameter("source", "Expected cluster/namespace/name.")),
+        },
+    }
+}
