@@ -26,6 +26,7 @@ mod recreate;
 mod repair;
 mod replace;
 mod restart;
+mod restore;
 mod rollback;
 mod rollout;
 mod run;

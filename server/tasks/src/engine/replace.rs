@@ -69,7 +69,7 @@ fn pod_uid(snapshot: &Snapshot, myid: MyId) -> Option<String> {
     snapshot.member(myid).and_then(|member| member.facts.as_deref()).map(|facts| facts.uid.clone())
 }
 
-async fn claim_exists(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
+pub(super) async fn claim_exists(run: &mut Run<'_>, lost: &LostMember) -> Result<bool, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     for claim in lost.claims() {
@@ -92,7 +92,7 @@ pub(super) async fn ensure_formed(run: &mut Run<'_>) -> Result<(), Halt> {
     run.with_retry(|| cluster.mark_formed(&name, &snapshot.status.uid)).await
 }
 
-async fn delete_old_objects(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
+pub(super) async fn delete_old_objects(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     for claim in lost.claims() {
@@ -105,7 +105,7 @@ async fn delete_old_objects(run: &mut Run<'_>, lost: &LostMember) -> Result<(), 
 }
 
 /// Waits until the planned claims and pod are gone. The new pod can't be created while the old claim exists.
-async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
+pub(super) async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     loop {
         let has_claim = claim_exists(run, lost).await?;
         let has_pod = run.snapshot().await?.is_none_or(|snapshot| lost.uid.is_some() && pod_uid(&snapshot, lost.myid) == lost.uid);

@@ -6,7 +6,7 @@ use menagerie_core::clock::Clock;
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
-    action::adoption::AdoptionStep,
+    action::{adoption::AdoptionStep, restore::RestoreStep},
     operation::{Condition, ControlRequest, FailureReason, StepState},
     plan::{Plan, Step},
 };
@@ -22,7 +22,7 @@ use super::{
     halt::Halt,
     operator_scale, pods,
     recreate::{self, Change},
-    repair, replace, restart, rollback, rollout, scale, security, settings, stop, trigger, upgrade, votes,
+    repair, replace, restart, restore, rollback, rollout, scale, security, settings, stop, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
@@ -92,6 +92,7 @@ impl<'a> Run<'a> {
     /// Runs the remaining steps and records the outcome.
     pub async fn finish(&mut self) -> Halt {
         let halt = self.run_steps().await;
+        let halt = Box::pin(restore::release_members(self, halt)).await;
         if !matches!(halt, Halt::ShuttingDown | Halt::LeaseLost) {
             cluster_lease::release(self).await;
         }
@@ -133,8 +134,10 @@ impl<'a> Run<'a> {
     async fn handle_control_request(&mut self) -> Result<(), Halt> {
         let request = self.save().await?;
         let can_stop = !self.must_finish_step() && (self.step_index == 0 || self.plan.can_pause_after(self.step_index - 1));
+        let record = &self.progress.steps[self.step_index];
+        let may_be_held = matches!(record.step, Step::Restore(RestoreStep::Hold { .. })) && record.started_at.is_some();
         match request {
-            Some(ControlRequest::Pause) if can_stop => Err(Halt::Paused),
+            Some(ControlRequest::Pause) if can_stop && !may_be_held => Err(Halt::Paused),
             Some(ControlRequest::Abort) if can_stop => Err(Halt::Aborted),
             _ => Ok(()),
         }
@@ -158,7 +161,9 @@ impl<'a> Run<'a> {
                 | Step::AwaitSettings { .. }
                 | Step::Watch { .. }
         );
-        let can_abort = only_waits && record.state == StepState::Running && self.plan.can_pause_after(self.step_index);
+        // Until a restore has switched, its members can go back to their earlier data.
+        let can_undo = matches!(&record.step, Step::Restore(step) if *step != RestoreStep::Switch);
+        let can_abort = record.state == StepState::Running && (can_undo || only_waits && self.plan.can_pause_after(self.step_index));
         if can_abort && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
             self.abort_checked_at = Instant::now();
             if self.save().await? == Some(ControlRequest::Abort) {
@@ -219,6 +224,7 @@ impl<'a> Run<'a> {
             }
             Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
             Step::Security(step) => Box::pin(security::run_step(self, &step)).await,
+            Step::Restore(step) => Box::pin(restore::run_step(self, &step)).await,
             Step::AwaitDeployment { version, replicas } => deployment::await_deployment(self, &version, replicas).await,
             Step::AwaitSettings { before, replicas } => Box::pin(deployment::await_settings(self, &before, replicas)).await,
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
