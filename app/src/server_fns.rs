@@ -17,6 +17,7 @@ use menagerie_model::{
         expand_volumes::{ExpandForm, ExpandPage},
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
+        restore::{RecoverQuery, RestorePage, RestorePointForm},
         security::{SecurityForm, SecurityPage},
         setting::ConfigureForm,
     },
@@ -25,7 +26,10 @@ use menagerie_model::{
         page::{AlertsPage, ReceiversPage, RulesPage},
     },
     audit::{AuditPage, AuditQuery},
-    backup::page::BackupsPage,
+    backup::{
+        page::BackupsPage,
+        past::{PastPage, PastQuery},
+    },
     bulk::BulkProgress,
     bulk_page::BulkPage,
     cluster_connection::ConnectionsPage,
@@ -182,6 +186,10 @@ reads! {
     "plan_simple_action" => fn plan_simple_action(name: EnsembleName, action: ActionKind) -> Result<Plan, AppError>;
     /// Plans replacing a lost member.
     "plan_replace" => fn plan_replace(name: EnsembleName, myid: MyId) -> Result<Plan, AppError>;
+    /// Loads the form of a restore from an exact backup, with its plan on review.
+    "get_restore" => fn get_restore(name: EnsembleName, form: RestorePointForm) -> Result<RestorePage, AppError>;
+    /// Plans the recovery from a lost quorum.
+    "plan_recover" => fn plan_recover(name: EnsembleName, query: RecoverQuery) -> Result<Plan, AppError>;
     /// Loads the form that expands volumes, with its plan on review.
     "get_expand_volumes" => fn get_expand_volumes(name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError>;
     /// Loads the page for TLS and SASL, with its plan on review.
@@ -228,4 +236,6 @@ reads! {
     "get_znode_usage" => fn get_znode_usage(name: EnsembleName, path: String) -> Result<UsagePage, AppError>;
     /// Lists an ensemble's backups and restores.
     "get_backups" => fn get_backups(name: EnsembleName) -> Result<BackupsPage, AppError>;
+    /// Reads a znode and its history from an exact backup.
+    "get_past_znode" => fn get_past_znode(name: EnsembleName, query: PastQuery) -> Result<PastPage, AppError>;
 }

@@ -1,9 +1,16 @@
 //! URLs for an ensemble's backups.
 
-use menagerie_model::{EnsembleName, Timestamp, backup::schedule::ScheduleForm};
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    action::{
+        ActionKind,
+        restore::{RecoverQuery, RestorePointForm},
+    },
+    backup::{past::PastQuery, schedule::ScheduleForm},
+};
 use serde::{Deserialize, Serialize};
 
-use super::{Href, ensemble_path, query};
+use super::{Href, action_path, ensemble_path, query};
 
 /// Links to the backups page. Posting to it starts a backup.
 pub fn backups(name: &EnsembleName) -> Href {
@@ -48,4 +55,47 @@ pub fn backup_schedule(name: &EnsembleName) -> Href {
 /// Links to the backups page, with the schedule form filled in.
 pub fn backups_with(name: &EnsembleName, form: &ScheduleForm) -> Href {
     Href(ensemble_path(name, "/backups") + &query::suffix(form))
+}
+
+/// Returns the form target that starts an exact backup.
+pub fn back_up_exactly(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/exact"))
+}
+
+/// Links to the download of an exact backup.
+pub fn exact_backup(name: &EnsembleName, at: Timestamp) -> Href {
+    Href(format!("/api/v1{}?at={}", ensemble_path(name, "/exact-backup"), at.rfc3339()))
+}
+
+/// The URL parameter that opens the choice of ensembles to restore an exact backup into.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RestoreTargetsQuery {
+    /// The time to restore.
+    pub point: String,
+}
+
+/// Links to the backups page, with that choice.
+pub fn restore_targets(name: &EnsembleName, at: Timestamp) -> Href {
+    Href(ensemble_path(name, "/backups") + &query::suffix(&RestoreTargetsQuery { point: at.rfc3339() }))
+}
+
+/// Links to the form of a restore from an exact backup, or to its plan.
+pub fn restore(name: &EnsembleName, form: &RestorePointForm) -> Href {
+    Href(action_path(name, ActionKind::Restore) + &query::suffix(form))
+}
+
+/// Links to the plan of a recovery.
+pub fn recover(name: &EnsembleName, lost: &RecoverQuery) -> Href {
+    Href(action_path(name, ActionKind::Recover) + &query::suffix(lost))
+}
+
+/// Links to a znode as it was.
+pub fn past_znode(name: &EnsembleName, past: &PastQuery) -> Href {
+    Href(ensemble_path(name, "/backups/znode") + &query::suffix(past))
+}
+
+/// Links to the download of a subtree as it was.
+pub fn past_export(name: &EnsembleName, past: &PastQuery) -> Href {
+    Href(format!("/api/v1{}{}", ensemble_path(name, "/exact-backup/export"), query::suffix(past)))
 }

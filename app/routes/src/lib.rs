@@ -33,7 +33,10 @@ pub use alerts::{
     acknowledge, alert_rules, alerts, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, receiver_form, receivers,
     remove_host, remove_receiver, remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
-pub use backups::{RestoreQuery, backup, backup_schedule, backups, backups_with, restore_backup, restore_form, take_snapshot};
+pub use backups::{
+    RestoreQuery, RestoreTargetsQuery, back_up_exactly, backup, backup_schedule, backups, backups_with, exact_backup, past_export,
+    past_znode, recover, restore, restore_backup, restore_form, restore_targets, take_snapshot,
+};
 pub use base::{base, set_base, split_base, strip_base};
 pub use clusters::{cluster_manifest, clusters, remove_cluster};
 pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations};

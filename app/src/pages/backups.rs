@@ -1,5 +1,6 @@
 //! An ensemble's backups and restores. The page polls while one is running.
 
+mod exact;
 mod lists;
 mod restore;
 mod schedule;
@@ -10,9 +11,10 @@ use leptos::prelude::*;
 use menagerie_i18n::{number::thousands, time::Span};
 use menagerie_model::backup::{BackupState, page::BackupsPage, schedule::ScheduleSettings};
 use menagerie_routes as routes;
-use menagerie_routes::RestoreQuery;
+use menagerie_routes::{RestoreQuery, RestoreTargetsQuery};
 
 use self::{
+    exact::{exact_panels, targets_panel},
     lists::{BackupList, Restores},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
@@ -46,18 +48,30 @@ pub fn Backups() -> impl IntoView {
         }
     });
     let refetch = Callback::new(move |()| page.refetch());
+    let chosen = use_query::<RestoreTargetsQuery>();
+    Effect::new(move |_| {
+        if !chosen.get().point.is_empty() {
+            focus_page();
+        }
+    });
     view! {
         <PageTitle text=text.title/>
         <div class="view backups-page">
             <h2 class="page-title">{text.title}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|page: &BackupsPage| Some(page.read_at) view=move |page| view! { <Body page refetch query target/> }/>
+            <Loaded resource=page now=|page: &BackupsPage| Some(page.read_at) view=move |page| view! { <Body page refetch query chosen target/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(page: BackupsPage, refetch: Callback<()>, query: Memo<RestoreQuery>, target: RwSignal<String>) -> impl IntoView {
+fn Body(
+    page: BackupsPage,
+    refetch: Callback<()>,
+    query: Memo<RestoreQuery>,
+    chosen: Memo<RestoreTargetsQuery>,
+    target: RwSignal<String>,
+) -> impl IntoView {
     let text = &messages().backups;
     let is_busy = page.is_busy();
     Effect::new(move |_| {
@@ -67,6 +81,10 @@ fn Body(page: BackupsPage, refetch: Callback<()>, query: Memo<RestoreQuery>, tar
     });
     let back_up = (page.can_manage && page.schedule.is_some() && !is_busy).then(|| {
         view! { <form method="post" action=routes::backups(&page.ensemble).to_string()><button class="btn primary">{text.back_up}</button></form> }
+    });
+    let back_up_exactly = (page.can_manage && page.exact.is_on && !is_busy).then(|| {
+        let action = routes::back_up_exactly(&page.ensemble).to_string();
+        view! { <form method="post" action=action><button class="btn">{messages().exact_backups.back_up}</button></form> }
     });
     let snapshot = (page.can_manage && page.has_snapshots).then(|| {
         view! { <form method="post" action=routes::take_snapshot(&page.ensemble).to_string() data-download=""><button class="btn">{text.snapshot}</button></form> }
@@ -90,15 +108,21 @@ fn Body(page: BackupsPage, refetch: Callback<()>, query: Memo<RestoreQuery>, tar
             (page.can_manage && !at.is_empty()).then(|| restore_panel(&page, &at, target))
         })
     };
+    let targets = {
+        let page = page.clone();
+        reactive(move || Some(chosen.get().point).filter(|time| page.can_manage && !time.is_empty()).map(|time| targets_panel(&page, time)))
+    };
+    // Without a store, the list of portable backups says how to get one.
+    let exact = (page.schedule.is_some() || !page.exact.backups.is_empty()).then(|| exact_panels(&page));
     let emptied = emptied_note(&page);
     let summary = totals(&page);
     view! {
         {recreated}
         {emptied}
         {summary}
-        <div class="row">{back_up}{refresh}{snapshot}{schedule}</div>
+        <div class="row">{back_up}{back_up_exactly}{refresh}{snapshot}{schedule}</div>
         <div class="both">
-            <div class="stack">{restore_form}<Restores page=page.clone()/><BackupList page/></div>
+            <div class="stack">{restore_form}{targets}<Restores page=page.clone()/>{exact}<BackupList page/></div>
             {schedule_form}
         </div>
     }

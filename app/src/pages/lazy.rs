@@ -52,11 +52,13 @@ lazy_pages! {
     login { login::Login }
     ensemble { ensemble::Ensemble ensemble::EnsembleFrame }
     znodes { znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
-    data { backups::Backups clients::Clients logs::Logs manifest::Manifest timeline::Timeline znode_usage::ZnodeUsage }
+    data {
+        backups::Backups clients::Clients logs::Logs manifest::Manifest past_znode::PastZnode timeline::Timeline znode_usage::ZnodeUsage
+    }
     alerts { alert_rules::AlertRules alerts::Alerts alerts::EnsembleAlerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
     change {
         configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
-        expand_volumes::ExpandVolumes security::Security
+        expand_volumes::ExpandVolumes recover::Recover restore::Restore security::Security
         bulk::Bulk request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
         operation::Operation operations::EnsembleOperations operations::Operations
     }

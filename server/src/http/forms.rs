@@ -28,6 +28,7 @@ use menagerie_model::{
         create::CreateForm,
         expand_volumes::{ExpandForm, VolumePurpose},
         pod_template::PodForm,
+        restore::{RecoverQuery, RestorePointForm},
         security::SecurityForm,
         setting::ConfigureForm,
     },
@@ -45,7 +46,7 @@ use serde::Deserialize;
 use self::submit::{WithSubmit, submit_context};
 pub use self::znodes::RejectedForm;
 pub(crate) use self::{
-    backups::{back_up, restore_backup, save_backup_schedule, take_snapshot},
+    backups::{back_up, back_up_exactly, restore_backup, save_backup_schedule, take_snapshot},
     notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
     objects::object,
     znode_import::import_znodes,
@@ -149,6 +150,43 @@ pub(crate) async fn expand_volumes(
     let change =
         async |cx: RequestContext| services.request_expand_volumes(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::expand_volumes(&name, &input).with_problem(kind, &form.reason)).await
+}
+
+/// The confirmation form for a restore or a recovery, with the choices that led to its plan.
+#[derive(Deserialize)]
+pub struct ConfirmRestore<T> {
+    #[serde(flatten)]
+    input: T,
+    #[serde(flatten)]
+    form: ConfirmForm,
+}
+
+/// Confirms a restore from an exact backup. The user must type the ensemble's name.
+pub(crate) async fn restore(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): EnsemblePath,
+    WithSubmit(ConfirmRestore { input, form }, submit): WithSubmit<ConfirmRestore<RestorePointForm>>,
+) -> Response {
+    let input = RestorePointForm { review: "yes".into(), ..input };
+    let change = async |cx: RequestContext| {
+        services.request_restore(&cx, &name, &input, Some(&form.typed), &form.reason, Some(&form.fingerprint)).await
+    };
+    submit_change(&cx, &submit, change, |kind| routes::restore(&name, &input).with_problem(kind, &form.reason)).await
+}
+
+/// Confirms a recovery. The user must type the ensemble's name.
+pub(crate) async fn recover(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): EnsemblePath,
+    WithSubmit(ConfirmRestore { input, form }, submit): WithSubmit<ConfirmRestore<RecoverQuery>>,
+) -> Response {
+    let intent = Intent::Recover { lost: input.members() };
+    let change = async |cx: RequestContext| {
+        services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+    };
+    submit_change(&cx, &submit, change, |kind| routes::recover(&name, &input).with_problem(kind, &form.reason)).await
 }
 
 /// The confirmation form for a change to TLS or SASL.

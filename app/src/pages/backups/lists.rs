@@ -101,7 +101,7 @@ fn restored_percent(page: &BackupsPage, restore: &Restore) -> Option<u64> {
     ((written + compared) * 50).checked_div(total)
 }
 
-fn progress_bar(state: &BackupState, percent: Option<u64>) -> Option<AnyView> {
+pub fn progress_bar(state: &BackupState, percent: Option<u64>) -> Option<AnyView> {
     let label = (messages().backups.state)(state);
     let value = percent.map(|percent| percent.to_string());
     (*state == BackupState::Running).then(|| view! { <progress max="100" value=value aria-label=label></progress> }.into_any())
@@ -121,7 +121,7 @@ fn gap_notes(restore: &Restore) -> AnyView {
     view! { {sentences}{counters_behind(&gaps.parents_behind, gaps.counters_behind)}{ledgers} }.into_any()
 }
 
-fn state_badge(state: &BackupState, is_complete: bool) -> AnyView {
+pub fn state_badge(state: &BackupState, is_complete: bool) -> AnyView {
     let shape = match state {
         BackupState::Running => Shape::Busy,
         BackupState::Done if is_complete => Shape::Ok,

@@ -30,6 +30,15 @@ pub(crate) async fn back_up(
     redirect(services.back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
+/// Starts an exact backup.
+pub(crate) async fn back_up_exactly(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+) -> Response {
+    redirect(services.back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+}
+
 /// Starts or requests a restore.
 pub(crate) async fn restore_backup(
     State(services): State<Arc<Services>>,

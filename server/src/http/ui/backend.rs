@@ -18,6 +18,7 @@ use menagerie_model::{
         expand_volumes::{ExpandForm, ExpandPage},
         forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
         pod_template::PodForm,
+        restore::{RecoverQuery, RestorePage, RestorePointForm},
         security::{SecurityForm, SecurityPage},
         setting::ConfigureForm,
     },
@@ -26,7 +27,10 @@ use menagerie_model::{
         page::{AlertsPage, ReceiversPage, RulesPage},
     },
     audit::{AuditPage, AuditQuery},
-    backup::page::BackupsPage,
+    backup::{
+        page::BackupsPage,
+        past::{PastPage, PastQuery},
+    },
     bulk::BulkProgress,
     bulk_page::{BulkPage, BulkQuery},
     cluster_connection::ConnectionsPage,
@@ -198,6 +202,10 @@ impl Backend for UserBackend {
     async fn get_timeline(&self, name: EnsembleName, query: TimelineQuery) -> Result<TimelinePage, AppError> {
         self.map_error(self.services.get_timeline_page(&self.cx, &name, &query).await)
     }
+    async fn get_past_znode(&self, name: EnsembleName, query: PastQuery) -> Result<PastPage, AppError> {
+        self.map_error(self.services.get_past_znode(&self.cx, &name, &query).await)
+    }
+
     async fn get_backups(&self, name: EnsembleName) -> Result<BackupsPage, AppError> {
         self.map_error(self.services.get_backups_page(&self.cx, &name).await)
     }
@@ -294,6 +302,14 @@ impl Backend for UserBackend {
 
     async fn get_security(&self, name: EnsembleName, form: SecurityForm) -> Result<SecurityPage, AppError> {
         self.map_error(self.services.get_security(&self.cx, &name, form).await)
+    }
+
+    async fn get_restore(&self, name: EnsembleName, form: RestorePointForm) -> Result<RestorePage, AppError> {
+        self.map_error(self.services.get_restore(&self.cx, &name, form).await)
+    }
+
+    async fn plan_recover(&self, name: EnsembleName, query: RecoverQuery) -> Result<Plan, AppError> {
+        self.map_error(self.services.plan(&self.cx, &name, &Intent::Recover { lost: query.members() }).await)
     }
 
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {

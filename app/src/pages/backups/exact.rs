@@ -1,0 +1,143 @@
+//! The exact backups, the periods that shipped logs cover, and the choice of an ensemble to restore into.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    action::{create::CreateForm, restore::RestorePointForm},
+    backup::{
+        BackupState,
+        exact::{ExactBackup, RestoreRange},
+        page::BackupsPage,
+        past::PastQuery,
+    },
+};
+use menagerie_routes as routes;
+
+use super::lists::{progress_bar, state_badge};
+use crate::{
+    i18n::messages,
+    ui::{Ago, Badge, Note, Panel, Shape, erased},
+};
+
+/// Older rows are folded away.
+const UNFOLDED_ROWS: usize = 5;
+
+pub fn exact_panels(page: &BackupsPage) -> AnyView {
+    let text = &messages().exact_backups;
+    let exact = &page.exact;
+    let permission =
+        exact.lacks_permission.then(|| view! { <Note shape=Shape::Warn title=text.lacks_permission[0] detail=text.lacks_permission[1]/> });
+    let mut rows: Vec<AnyView> = exact.backups.iter().map(|backup| backup_row(page, backup)).collect();
+    let older = rows.split_off(rows.len().min(UNFOLDED_ROWS));
+    let older = (!older.is_empty()).then(|| {
+        let label = (text.older)(older.len() as u64);
+        view! { <details><summary>{label}</summary><ul>{older}</ul></details> }
+    });
+    let content = if rows.is_empty() {
+        erased(view! { <p class="body soft">{if exact.is_on { text.none_yet } else { text.off }}</p> })
+    } else {
+        erased(view! { <ul>{rows}</ul>{older} })
+    };
+    erased(view! { {permission}{ranges(page)}<Panel id="exact" title=text.title note=text.hint>{content}</Panel> })
+}
+
+fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
+    let text = &messages().exact_backups;
+    let at = backup.at;
+    let is_doubtful = backup.matches_digest == Some(false);
+    let badge =
+        if is_doubtful { erased(view! { <Badge shape=Shape::Warn label=text.unverified/> }) } else { state_badge(&backup.state, true) };
+    let summary = match &backup.state {
+        BackupState::Running => (messages().znodes.bytes)(backup.bytes),
+        BackupState::Done => (text.summary)(backup),
+        BackupState::Failed { reason } => reason.clone(),
+    };
+    let notes = [
+        (text.cause)(backup.cause),
+        is_doubtful.then_some(text.digest_differs),
+        backup.precedes_drop.then_some(messages().backups.precedes_drop),
+    ];
+    let notes = notes.into_iter().flatten().map(|note| view! { <p class="soft">{note}</p> }).collect_view();
+    let actions = (page.can_manage && backup.is_done()).then(|| {
+        let browse = routes::past_znode(&page.ensemble, &PastQuery { at: at.rfc3339(), ..PastQuery::default() }).to_string();
+        view! {
+            <span class="row">
+                {restore_link(&page.ensemble, at)}
+                <a class="btn s" href=browse>{text.browse}</a>
+                <a class="btn s" rel="external" download="" href=routes::exact_backup(&page.ensemble, at).to_string()>{messages().ensemble.download}</a>
+            </span>
+        }
+    });
+    erased(view! {
+        <li>
+            {badge}
+            <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now=page.read_at/></span></p><p class="soft">{summary}</p>{notes}</div>
+            {actions}
+            {progress_bar(&backup.state, None)}
+        </li>
+    })
+}
+
+fn restore_link(name: &EnsembleName, at: Timestamp) -> AnyView {
+    let label = messages().backups.restore_title;
+    erased(
+        view! { <a class="btn s" href=routes::restore_targets(name, at).to_string() aria-label=format!("{label}: {}", at.format_utc())>{label}</a> },
+    )
+}
+
+fn ranges(page: &BackupsPage) -> Option<AnyView> {
+    let text = &messages().exact_backups;
+    let ranges = &page.exact.ranges;
+    let older = ranges.iter().skip(1).map(Some).chain([None]);
+    let rows: Vec<AnyView> = ranges.iter().zip(older).map(|(range, older)| range_row(page, range, older)).collect();
+    (!rows.is_empty()).then(|| erased(view! { <Panel id="ranges" title=text.ranges><ul>{rows}</ul></Panel> }))
+}
+
+fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRange>) -> AnyView {
+    let text = &messages().exact_backups;
+    let (shape, label) = match (range.is_open, &range.error) {
+        (true, None) => (Shape::Ok, text.shipping),
+        (true, Some(_)) => (Shape::Warn, text.stalled),
+        (false, _) => (Shape::Unknown, text.ended),
+    };
+    let error = range.error.clone().map(|error| view! { <p class="soft">{error}</p> });
+    let gap = older.map(|older| view! { <p class="soft">{(text.gap)(older.until, range.from)}</p> });
+    let history = routes::past_znode(&page.ensemble, &PastQuery { at: range.until.rfc3339(), ..PastQuery::default() }).to_string();
+    erased(view! {
+        <li>
+            <Badge shape label/>
+            <div><p>{(text.range)(range.from, range.until)}</p>{error}{gap}</div>
+            <span class="row">
+                {page.can_manage.then(|| restore_link(&page.ensemble, range.until))}
+                <a class="btn s" href=history>{text.past_title}</a>
+            </span>
+        </li>
+    })
+}
+
+/// Each link leads to the target's own form, where the time can still be changed.
+pub fn targets_panel(page: &BackupsPage, time: String) -> AnyView {
+    let text = &messages().exact_backups;
+    let form = RestorePointForm { source: page.ensemble.to_string(), time, review: String::new() };
+    let targets = page.exact.targets.iter().map(|target| {
+        let label = if *target == page.ensemble { text.in_place.to_owned() } else { target.to_string() };
+        view! { <a class="btn" href=routes::restore(target, &form).to_string()>{label}</a> }
+    });
+    let targets: Vec<_> = targets.collect();
+    let create = CreateForm { cluster: page.ensemble.cluster.clone(), namespace: page.ensemble.namespace.clone(), ..CreateForm::default() };
+    let create = routes::create(&create).to_string();
+    let cancel = routes::backups(&page.ensemble).to_string();
+    erased(view! {
+        <Panel id="targets" title=messages().backups.restore_title>
+            <div class="body stack tight">
+                <p>{text.choose_target}</p>
+                <div class="row">
+                    {targets}
+                    <a class="btn" href=create>{messages().backups.create}</a>
+                    <a class="btn plain" data-key="Escape" href=cancel>{messages().plan.cancel}</a>
+                </div>
+                <p class="soft">{text.other_targets}</p>
+            </div>
+        </Panel>
+    })
+}

@@ -1,0 +1,122 @@
+//! A znode as an exact backup and its logs have it: its data, its children, and the writes that led there.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    Timestamp,
+    backup::past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
+    znode::{ZnodePath, escape_invisible},
+};
+use menagerie_routes as routes;
+
+use crate::{
+    components::PageTitle,
+    i18n::messages,
+    server_fns,
+    state::{subscribe_layout, use_ensemble_name, use_query},
+    ui::{Field, Loaded, Panel, erased, reactive},
+};
+
+#[component]
+pub fn PastZnode() -> impl IntoView {
+    let text = &messages().exact_backups;
+    let name = use_ensemble_name();
+    let query = use_query::<PastQuery>();
+    let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_past_znode(name, query));
+    subscribe_layout();
+    // Outside the loaded part, so that it stays when a time or a path is refused.
+    let form = reactive(move || {
+        let PastQuery { path, at } = query.get();
+        view! {
+            <form class="panel" method="get" action=routes::past_znode(&name.get(), &PastQuery::default()).to_string()>
+                <div class="body stack tight">
+                    <div class="pair">
+                        <Field name="path" label=text.path value=ZnodePath::or_root(&path).to_owned()/>
+                        <Field name="at" label=text.time value=at hint=text.past_time_hint/>
+                    </div>
+                    <div class="row"><button class="btn primary">{text.show}</button></div>
+                </div>
+            </form>
+        }
+    });
+    view! {
+        <PageTitle text=text.past_title/>
+        <div class="view past-znode">
+            <h2 class="page-title">{text.past_title}</h2>
+            {form}
+            <Loaded resource=page now=|page: &PastPage| Some(page.read_at) view=|page| body(&page)/>
+        </div>
+    }
+}
+
+fn link(page: &PastPage, path: &ZnodePath, at: Timestamp) -> String {
+    routes::past_znode(&page.ensemble, &PastQuery { path: path.to_string(), at: at.rfc3339() }).to_string()
+}
+
+fn body(page: &PastPage) -> AnyView {
+    let text = &messages().exact_backups;
+    let title = escape_invisible(page.path.as_str());
+    let note = format!("{} · zxid {}", page.at.format_utc(), page.zxid);
+    let current = page.version.as_ref().map_or_else(|| erased(view! { <p class="soft">{text.absent}</p> }), version);
+    let export = (page.can_export && page.version.is_some()).then(|| {
+        let file = routes::past_export(&page.ensemble, &PastQuery { path: page.path.to_string(), at: page.at.rfc3339() }).to_string();
+        view! {
+            <p class="soft">{text.export_hint}</p>
+            <div class="row">
+                <a class="btn s" rel="external" download="" href=file>{text.export}</a>
+                <a class="btn s" href=routes::import_znodes(&page.ensemble).to_string()>{text.import}</a>
+            </div>
+        }
+    });
+    let children = children(page);
+    let writes = writes(page);
+    erased(view! {
+        <div class="stack">
+            <Panel id="znode" title note><div class="body stack tight">{current}{export}</div></Panel>
+            {children}
+            {writes}
+        </div>
+    })
+}
+
+fn version(version: &PastVersion) -> AnyView {
+    let shown = match &version.data {
+        PastData::Text { start: shown, .. } | PastData::Binary { hex: shown, .. } => Some(shown.clone()).filter(|shown| !shown.is_empty()),
+        PastData::Null | PastData::Hidden => None,
+    };
+    let summary = [(messages().exact_backups.data)(&version.data)].into_iter().chain(version.acl.iter().cloned()).collect::<Vec<_>>();
+    erased(view! { {shown.map(|shown| view! { <div class="code">{shown}</div> })}<p class="soft">{summary.join(" · ")}</p> })
+}
+
+fn children(page: &PastPage) -> Option<AnyView> {
+    let text = &messages().exact_backups;
+    let entry = |path: &ZnodePath, label: String| view! { <a class="mono" href=link(page, path, page.at)>{label}</a> };
+    let parent = page.path.parent().map(|parent| entry(&parent, "..".into()));
+    let names: Vec<_> = page.children.iter().map(|name| entry(&page.path.child(name), escape_invisible(name))).collect();
+    let shown = names.len() as u64;
+    let note = if shown < page.child_count { (text.children_shown)(shown, page.child_count) } else { String::new() };
+    (parent.is_some() || shown > 0)
+        .then(|| erased(view! { <Panel id="children" title=text.children note><div class="body names">{parent}{names}</div></Panel> }))
+}
+
+fn writes(page: &PastPage) -> AnyView {
+    let text = &messages().exact_backups;
+    let rows: Vec<AnyView> = page.writes.iter().map(write_row).collect();
+    let none = rows.is_empty().then(|| view! { <span class="soft">{text.no_writes}</span> });
+    let earlier = page.earlier.map(|at| view! { <a class="btn s" href=link(page, &page.path, at)>{text.earlier}</a> });
+    let footer = (none.is_some() || earlier.is_some()).then(|| view! { <div class="body row">{none}{earlier}</div> });
+    let note = (text.writes_since)(page.writes_since);
+    erased(view! { <Panel id="writes" title=text.writes note><ul>{rows}</ul>{footer}</Panel> })
+}
+
+fn write_row(write: &PastWrite) -> AnyView {
+    let text = &messages().exact_backups;
+    let side = |label: &'static str, side: &Option<PastVersion>| {
+        side.as_ref().map(|side| view! { <div><p class="dim">{label}</p>{version(side)}</div> })
+    };
+    erased(view! {
+        <li>
+            <p>{(text.write)(write)}<span class="dim">{format!(" · {} · zxid {}", write.at.format_utc(), write.zxid)}</span></p>
+            <div class="sides">{side(text.before, &write.before)}{side(text.after, &write.after)}</div>
+        </li>
+    })
+}
