@@ -1,4 +1,5 @@
-//! Endpoints that create, adopt, scale, restart, upgrade, repair, stop, start or delete an ensemble, replace a member or expand volumes.
+//! Endpoints that create, adopt, scale, restart, upgrade, repair, restore, recover, stop, start or delete an ensemble, replace a member or
+//! expand volumes.
 //!
 //! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
@@ -13,12 +14,17 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName,
-    action::expand_volumes::{ExpandForm, VolumePurpose},
+    action::{
+        expand_volumes::{ExpandForm, VolumePurpose},
+        restore::RestorePointForm,
+    },
     error::AppError,
     plan::{Intent, RestartBy},
 };
 use menagerie_service::Services;
-use menagerie_wire::{Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, ReplaceMember, Restart, ScaleTo, UpgradeTo};
+use menagerie_wire::{
+    Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, Recover, ReplaceMember, Restart, RestoreTo, ScaleTo, UpgradeTo,
+};
 
 use super::{
     change_options::{ChangeParams, check_if_match},
@@ -151,6 +157,47 @@ pub(super) async fn expand_volumes(
     }
     let submitted = services.request_expand_volumes(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
+}
+
+/// Replaces all data of one of Menagerie's own ensembles with that of an exact backup, or of a time in its shipped logs.
+///
+/// The present data is saved first. The caller must also administer the source.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restore", tag = "ensembles", operation_id = "restoreEnsemble",
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = RestoreTo,
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+pub(super) async fn restore(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    headers: HeaderMap,
+    ApiJson(body): ApiJson<RestoreTo>,
+) -> Result<Response, ApiError> {
+    let name = path.into();
+    check_if_match(&services, &cx, &name, &headers).await?;
+    let cx = params.apply(cx)?;
+    let form = RestorePointForm { source: body.source, time: body.time, review: String::new() };
+    if params.dry_run {
+        return Ok(Json(Plan::from(services.plan_restore(&cx, &name, &form).await?)).into_response());
+    }
+    let submitted = services.request_restore(&cx, &name, &form, None, &body.reason, body.plan.as_deref()).await?;
+    respond_submitted(&services, &cx, submitted).await
+}
+
+/// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most recent volume or exact backup.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/recover", tag = "ensembles", operation_id = "recoverEnsemble",
+    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Recover,
+    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+pub(super) async fn recover(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(path): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    headers: HeaderMap,
+    ApiJson(body): ApiJson<Recover>,
+) -> Result<Response, ApiError> {
+    let intent = Intent::Recover { lost: body.lost };
+    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: body.reason, plan: body.plan }).await
 }
 
 /// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or continues an interrupted adoption.

@@ -24,6 +24,7 @@ mod document;
 pub mod download;
 mod ensembles;
 mod events;
+mod exact_backups;
 mod extract;
 mod findings;
 mod group_rules;
@@ -115,6 +116,12 @@ fn endpoints() -> Vec<Endpoint> {
         route!(backups::restore),
         route!(backups::take_snapshot),
         route!(backups::get),
+        route!(exact_backups::list),
+        route!(exact_backups::create),
+        route!(exact_backups::get),
+        route!(exact_backups::list_ranges),
+        route!(exact_backups::export),
+        route!(exact_backups::get_past_znode),
         route!(backup_schedule::get),
         route!(backup_schedule::set),
         route!(backup_schedule::reset),
@@ -148,6 +155,8 @@ fn endpoints() -> Vec<Endpoint> {
         route!(actions::repair),
         route!(actions::replace),
         route!(actions::expand_volumes),
+        route!(actions::restore),
+        route!(actions::recover),
         route!(security::get_security),
         route!(security::change_security),
         route!(actions::adopt),

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 71] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 74] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -23,6 +23,9 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 71] = [
     ("POST", "/ensembles/nothing/nothing/nothing/configure"),
     ("POST", "/ensembles/nothing/nothing/nothing/pod-template"),
     ("POST", "/ensembles/nothing/nothing/nothing/expand-volumes"),
+    ("POST", "/ensembles/nothing/nothing/nothing/restore"),
+    ("POST", "/ensembles/nothing/nothing/nothing/recover"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/exact"),
     ("POST", "/ensembles/nothing/nothing/nothing/security"),
     ("POST", "/ensembles/nothing/nothing/nothing/upgrade"),
     ("POST", "/ensembles/nothing/nothing/nothing/delete"),

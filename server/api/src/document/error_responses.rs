@@ -39,7 +39,8 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_delete = *method == HttpMethod::Delete;
     let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
-    let is_backup = ["/backup", "/backups", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix));
+    let is_backup = ["/backup", "/backups", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix))
+        || path.contains("/exact-backup");
     let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
     let is_update = path.ends_with("/package");
     let is_request = path.contains("/requests/{id}");
@@ -50,6 +51,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "Invalid" | "Changed" | "NoPackage" if path.contains("/cluster-connections/") => true,
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
         "NoEnsemble" if path.ends_with("/bulk-changes") => true,
+        "NoZnode" | "BadPath" if path.ends_with("/exact-backup/export") => true,
         "NoRequest" => is_request,
         "DecisionForbidden" | "RequestConflict" => is_request && is_post,
         "Forbidden" | "Conflict" if is_request && is_post => false,

@@ -217,6 +217,22 @@ pub const CHANGES: &[Change] = &[
         rest: Some(("/api/v1/ensembles/{e}/undo-adoption", r#"{"reason":"x"}"#)),
     },
     Change {
+        action: Action::Restore,
+        verb: Verb::Admin,
+        stage: Blocked("blocked"),
+        plans: &["/ensembles/{e}/restore?time=2027-01-01&review=yes", "/ui/get_restore?{n}&form[time]=2027-01-01&form[review]=yes"],
+        form: ("/ensembles/{e}/restore", "time=2027-01-01&typed=zk"),
+        rest: Some(("/api/v1/ensembles/{e}/restore", r#"{"time":"2027-01-01","reason":"x"}"#)),
+    },
+    Change {
+        action: Action::Replace,
+        verb: Verb::Admin,
+        stage: Blocked("blocked"),
+        plans: &["/ensembles/{e}/recover", "/ui/plan_recover?{n}&query[lost]="],
+        form: ("/ensembles/{e}/recover", "typed=zk"),
+        rest: Some(("/api/v1/ensembles/{e}/recover", r#"{"reason":"x"}"#)),
+    },
+    Change {
         action: Action::Replace,
         verb: Verb::Scale,
         stage: Blocked("blocked"),

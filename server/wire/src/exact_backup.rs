@@ -1,0 +1,199 @@
+//! Exact backups, what can be read from them, and the requests to restore and to recover.
+
+use menagerie_model::backup::{exact, past};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// ZooKeeper's own snapshot and transaction logs, up to one transaction.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"at": "2027-01-01T00:00:31Z", "state": "done", "cause": "schedule", "member": "zk-1", "zxid": "0x300001a2f",
+    "znodes": 12345, "bytes": 418000, "encrypted": true, "matchesDigest": true, "applications": ["kafka"], "precedesDrop": false, "error": null}))]
+pub struct ExactBackup {
+    /// The start time, which identifies the backup.
+    #[schema(format = DateTime)]
+    pub at: String,
+    /// `running`, `done` or `failed`. It is done once the stored file was read back and replayed.
+    pub state: String,
+    /// `schedule`, `request`, `gap` after a restore or a gap in the logs, or `restore` for the data that a restore or a recovery found.
+    pub cause: String,
+    /// The pod that the files are from.
+    pub member: Option<String>,
+    /// The last transaction.
+    pub zxid: Option<String>,
+    pub znodes: u64,
+    /// The file size.
+    pub bytes: u64,
+    pub encrypted: bool,
+    /// Whether the replayed tree has the digest that ZooKeeper recorded. Null if there is none to compare with.
+    pub matches_digest: Option<bool>,
+    /// Those found in the tree: `bookkeeper`, `kafka`, `clickhouse`, `solr` or `hbase`.
+    pub applications: Vec<String>,
+    /// Whether retention keeps it because the next backup was much smaller.
+    pub precedes_drop: bool,
+    /// Why it failed.
+    pub error: Option<String>,
+}
+
+impl From<exact::ExactBackup> for ExactBackup {
+    fn from(backup: exact::ExactBackup) -> Self {
+        Self {
+            at: backup.at.rfc3339(),
+            state: backup.state.key().into(),
+            cause: backup.cause.key().into(),
+            member: backup.is_done().then(|| backup.member.clone()),
+            zxid: backup.is_done().then(|| backup.zxid.to_string()),
+            znodes: backup.znodes,
+            bytes: backup.bytes,
+            encrypted: backup.is_encrypted,
+            matches_digest: backup.matches_digest,
+            applications: backup.contents.applications.iter().map(|application| application.key().into()).collect(),
+            precedes_drop: backup.precedes_drop,
+            error: backup.state.failure_reason().map(str::to_owned),
+        }
+    }
+}
+
+/// A period in which every second can be restored. What lies between two is a gap.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"from": "2026-12-19T00:00:33Z", "until": "2027-01-01T09:14:02Z", "open": true, "error": null}))]
+pub struct RestoreRange {
+    #[schema(format = DateTime)]
+    pub from: String,
+    #[schema(format = DateTime)]
+    pub until: String,
+    /// Whether logs are still added to it.
+    pub open: bool,
+    /// Why the last shipment failed, or why the range ended.
+    pub error: Option<String>,
+}
+
+impl From<exact::RestoreRange> for RestoreRange {
+    fn from(range: exact::RestoreRange) -> Self {
+        Self { from: range.from.rfc3339(), until: range.until.rfc3339(), open: range.is_open, error: range.error }
+    }
+}
+
+/// A znode as it was, and the writes that led there.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"path": "/orders/config", "at": "2027-01-01T09:14:02Z", "zxid": "0x300001a2f", "version": null, "children": [],
+    "childCount": 0, "writes": [], "writesSince": "2027-01-01T00:00:33Z", "earlier": null}))]
+pub struct PastZnode {
+    pub path: String,
+    #[schema(format = DateTime)]
+    pub at: String,
+    /// The ensemble's last transaction before then.
+    pub zxid: String,
+    /// Null if the znode didn't exist.
+    pub version: Option<PastVersion>,
+    /// The first 200 names.
+    pub children: Vec<String>,
+    pub child_count: u64,
+    /// The last 50 writes by any client, newest first.
+    pub writes: Vec<PastWrite>,
+    /// The time from which `writes` is complete.
+    #[schema(format = DateTime)]
+    pub writes_since: String,
+    /// The `at` that gives earlier writes, if the logs cover it.
+    #[schema(format = DateTime)]
+    pub earlier: Option<String>,
+}
+
+impl From<past::PastPage> for PastZnode {
+    fn from(page: past::PastPage) -> Self {
+        Self {
+            path: page.path.into(),
+            at: page.at.rfc3339(),
+            zxid: page.zxid.to_string(),
+            version: page.version.map(PastVersion::from),
+            children: page.children,
+            child_count: page.child_count,
+            writes: page.writes.into_iter().map(PastWrite::from).collect(),
+            writes_since: page.writes_since.rfc3339(),
+            earlier: page.earlier.map(|at| at.rfc3339()),
+        }
+    }
+}
+
+/// One write to a znode.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"zxid": "0x300001a2f", "at": "2027-01-01T09:13:58.214Z", "session": "0x1000a3b2c4d0007", "before": null, "after": null}))]
+pub struct PastWrite {
+    pub zxid: String,
+    /// On the leader's clock.
+    #[schema(format = DateTime)]
+    pub at: String,
+    /// Null if ZooKeeper itself deleted the znode.
+    pub session: Option<String>,
+    /// Null if the write created the znode.
+    pub before: Option<PastVersion>,
+    /// Null if the write deleted it.
+    pub after: Option<PastVersion>,
+}
+
+impl From<past::PastWrite> for PastWrite {
+    fn from(past::PastWrite { zxid, at, session, before, after }: past::PastWrite) -> Self {
+        Self { zxid: zxid.to_string(), at: at.rfc3339(), session, before: before.map(Into::into), after: after.map(Into::into) }
+    }
+}
+
+/// A znode's data and ACL at one time.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"hidden": false, "bytes": 9, "text": "timeout=5", "hex": null, "acl": ["world:anyone:cdrwa"]}))]
+pub struct PastVersion {
+    /// Whether an ACL or `znodes.secret` keeps the data from the caller.
+    pub hidden: bool,
+    /// The data's size. Null if the data is null or hidden.
+    pub bytes: Option<u64>,
+    /// The first 4 KiB, if they are text.
+    pub text: Option<String>,
+    /// Otherwise the first 64 bytes.
+    pub hex: Option<String>,
+    /// With masked digests.
+    pub acl: Vec<String>,
+}
+
+impl From<past::PastVersion> for PastVersion {
+    fn from(past::PastVersion { data, acl }: past::PastVersion) -> Self {
+        let empty = Self { hidden: data == past::PastData::Hidden, bytes: None, text: None, hex: None, acl };
+        match data {
+            past::PastData::Text { start, bytes } => Self { bytes: Some(bytes), text: Some(start), ..empty },
+            past::PastData::Binary { hex, bytes } => Self { bytes: Some(bytes), hex: Some(hex), ..empty },
+            past::PastData::Null | past::PastData::Hidden => empty,
+        }
+    }
+}
+
+/// A request to replace an ensemble's data with that of an exact backup.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"time": "2027-01-01T09:13:58Z", "reason": "INC-230: /orders was deleted", "plan": "3f1c9a"}))]
+pub struct RestoreTo {
+    /// The ensemble that was backed up, as `cluster/namespace/name`. Defaults to the one that is restored.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    pub source: String,
+    /// A backup's `at`, or a time in a restore range. Writes from that time on are left out.
+    #[schema(example = "2027-01-01T09:13:58Z")]
+    pub time: String,
+    #[serde(default)]
+    #[schema(example = "INC-230: /orders was deleted", nullable = false)]
+    pub reason: String,
+    pub plan: Option<String>,
+}
+
+/// A request to rebuild an ensemble that has lost its quorum for good.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"lost": [2, 3], "reason": "INC-231: the rack is gone", "plan": "3f1c9a"}))]
+pub struct Recover {
+    /// The `myid` of each member whose pod can't run. Their volumes are deleted.
+    #[serde(default)]
+    #[schema(value_type = Vec<u16>)]
+    pub lost: Vec<u8>,
+    #[serde(default)]
+    #[schema(example = "INC-231: the rack is gone", nullable = false)]
+    pub reason: String,
+    pub plan: Option<String>,
+}
