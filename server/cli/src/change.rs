@@ -29,6 +29,10 @@ pub enum Change {
     Replace(Replace),
     /// Expand the members' volumes.
     ExpandVolumes(ExpandVolumes),
+    /// Restore from an exact backup.
+    Restore(Restore),
+    /// Recover from a lost quorum.
+    Recover(Recover),
     /// Change TLS, SASL users or passwords.
     Security(Security),
     /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
@@ -173,6 +177,33 @@ pub struct ExpandVolumes {
     /// Expand the separate volumes of the transaction log instead of the data volumes.
     #[arg(long)]
     pub log: bool,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// Arguments of `restore`.
+#[derive(Args, Debug)]
+pub struct Restore {
+    /// The ensemble whose data is replaced: `cluster/namespace/name`.
+    pub ensemble: String,
+    /// A backup's time, or one that the logs cover, as `backups list` and `backups ranges` show them.
+    #[arg(long, value_name = "TIME")]
+    pub to: String,
+    /// The ensemble that was backed up, if it is another one.
+    #[arg(long, value_name = "ENSEMBLE")]
+    pub from: Option<String>,
+    #[command(flatten)]
+    pub confirm: Confirm,
+}
+
+/// Arguments of `recover`.
+#[derive(Args, Debug)]
+pub struct Recover {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    /// The `myid` of each member whose pod can't run, such as `2,3`. Their volumes are deleted.
+    #[arg(long, value_name = "IDS", value_delimiter = ',')]
+    pub lost: Vec<u8>,
     #[command(flatten)]
     pub confirm: Confirm,
 }

@@ -3,6 +3,7 @@
 //! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and [`Failure`] maps errors to exit codes. The
 //! server enforces all rules, so this crate must not depend on the service, storage, Kubernetes or ZooKeeper crates.
 
+mod backups;
 mod bulk;
 mod change;
 mod client;
@@ -28,9 +29,11 @@ mod znode;
 
 use std::path::PathBuf;
 
+pub use backups::Backups;
 pub use bulk::Bulk;
 pub use change::{
-    Adopt, Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Repair, Replace, Restart, Scale, Start, Stop, Upgrade,
+    Adopt, Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Recover, Repair, Replace, Restart, Restore, Scale, Start, Stop,
+    Upgrade,
 };
 use clap::{Args, Subcommand, ValueEnum};
 pub use clusters::Clusters;
@@ -110,6 +113,13 @@ pub enum ClientCommand {
     Replace(Replace),
     /// Expand the members' volumes while they are in use.
     ExpandVolumes(ExpandVolumes),
+    /// Replace all data with that of an exact backup, or of a second in its shipped logs. The present data is saved first.
+    Restore(Restore),
+    /// Rebuild an ensemble that has lost its quorum for good, from the most recent volume or exact backup.
+    Recover(Recover),
+    /// List, make, read and unpack exact backups.
+    #[command(subcommand)]
+    Backups(Backups),
     /// Change TLS, SASL users or passwords, in rounds of restarts.
     Security(Security),
     /// Make a plain or Helm-made StatefulSet one of Menagerie's own.

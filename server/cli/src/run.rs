@@ -93,6 +93,21 @@ impl ClientCommand {
                 let body = |reason, plan| wire::ExpandVolumes { storage: args.storage.clone(), log: args.log, reason, plan };
                 actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
             }
+            Self::Restore(args) | Self::Plan(Change::Restore(args)) => {
+                let body =
+                    |reason, plan| wire::RestoreTo { source: args.from.clone().unwrap_or_default(), time: args.to.clone(), reason, plan };
+                actions.submit(&args.ensemble, "restore", &args.confirm, body).await
+            }
+            Self::Recover(args) | Self::Plan(Change::Recover(args)) => {
+                actions
+                    .submit(&args.ensemble, "recover", &args.confirm, |reason, plan| wire::Recover {
+                        lost: args.lost.clone(),
+                        reason,
+                        plan,
+                    })
+                    .await
+            }
+            Self::Backups(command) => command.run(&client, output).await,
             Self::Security(args) | Self::Plan(Change::Security(args)) => {
                 actions.submit(&args.ensemble, "security", &args.confirm, |reason, plan| args.body(reason, plan)).await
             }

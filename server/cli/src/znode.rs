@@ -168,7 +168,7 @@ pub enum ZnodeCommand {
         #[arg(long, value_name = "FOLDER")]
         to: Option<PathBuf>,
     },
-    /// List the backups of an ensemble's znodes.
+    /// List an ensemble's portable backups.
     Backups {
         /// `cluster/namespace/name`.
         ensemble: String,
@@ -195,7 +195,7 @@ pub enum ZnodeCommand {
         #[command(flatten)]
         options: ImportArgs,
     },
-    /// Restore a backup into an empty ensemble, and compare the result with the backup.
+    /// Restore a portable backup into an empty ensemble, and compare the result with the backup.
     Restore {
         /// The ensemble that was backed up: `cluster/namespace/name`.
         ensemble: String,

@@ -1,0 +1,164 @@
+//! `menagerie backups`: exact backups.
+
+mod unpack;
+
+use std::time::Duration;
+
+use clap::Subcommand;
+use menagerie_model::znode::escape_invisible;
+use menagerie_wire::{ExactBackup, PastVersion, PastZnode, RestoreRange};
+use serde_json::json;
+
+use crate::{
+    Failure, Output,
+    client::{ApiClient, Reply},
+    progress,
+    run::{ensemble_path, fetch_all, print, show, show_list},
+    table::{or_dash, table, yes_no},
+    words,
+};
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+const MAX_CELL_CHARS: usize = 40;
+
+/// List, make, read and unpack exact backups.
+#[derive(Subcommand, Debug)]
+pub enum Backups {
+    /// List an ensemble's exact backups.
+    List {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+    },
+    /// List the periods in which every second can be restored.
+    Ranges {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+    },
+    /// Make an exact backup, and wait until it is verified.
+    Create {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+    },
+    /// Show a znode as it was, and the writes of any client before then.
+    History {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// The znode's path.
+        path: String,
+        /// A backup's time, or one that the logs cover. Without it, the latest.
+        #[arg(long, value_name = "TIME")]
+        at: Option<String>,
+    },
+    /// Print a subtree as it was, as JSON lines for `znodes import`.
+    Export {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// The znode's path.
+        path: String,
+        /// A backup's time, or one that the logs cover. Without it, the latest.
+        #[arg(long, value_name = "TIME")]
+        at: Option<String>,
+    },
+    /// Turn a backup's file into ZooKeeper's own files. Needs no server and no database.
+    Unpack(unpack::UnpackArgs),
+}
+
+impl Backups {
+    pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
+        match self {
+            Self::List { ensemble } => {
+                show_list(output, fetch_all(client, &ensemble_path(ensemble, &["exact-backups"])?, &[]).await?, backups)
+            }
+            Self::Ranges { ensemble } => {
+                show_list(output, fetch_all(client, &ensemble_path(ensemble, &["restore-ranges"])?, &[]).await?, ranges)
+            }
+            Self::Create { ensemble } => create(client, output, ensemble).await,
+            Self::History { ensemble, path, at } => {
+                let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
+                show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query).await?, history)
+            }
+            Self::Export { ensemble, path, at } => {
+                let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
+                let mut lines = client.get_lines(&ensemble_path(ensemble, &["exact-backup", "export"])?, &query).await?;
+                while let Some(line) = lines.next().await? {
+                    print(&line)?;
+                }
+                Ok(())
+            }
+            Self::Unpack(args) => unpack::run(args),
+        }
+    }
+}
+
+async fn create(client: &ApiClient, output: Output, ensemble: &str) -> Result<(), Failure> {
+    let endpoint = ensemble_path(ensemble, &["exact-backups"])?;
+    let mut backup: Reply<ExactBackup> = client.post(&endpoint, &[], &json!({})).await?;
+    while backup.body.state == "running" {
+        progress::set(format!("Backing up: {} bytes so far", backup.body.bytes));
+        tokio::time::sleep(POLL_INTERVAL).await;
+        let all: Vec<Reply<ExactBackup>> = client.with_retries(async || fetch_all(client, &endpoint, &[]).await).await?;
+        let current = all.into_iter().find(|listed| listed.body.at == backup.body.at);
+        backup = current.ok_or_else(|| Failure::Failed("the backup is no longer listed".into()))?;
+    }
+    show(output, &backup, |backup| backups(std::slice::from_ref(backup)))?;
+    backup.body.error.map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
+}
+
+fn backups(items: &[ExactBackup]) -> String {
+    let mut table = table(&["AT", "STATE", "CAUSE", "ZXID", "ZNODES", "BYTES", "ENCRYPTED", "DIGEST MATCHES", "ERROR"]);
+    for item in items {
+        table.add_row([
+            item.at.clone(),
+            words::state(&item.state),
+            item.cause.clone(),
+            or_dash(item.zxid.as_ref()),
+            item.znodes.to_string(),
+            item.bytes.to_string(),
+            yes_no(item.encrypted),
+            or_dash(item.matches_digest.map(yes_no)),
+            or_dash(item.error.as_deref().map(escape_invisible)),
+        ]);
+    }
+    table.trim_fmt()
+}
+
+fn ranges(items: &[RestoreRange]) -> String {
+    let mut table = table(&["FROM", "UNTIL", "OPEN", "ERROR"]);
+    for item in items {
+        table.add_row([item.from.clone(), item.until.clone(), yes_no(item.open), or_dash(item.error.as_deref().map(escape_invisible))]);
+    }
+    table.trim_fmt()
+}
+
+fn history(znode: &PastZnode) -> String {
+    let mut writes = table(&["AT", "ZXID", "SESSION", "BEFORE", "AFTER", "ACL"]);
+    for write in &znode.writes {
+        let acl = write.after.as_ref().map(|after| escape_invisible(&after.acl.join(" ")));
+        let before = describe(write.before.as_ref());
+        writes.add_row([
+            write.at.clone(),
+            write.zxid.clone(),
+            or_dash(write.session.as_ref()),
+            before,
+            describe(write.after.as_ref()),
+            or_dash(acl),
+        ]);
+    }
+    let earlier = znode.earlier.as_ref().map(|at| format!("\nfor earlier writes: --at {at}")).unwrap_or_default();
+    let state =
+        format!("{} at {}: {}, {} children", escape_invisible(&znode.path), znode.at, describe(znode.version.as_ref()), znode.child_count);
+    format!("{state}\nwrites since {}:\n{}{earlier}", znode.writes_since, writes.trim_fmt())
+}
+
+fn describe(version: Option<&PastVersion>) -> String {
+    match version {
+        None => "(absent)".into(),
+        Some(PastVersion { hidden: true, .. }) => "(hidden)".into(),
+        Some(PastVersion { text: Some(text), .. }) => {
+            let start: String = text.chars().take(MAX_CELL_CHARS).collect();
+            format!("{start:?}{}", if start.len() < text.len() { "…" } else { "" })
+        }
+        Some(PastVersion { bytes: Some(bytes), .. }) => format!("({bytes} bytes)"),
+        Some(_) => "(null)".into(),
+    }
+}

@@ -1,0 +1,125 @@
+//! Turns an exact backup, and the log segments that follow it, into a `version-2` folder.
+
+use std::{
+    fs::{self, File, OpenOptions},
+    io::{self, Write},
+    path::{Path, PathBuf},
+};
+
+use clap::Args;
+use menagerie_backup::{Error, Keys, Manifest, Open, Point, Until, read_manifest};
+use menagerie_model::{Timestamp, Zxid};
+use time::{OffsetDateTime, format_description::well_known::Rfc3339};
+
+use crate::{Failure, run::print};
+
+const FOLDER: &str = "version-2";
+
+/// Arguments of `backups unpack`.
+#[derive(Args, Debug)]
+pub struct UnpackArgs {
+    /// The backup's file.
+    file: PathBuf,
+    /// The folder in which `version-2` is created.
+    to: PathBuf,
+    /// The folder with the shipped log segments. Those that follow the backup are added.
+    #[arg(long, value_name = "FOLDER")]
+    logs: Option<PathBuf>,
+    /// Stop before this RFC 3339 time, or after this zxid, such as 0x300001a2f.
+    #[arg(long, value_name = "TIME|ZXID", value_parser = parse_until, requires = "logs")]
+    until: Option<Until>,
+    /// The file of `backup.exact.key_file`, if the backup is encrypted.
+    #[arg(long, value_name = "FILE")]
+    key_file: Option<PathBuf>,
+}
+
+fn parse_until(text: &str) -> Result<Until, String> {
+    let time = || OffsetDateTime::parse(text.trim(), &Rfc3339).ok().map(|time| Until::Time(time.into()));
+    Zxid::parse_hex(text).map(Until::Zxid).or_else(time).ok_or_else(|| "expected a time like 2027-01-01T09:13:58Z, or a zxid".into())
+}
+
+pub fn run(args: &UnpackArgs) -> Result<(), Failure> {
+    unpack(args).and_then(|report| print(&report))
+}
+
+fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
+    let target = args.to.join(FOLDER);
+    if target.exists() {
+        return Err(Failure::Usage(format!("{} exists already", target.display())));
+    }
+    let keys = args.key_file.as_deref().map(read_keys).transpose()?.unwrap_or_default();
+    let backup = manifest_of(&args.file, &keys)?;
+    let segments = args.logs.as_deref().map(|folder| find_segments(folder, &backup, &keys)).transpose()?.unwrap_or_default();
+    let shipped_at = segments.last().map_or(backup.taken_at, |(at, _)| *at);
+    let segments = segments.into_iter().map(|(_, path)| open(path)).collect();
+    let point =
+        Point { backup: open(args.file.clone()), segments, until: args.until.unwrap_or(Until::End), keys, origin: None, appended: None };
+    let summary = point.summarize().map_err(|error| to_failure(&args.file, &error))?;
+
+    // The folder gets its name last, so that no server starts from a part of it.
+    let unfinished = args.to.join(format!("{FOLDER}.unfinished"));
+    let written = fs::create_dir_all(&args.to).and_then(|()| fs::create_dir(&unfinished)).map_err(Error::from).and_then(|()| {
+        point.unpack(|_, name, bytes| OpenOptions::new().create(true).append(true).open(unfinished.join(name))?.write_all(&bytes))?;
+        Ok(fs::rename(&unfinished, &target)?)
+    });
+    written.map_err(|error| Failure::Failed(format!("could not write {}: {error}", unfinished.display())))?;
+
+    let time = summary.at.map(|at| format!(" of {}", at.rfc3339())).unwrap_or_default();
+    let mut lines =
+        vec![format!("{} has {} znodes of {}, up to zxid {}{time}", target.display(), summary.znodes, backup.ensemble, summary.zxid)];
+    lines.push(match summary.matches_digest {
+        Some(true) => "The tree has the digest that ZooKeeper logged".into(),
+        Some(false) => "warning: the tree differs from the digest that ZooKeeper logged".into(),
+        None => "The files have no digest to compare the tree with".into(),
+    });
+    if matches!(point.until, Until::Time(until) if until > shipped_at) {
+        lines.push(format!("warning: the newest file is of {}, so later writes may be missing", shipped_at.rfc3339()));
+    }
+    lines.extend(summary.contents.has_ttl.then(|| "The server needs extendedTypesEnabled=true, or it deletes the TTL znodes".into()));
+    Ok(lines.join("\n"))
+}
+
+fn read_keys(file: &Path) -> Result<Keys, Failure> {
+    let text = fs::read_to_string(file).map_err(|error| Failure::Usage(format!("could not read {}: {error}", file.display())))?;
+    Keys::parse(&text).map_err(|problem| Failure::Usage(format!("--key-file {problem}")))
+}
+
+fn manifest_of(file: &Path, keys: &Keys) -> Result<Manifest, Failure> {
+    File::open(file).map_err(Error::from).and_then(|source| read_manifest(source, keys)).map_err(|error| to_failure(file, &error))
+}
+
+/// Returns the segments of the backup's ensemble that were shipped after it, oldest first.
+fn find_segments(folder: &Path, backup: &Manifest, keys: &Keys) -> Result<Vec<(Timestamp, PathBuf)>, Failure> {
+    let entries =
+        fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>).map_err(|error| to_failure(folder, &error.into()))?;
+    let mut segments = Vec::new();
+    for path in entries.into_iter().map(|entry| entry.path()) {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        // macOS adds `._NAME` on other file systems.
+        if name.starts_with('.') || !(name.ends_with(".tar.gz") || name.ends_with(".tar.gz.enc")) {
+            continue;
+        }
+        let manifest = manifest_of(&path, keys)?;
+        if !manifest.has_snapshot && manifest.ensemble_uid == backup.ensemble_uid {
+            segments.push((manifest.taken_at, path));
+        }
+    }
+    segments.sort();
+    // One that began before the backup may end after it.
+    let first = segments.iter().rposition(|(at, _)| *at < backup.taken_at);
+    Ok(segments.split_off(first.unwrap_or(0)))
+}
+
+fn open(path: PathBuf) -> Open<'static> {
+    Box::new(move || Ok(Box::new(File::open(&path)?)))
+}
+
+fn to_failure(file: &Path, error: &Error) -> Failure {
+    let advice = match error {
+        Error::UnknownKey => ". Name its key with --key-file".to_owned(),
+        Error::Gap { after, .. } => format!(". Stop there with --until {after}, or use a later backup"),
+        Error::TooEarly(_) => ". Use an earlier backup".to_owned(),
+        _ => String::new(),
+    };
+    Failure::Usage(format!("could not read {}: {error}{advice}", file.display()))
+}
