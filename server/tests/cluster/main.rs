@@ -17,6 +17,7 @@ mod driver_opensaola;
 mod driver_pravega;
 mod driver_pravega_votes;
 mod driver_stackable;
+mod exact_backups;
 mod forbidden;
 mod installed;
 mod logs;

@@ -1,0 +1,54 @@
+//! Backups of other layouts and releases, and restores into other kinds of Menagerie's own ensembles.
+
+use menagerie_model::{action::restore::RestoreFact, plan::GuardFact};
+
+use super::*;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn other_layouts_are_restored_into_a_new_ensemble() {
+    let database = TestDatabase::new().await;
+    let folder = tempfile::tempdir().unwrap();
+    let plain = TestEnsemble::plain(&test_cluster(), 1).await;
+    let pravega = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let target = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let mut config = crate::driver_pravega::server_config(&database.url(), &pravega);
+    config.clusters = vec![test_cluster()];
+    config.versions.extend(self::config(&database.url(), Vec::new()).versions);
+    let mut config = with_backups(config, folder.path());
+    config.backup.exact.ensembles = [&plain, &pravega].map(|source| Scope::Ensemble(source.name())).into();
+    let server = TestServer::start(config).await;
+    let services = &server.app.services;
+    let by_operator = CreateForm { driver: "pravega".into(), version: "3.8.6".into(), memory: "384Mi".into(), ..form(&pravega.name(), 1) };
+    let own = form(&target.name(), 1);
+    let created =
+        tokio::join!(create_from_form(services, &by_operator, "ZookeeperCluster"), create_from_form(services, &own, "StatefulSet"));
+    [created.0, created.1].iter().for_each(assert_succeeded);
+
+    for source in [&plain, &pravega] {
+        wait_until_healthy(services, &source.name()).await;
+        fill(&source.client_address().await).await;
+        let expected = dump(&source.client_address().await).await;
+        let intent = Intent::Restore { source: source.name(), at: back_up(&server, &source.name()).await.at };
+        let in_place = services.plan(&admin(), &source.name(), &intent).await.unwrap();
+        assert_eq!(in_place.blocker(), Some(&GuardFact::Restore(RestoreFact::Unsupported)));
+        let id = start_operation(services, &target.name(), intent).await.unwrap();
+        assert_succeeded(&wait_for_end(services, &id, 240).await);
+        assert_eq!(dump(&target.client_address().await).await, expected);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_keeps_tls_and_observers() {
+    let secured =
+        |name: &EnsembleName| CreateForm { tls: "menagerie".into(), member_sasl: "yes".into(), observers: "1".into(), ..form(name, 3) };
+    let fixture = Fixture::with_form(secured).await;
+    let name = fixture.name();
+    let expected = fixture.dump().await;
+    let at = back_up(&fixture.server, &name).await.at;
+    fixture.run(&["zk.delete('/app/queue', recursive=True)"]).await;
+    assert_succeeded(&fixture.operate(Intent::Restore { source: name.clone(), at }).await);
+    assert_eq!(fixture.dump().await, expected);
+    wait_until_healthy(fixture.services(), &name).await;
+    let status = fixture.services().state.statuses.find(&name).unwrap().status;
+    assert_eq!((status.quorum.serving, status.quorum_bar.observers.len(), &status.findings[..]), (3, 1, &[][..]));
+}
