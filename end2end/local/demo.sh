@@ -135,7 +135,7 @@ T
   if scripts; then printf 'site_root = "%s"\n' "$SITE"; fi
   if [ -z "${KUBECONFIG:-}" ]; then
     # Only of its own clusters: nobody's real data is copied unasked.
-    printf 'backup = { folder = "%s" }\n' "$RUN/backups"
+    printf 'backup = { folder = "%s", exact = { ensembles = ["beta"], ship_logs = ["beta"] } }\n' "$RUN/backups"
     local_versions
     for name in alpha beta; do printf '\n[[clusters]]\nname = "%s"\nkubeconfig = "%s"\n' "$name" "$("$LOCAL/node.sh" kubeconfig "$(node_of "$name")" panel)"; done
   else
