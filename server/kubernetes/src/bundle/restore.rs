@@ -120,7 +120,8 @@ impl StagedFiles {
 
     /// Appends to a snapshot or a log.
     pub async fn append(&self, name: &str, is_log: bool, bytes: &[u8]) -> io::Result<()> {
-        let script = r#"mkdir -p "$1/restore-$id" && head -c "$3" >>"$1/restore-$id/$2""#;
+        // containerd ends the input when the output is closed, which the redirection would do without a copy of it.
+        let script = r#"exec 3>&1 && mkdir -p "$1/restore-$id" && head -c "$3" >>"$1/restore-$id/$2""#;
         let folder = if is_log { &self.directories.log } else { &self.directories.data };
         self.run(script, &[folder, name, &bytes.len().to_string()], Some(bytes)).await.map(drop)
     }
