@@ -28,6 +28,7 @@ async fn succeed(shell: &Shell, arguments: &[&str]) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn restored_second_equals_what_clients_recorded() {
     let fixture = Fixture::new(3).await;
+    fixture.server.sign_in().await;
     let name = fixture.name();
     let ensemble = name.to_string();
     let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "test").await.secret);
