@@ -102,7 +102,8 @@ impl Point<'_> {
         }
         replay.is_after_backup = true;
         for open in &self.segments {
-            if !replay.has_stopped {
+            let has_reached = replay.reached.as_ref().is_some_and(|reached| self.until == Until::Zxid(reached.zxid));
+            if !replay.has_stopped && !has_reached {
                 container::read(open()?, &self.keys, |entry| {
                     if entry.manifest.ensemble_uid != backup.ensemble_uid || backup.is_encrypted && !entry.manifest.is_encrypted {
                         return Err(Error::Format("a log segment doesn't belong to this backup".into()));

@@ -167,6 +167,7 @@ impl Point<'_> {
                             return Err(Error::TooLarge(max_bytes >> 20));
                         }
                         remaining.push(partition.split());
+                        overlay.retain(|path| partition.contains(path));
                     }
                 }
                 Ok(())

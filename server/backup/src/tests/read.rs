@@ -9,6 +9,9 @@ use super::*;
 
 static HISTORY: LazyLock<Vec<(Transaction, Tree)>> = LazyLock::new(|| history("3.9.4"));
 
+/// Recorded with `closeSessionTxn.enabled=false`.
+const WITHOUT_EPHEMERAL_LISTS: &str = "3.8.6";
+
 /// A backup of the empty tree, and a segment with all transactions.
 fn everything_shipped() -> (Vec<u8>, Vec<u8>) {
     let mut volume = FakeVolume::recorded("3.9.4");
@@ -18,7 +21,7 @@ fn everything_shipped() -> (Vec<u8>, Vec<u8>) {
 
 #[test]
 fn backup_from_any_snapshot_has_the_tree_and_its_digest() {
-    for name in RECORDINGS {
+    for name in RECORDINGS.into_iter().filter(|name| *name != WITHOUT_EPHEMERAL_LISTS) {
         let (last, tree) = history(name).pop().unwrap();
         for snapshot in 0..4 {
             let (file, _) = FakeVolume::recorded(name).back_up(snapshot, last.zxid.0);
@@ -32,6 +35,19 @@ fn backup_from_any_snapshot_has_the_tree_and_its_digest() {
 }
 
 #[test]
+fn logs_that_list_no_ephemeral_znodes_raise_no_doubt_and_are_restored() {
+    let (last, tree) = history(WITHOUT_EPHEMERAL_LISTS).pop().unwrap();
+    for snapshot in 0..4 {
+        let (file, _) = FakeVolume::recorded(WITHOUT_EPHEMERAL_LISTS).back_up(snapshot, last.zxid.0);
+        let mut point = point(&[&file], Until::End);
+        assert_eq!(unpack(&point), tree, "{snapshot}");
+        let summary = point.close_sessions(|epoch| epoch + 1, Timestamp::from_ms(1)).unwrap();
+        assert_ne!(summary.matches_digest, Some(false), "{snapshot}");
+        assert_eq!(&walk(&point), unpack(&point).znodes(), "{snapshot}");
+    }
+}
+
+#[test]
 fn summary_is_the_same_in_little_memory() {
     let (file, _) = FakeVolume::recorded("3.9.4").back_up(0, HISTORY.len() as u64);
     let opened = std::cell::Cell::new(0);
@@ -41,8 +57,11 @@ fn summary_is_the_same_in_little_memory() {
         opened.set(opened.get() + 1);
         Ok(Box::new(file.as_slice()))
     });
-    assert_eq!(point.summarize_within(3_000, |_, _| Ok(())).unwrap().0, expected);
-    assert!(opened.get() > 4, "it was read in {} passes", opened.get());
+    for max_bytes in (3_000..6_000).step_by(100) {
+        opened.set(0);
+        assert_eq!(point.summarize_within(max_bytes, |_, _| Ok(())).unwrap().0, expected, "{max_bytes}");
+        assert!(opened.get() >= 4, "it was opened {} times", opened.get());
+    }
 }
 
 #[test]
