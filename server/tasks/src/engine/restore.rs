@@ -165,11 +165,8 @@ async fn verify(run: &mut Run<'_>) -> Result<(), Halt> {
 async fn hold(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
     // Once members are held, none of them looks as it did in the plan.
     if run.progress.steps[run.step_index].checks.is_empty() {
+        await_available(run, lost).await?;
         guard::ensure_allowed(run).await?;
-        let snapshot = run.await_snapshot().await?;
-        for member in wanted(&snapshot) {
-            check_member(run, member, lost.iter().any(|lost| lost.myid == member.myid))?;
-        }
     }
     let cluster = run.cluster()?;
     let name = run.name.clone();
@@ -192,6 +189,20 @@ async fn hold(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
     }
     run.renew_deadline();
     await_held(run, true).await.map(drop)
+}
+
+/// Waits for pods that are being recreated, as in a node drain.
+async fn await_available(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
+    loop {
+        let snapshot = run.await_snapshot().await?;
+        match wanted(&snapshot).try_for_each(|member| check_member(run, member, lost.iter().any(|lost| lost.myid == member.myid))) {
+            Err(Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Restore(RestoreFact::MemberUnavailable { .. }) }))
+                if run.check_deadline(Condition::MembersHeld).is_ok() => {}
+            result => return result,
+        }
+        run.tick().await?;
+        run.check_abort().await?;
+    }
 }
 
 /// Fails unless the member is unavailable if the user has given it up, and available otherwise.
