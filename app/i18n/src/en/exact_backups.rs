@@ -132,7 +132,7 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         }
         RestoreFact::MemberNotLost { .. } => "Leave it out of the lost members. Its data may be the most recent.",
         RestoreFact::ClaimsDeleted { .. } => {
-            "If their nodes or disks can come back, wait for that instead: the quorum then returns by itself."
+            "If their nodes or disks can come back, wait for that instead: the quorum then returns with every write."
         }
         RestoreFact::VolumeHolds { content: VolumeContent::Unread, .. } => {
             "It is read once its pod is held, and used if it is the most recent."
@@ -144,7 +144,7 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         }
         RestoreFact::WritesUndone { .. } | RestoreFact::DataReplaced { .. } => "The present data is saved as an exact backup first.",
         RestoreFact::SessionsClosed => {
-            "Locks and leaderships are released. Restart every client that doesn't open a new session by itself."
+            "Locks and leaderships are released. Restart every client that doesn't open a new session automatically."
         }
         RestoreFact::Application(Application::BookKeeper) => "Stop the bookies first, unless you can do without the newer ledgers.",
         RestoreFact::Application(Application::Kafka) => "Stop them first, and start them afterwards. Newer topics are lost.",
