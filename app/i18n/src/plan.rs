@@ -131,7 +131,8 @@ pub(crate) fn estimate_ms(plan: &Plan) -> u64 {
 }
 
 pub(crate) fn can_pause(plan: &Plan) -> bool {
-    !matches!(plan.intent, Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation })
+    let holds_members = matches!(plan.intent, Intent::Restore { .. } | Intent::Recover { .. });
+    !holds_members && !matches!(plan.intent, Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation })
 }
 
 /// Describes the first few reasons that nodes can't run a pod, and only counts the nodes with other reasons.

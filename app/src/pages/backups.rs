@@ -132,9 +132,11 @@ fn Body(
 fn totals(page: &BackupsPage) -> Option<impl IntoView + use<>> {
     let text = messages();
     let done: Vec<_> = page.backups.iter().filter(|backup| backup.state == BackupState::Done).collect();
-    let newest = done.first()?.at;
     let count = done.len() as u64;
-    let bytes: u64 = done.iter().map(|backup| backup.bytes).sum();
+    let exact = page.exact.backups.iter().filter(|backup| backup.is_done()).map(|backup| (backup.at, backup.bytes));
+    let all: Vec<_> = done.iter().map(|backup| (backup.at, backup.bytes)).chain(exact).collect();
+    let newest = all.iter().map(|(at, _)| *at).max()?;
+    let bytes: u64 = all.iter().map(|(_, bytes)| bytes).sum();
     let read_at = page.read_at;
     let clock = use_clock();
     Some(reactive(move || {

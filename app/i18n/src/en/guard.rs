@@ -251,7 +251,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::MissingPermissions { .. } => {
             "Ask a cluster administrator to bind the roles menagerie-act and menagerie-secrets.".into()
         }
-        GuardFact::ClientsConnected { clients: 1.. } => "Their sessions end and they cannot reconnect.".into(),
+        GuardFact::ClientsConnected { clients: 1.. } => "Their sessions end, and they cannot reconnect while no member runs.".into(),
         GuardFact::VolumesDeleted { claims } => format!("All data is lost: {}.", claims.join(", ")),
         GuardFact::VolumesRetained { claims } if claims.len() == 1 => format!("It stays in the namespace: {}.", claims.join(", ")),
         GuardFact::VolumesRetained { claims } => format!("They stay in the namespace: {}.", claims.join(", ")),

@@ -230,7 +230,7 @@ fn note(fact: &GuardFact) -> String {
             "请让 Kubernetes 集群管理员绑定角色 menagerie-platform-actions。由 Menagerie 重启不需要它。".into()
         }
         GuardFact::MissingPermissions { .. } => "Kubernetes 不允许。该集群的管理者可以绑定角色 menagerie-act 和 menagerie-secrets。".into(),
-        GuardFact::ClientsConnected { clients: 1.. } => "它们会失去会话，且无法重新连接。".into(),
+        GuardFact::ClientsConnected { clients: 1.. } => "它们会失去会话，且在没有成员运行期间无法重新连接。".into(),
         GuardFact::VolumesDeleted { claims } => format!("所有数据都会丢失：{}。", claims.join("、")),
         GuardFact::VolumesRetained { claims } => format!("它们留在命名空间中：{}。", claims.join("、")),
         GuardFact::VolumesNotRetained { .. } => "它的策略是 Delete。请先改为 Retain，或选择同时删除数据。".into(),

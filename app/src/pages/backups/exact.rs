@@ -98,7 +98,7 @@ fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRan
     let (shape, label) = match (range.is_open, &range.error) {
         (true, None) => (Shape::Ok, text.shipping),
         (true, Some(_)) => (Shape::Warn, text.stalled),
-        (false, _) => (Shape::Unknown, text.ended),
+        (false, _) => (Shape::Stopped, text.ended),
     };
     let error = range.error.clone().map(|error| view! { <p class="soft">{error}</p> });
     let gap = older.map(|older| view! { <p class="soft">{(text.gap)(older.until, range.from)}</p> });
