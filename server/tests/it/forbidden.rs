@@ -121,6 +121,7 @@ async fn role_binding_applies_only_in_its_namespace() {
     let env = TestNamespace::new(Route::Auto).await;
     let identity = Identity::new(&env.client, &env.namespace).await.with_cluster_role("menagerie-read").await;
     let identity = identity.with_namespace_role("menagerie-act").await.with_namespace_role("menagerie-secrets").await;
+    let identity = identity.with_namespace_role("menagerie-files").await;
     let (cluster, watch_task) = watch_cluster(identity.kubeconfig.path().into(), Route::Auto, None).await;
     let missing_in_default = async || {
         Some(cluster.missing_for_action(ActionKind::Restart, DriverKind::StatefulSet, "default")).filter(|missing| !missing.is_empty())

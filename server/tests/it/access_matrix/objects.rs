@@ -19,6 +19,7 @@ use crate::{
 /// Each operation on a znode, with its query or body for the znode `{p}`.
 const ZNODE_OPERATIONS: &[(&str, &str)] = &[
     ("getZnode", "path={p}"),
+    ("getPastZnode", "path={p}"),
     ("listChildren", "path={p}"),
     ("compareZnodes", "path={own}&other={p}"),
     ("compareZnodes", "path={p}&other={own}"),
@@ -74,7 +75,9 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
     for (id, input) in ZNODE_OPERATIONS {
         let operation = documented.iter().find(|operation| operation.id == *id).unwrap();
         let url = operation.path.replacen("/ensembles/nothing/nothing/nothing", &ensemble_url, 1);
-        for (path, expected) in [(&other, 404), (&own, 200)] {
+        // This ensemble has no exact backup, which only those who may read the path are told.
+        let allowed = if *id == "getPastZnode" { 409 } else { 200 };
+        for (path, expected) in [(&other, 404), (&own, allowed)] {
             let input = input.replace("{p}", path).replace("{own}", &own);
             let request = match operation.method.as_str() {
                 "GET" => editor.request("GET", &format!("{url}?{input}")),
