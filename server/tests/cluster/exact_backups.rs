@@ -1,5 +1,6 @@
 //! Exact backups, restores and recoveries on real pods. Results are read with kazoo.
 
+mod applications;
 mod drivers;
 mod faults;
 mod point_in_time;
@@ -107,7 +108,7 @@ impl Fixture {
 }
 
 /// Writes what an export can't keep, or what is easily got wrong.
-async fn fill(address: &str) {
+pub async fn fill(address: &str) {
     let lines = [
         "zk.create('/app/订单 a', b'\\x00\\xff', makepath=True)",
         "zk.create('/app/null', None); zk.create('/app/empty', b''); zk.create('/app/large', b'x' * 1000000)",
@@ -126,7 +127,7 @@ async fn fill(address: &str) {
 }
 
 /// Returns the data, ACL and stat of every znode below `/app`, and of its quota.
-async fn dump(address: &str) -> Value {
+pub async fn dump(address: &str) -> Value {
     let lines = [
         "import hashlib",
         "zk.add_auth('digest', 'ann:secret')",
@@ -142,7 +143,7 @@ async fn dump(address: &str) -> Value {
 }
 
 /// Makes a backup, after any scheduled one that is running.
-async fn back_up(server: &TestServer, name: &EnsembleName) -> ExactBackup {
+pub async fn back_up(server: &TestServer, name: &EnsembleName) -> ExactBackup {
     let services = &server.app.services;
     let mut at = None;
     let begins = async || {

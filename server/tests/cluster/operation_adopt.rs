@@ -1,10 +1,12 @@
 //! Adopting StatefulSets that Helm or kubectl created, while an independent client writes and holds a session.
 
 mod faults;
+mod restore;
 mod staying_with_helm;
 
 use menagerie_model::{
     EnsembleName, Operation, OperationId,
+    access::Scope,
     action::{
         adoption::{AdoptionFact, AdoptionStep},
         create::VersionOffer,
@@ -45,11 +47,16 @@ struct Fixture {
 
 impl Fixture {
     async fn new() -> Self {
+        Self::with_exact_backups(Vec::new()).await
+    }
+
+    async fn with_exact_backups(scopes: Vec<Scope>) -> Self {
         let database = TestDatabase::new().await;
         let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
         let backups = tempfile::tempdir().unwrap();
         let mut config = config(&database.url(), vec![ensemble.cluster()]);
         config.backup.folder = Some(backups.path().into());
+        config.backup.exact.ensembles = scopes;
         let offer = |version: &str| VersionOffer {
             version: version.into(),
             image: format!("docker.io/local/zookeeper:{version}"),

@@ -59,13 +59,11 @@ async fn restored_second_equals_what_clients_recorded() {
     assert!(!succeed(&shell, &["backups", "history", &ensemble, "/secrets"]).await.contains("hunter2"));
     check_reader_is_held_to_acls(&fixture).await;
     check_unpacking(&fixture, &backup, &time).await;
-    let import = format!("{} znodes import {ensemble} - --reason INC-1", env!("CARGO_BIN_EXE_menagerie"));
+    let editor = api_client(&fixture.server, "editor", "test").await.secret;
+    let import = format!("MENAGERIE_TOKEN={editor} {} znodes import {ensemble} - --reason INC-1 2>&1", env!("CARGO_BIN_EXE_menagerie"));
     let (code, output) = shell.run_piped(&["backups", "export", &ensemble, "/app/queue", "--at", &time], &import).await;
-    assert_eq!(
-        (code, fixture.run(&["result = zk.get_children('/app/queue')"]).await),
-        (0, serde_json::json!(["item-0000000040"])),
-        "{output}"
-    );
+    assert_eq!(code, 0, "{output}");
+    assert_eq!(fixture.run(&["result = zk.get_children('/app/queue')"]).await, serde_json::json!(["item-0000000040"]));
 
     wait_until_healthy(fixture.services(), &name).await;
     let before_restore = fixture.dump().await;
@@ -94,6 +92,10 @@ async fn check_reader_is_held_to_acls(fixture: &Fixture) {
     assert!(get("/znode?path=/app/订单 a").await.text().await.unwrap().contains("after the backup"));
     for refused in ["/znode?path=/app/private", "/export?path=/app", ""] {
         assert_eq!(get(refused).await.status(), StatusCode::FORBIDDEN, "{refused}");
+    }
+    let scoped = api_client(&fixture.server, "viewer", &format!("{}:/app", fixture.name())).await;
+    for (path, status) in [("/app/null", 200), ("/busy", 404)] {
+        assert_eq!(scoped.get(&format!("/ensembles/{}/exact-backup/znode?path={path}", fixture.name())).await.0, status, "{path}");
     }
     // Without the live znode, only the ACL in the backup protects it.
     let private = "zk.add_auth('digest', 'ann:secret'); zk.create('/gone', b'mine', acl=[make_digest_acl('ann', 'secret', all=True)])";
