@@ -13,7 +13,7 @@ install() {
   timed "Kubernetes, etcd and CoreDNS" "$LOCAL/binaries.sh" kubernetes etcd coredns
   timed "Images" "$LOCAL/images.sh"
   timed "pravega operator" "$LOCAL/operators.sh"
-  timed "Programs" "$SERVICES/programs.sh" cargo-nextest kubectl helm openssl java python-kazoo
+  timed "Programs" "$SERVICES/programs.sh" cargo-nextest kubectl helm openssl java mvn python-kazoo
   timed "Build the cluster tests" cargo build "${NATIVE_CRATES[@]}" --bins --test cluster
 }
 
@@ -75,7 +75,7 @@ audit() {
 
 case ${1:-} in
   test) on_shared_node "Cluster tests" "${@:2}" ;;
-  smoke) on_shared_node "Create, scale, restart, secure, delete" -E 'test(/^smoke::/)' ;;
+  smoke) on_shared_node "Create, scale, restart, secure, restore, delete" -E 'test(/^(smoke|exact_backups::point_in_time)::/)' ;;
   exclusive) on_shared_node "Tests that run alone" --run-ignored only -E 'test(/::exclusive::/)' --no-capture ;;
   lone | audit) "$@" ;;
   down) remove_node "${2:-test}" ;;
