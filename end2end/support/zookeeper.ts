@@ -10,10 +10,10 @@ function call<T>(send: (done: (error: unknown, value?: T) => void) => void): Pro
 export class ZooKeeper {
   private constructor(private readonly client: Client) {}
 
-  /** Connects to a Service of the demo's cluster alpha. */
-  static async connect(namespace: string, service: string): Promise<ZooKeeper> {
+  /** Connects to a Service on one of the demo's nodes. */
+  static async connect(namespace: string, service: string, node: string = process.env.MENAGERIE_NODE_ALPHA!): Promise<ZooKeeper> {
     const get = ['get', 'service', '-n', namespace, service, '-o', 'jsonpath={.spec.clusterIP}:2181'];
-    const address = execFileSync(process.env.MENAGERIE_NODE_SH!, ['kubectl', process.env.MENAGERIE_NODE_ALPHA!, ...get], { encoding: 'utf8' });
+    const address = execFileSync(process.env.MENAGERIE_NODE_SH!, ['kubectl', node, ...get], { encoding: 'utf8' });
     const client = zookeeper.createClient(address);
     client.connect();
     await once(client, 'connected');

@@ -1,0 +1,59 @@
+import { serious } from '../support/accessible.ts';
+import { expect, test } from '../support/story.ts';
+import { ZooKeeper } from '../support/zookeeper.ts';
+
+const backups = '/ensembles/beta/shop/zk-shop/backups';
+const connect = () => ZooKeeper.connect('shop', 'zk-shop-client', process.env.MENAGERIE_NODE_BETA);
+
+test('a deletion is found in the history, and undone by a restore to the second before it', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {
+  test.setTimeout(600_000);
+  const main = page.getByRole('main');
+  const path = `/prices & 价格 ${Date.now().toString(36)}`;
+  const data = '<b>1 < 2</b>';
+  await expect(async () => {
+    await page.goto(backups);
+    await expect(page.getByRole('region', { name: 'Restorable to the second' })).toContainText('Shipping', { timeout: 1_000 });
+  }).toPass({ timeout: 200_000, intervals: [3_000] });
+
+  const before = await connect();
+  await before.create(path, data);
+  await page.waitForTimeout(1_100);
+  const time = new Date().toISOString().replace(/\.\d+/, '');
+  await before.delete(path);
+  before.close();
+
+  await main.getByRole('link', { name: 'Znode history' }).first().click();
+  await page.getByLabel('Path', { exact: true }).fill(path);
+  await page.getByLabel('Time', { exact: true }).fill('');
+  await main.getByRole('button', { name: 'Show' }).click();
+  const deletion = main.getByRole('listitem').filter({ hasText: 'Deleted by session 0x' });
+  await expect(async () => {
+    await expect(page).toHaveURL(/prices/);
+    await page.reload();
+    await expect(deletion).toContainText(data, { timeout: 2_000 });
+  }).toPass({ timeout: 150_000, intervals: [3_000] });
+  if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
+
+  await page.goto(backups);
+  await page.getByRole('region', { name: 'Restorable to the second' }).getByRole('link', { name: /^Restore: / }).first().click();
+  await main.getByRole('link', { name: 'This ensemble' }).click();
+  await page.getByLabel('Time', { exact: true }).fill('2020-01-01T00:00:00Z');
+  await main.getByRole('button', { name: 'Review' }).click();
+  await expect(main).toContainText('No exact backup');
+  await page.getByLabel('Time', { exact: true }).fill(time);
+  await main.getByRole('button', { name: 'Review' }).click();
+  await page.fill('#reason', 'INC-230: prices were deleted');
+  await page.fill('#typed', 'zk-shop');
+  if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
+  await main.getByRole('button', { name: 'Replace all data' }).click();
+  await expect(async () => {
+    await expect(page).toHaveURL(/operations/);
+    if (!javaScriptEnabled) await page.reload();
+    await expect(main).toContainText(/Done: \d steps/, { timeout: 2_000 });
+  }).toPass({ timeout: 300_000 });
+
+  const after = await connect();
+  expect(await after.read(path)).toBe(data);
+  await after.delete(path);
+  after.close();
+});
