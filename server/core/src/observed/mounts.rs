@@ -41,6 +41,8 @@ pub struct Mounts {
     pub next: Option<Vec<Mount>>,
     /// The directories inferred from the image and the environment variables.
     pub default_dirs: Option<Directories>,
+    /// The directories that the image would use without a mounted configuration. Only for readers that verify what they find there.
+    pub likely_dirs: Option<Directories>,
     /// The member's claims other than its data claim.
     pub other_claims: Vec<String>,
 }

@@ -89,10 +89,17 @@ pub(super) fn infer(container: &Container, driver: DriverKind, is_managed: bool)
         }
         DriverKind::StatefulSet | DriverKind::Foreign => {}
     }
-    let image = known_image(container)?;
-    if has_custom_config(container, image) {
-        return None;
-    }
+    resolve_dirs(container, known_image(container).filter(|image| !has_custom_config(container, image))?)
+}
+
+/// Assumes that a mount at the configuration directory changes nothing. Bitnami's chart has an empty one there.
+///
+/// The official image is left out, because a mounted configuration is the usual way to give it other directories.
+pub(super) fn guess(container: &Container) -> Option<Directories> {
+    resolve_dirs(container, known_image(container).filter(|image| !image.needs_entrypoint)?)
+}
+
+fn resolve_dirs(container: &Container, image: &KnownImage) -> Option<Directories> {
     let data = resolve_dir(container, image, DATA_DIR_VAR, image.data)?;
     Some(Directories::new(&data, &resolve_dir(container, image, LOG_DIR_VAR, image.log.unwrap_or(&data))?))
 }

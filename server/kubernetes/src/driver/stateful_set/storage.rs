@@ -47,6 +47,7 @@ pub(super) fn mounts(
         current: pod.and_then(current_mounts),
         next: Some(resolver.resolve(next)),
         default_dirs: directories::infer(container, origin.driver, origin.is_managed),
+        likely_dirs: directories::guess(container),
         other_claims: Vec::new(),
     }
 }

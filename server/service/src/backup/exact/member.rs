@@ -62,10 +62,12 @@ impl Services {
         Ok(files)
     }
 
-    /// Without `reported` directories, uses those that the pod template implies.
+    /// Without `reported` directories, uses those that the pod template implies. Wrong ones fail a backup, because it must reach the
+    /// member's own zxid. Those of Menagerie's own members, the only ones that are written to, are always known.
     pub(super) fn member_files(&self, name: &EnsembleName, member: &Member, reported: Option<Directories>) -> Option<MemberFiles> {
         let observed = self.state.observed(name)?;
-        let implied = || observed.members.iter().find(|observed| observed.pod == member.pod)?.mounts.default_dirs.clone();
+        let mounts = observed.members.iter().find(|observed| observed.pod == member.pod).map(|observed| &observed.mounts);
+        let implied = || mounts.and_then(|mounts| mounts.default_dirs.clone().or_else(|| mounts.likely_dirs.clone()));
         let image = member.facts.as_ref()?.image.as_deref();
         let container = self.clusters.find(&name.cluster)?.container(&name.namespace, &member.pod, image);
         Some(MemberFiles { container, directories: reported.or_else(implied)? })
