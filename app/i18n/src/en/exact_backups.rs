@@ -110,7 +110,7 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::WritesUndone { after } => format!("All writes since {} are undone.", after.format_utc()),
         RestoreFact::DataReplaced { source } => format!("All znodes are replaced with those of {source}."),
         RestoreFact::SessionsClosed => "Every session expires, and its ephemeral znodes are deleted.".into(),
-        RestoreFact::Application(Application::BookKeeper) => "Bookies delete every ledger that the restored metadata doesn't list.".into(),
+        RestoreFact::Application(Application::BookKeeper) => "BookKeeper loses its newer ledgers, and gives their IDs to new ones.".into(),
         RestoreFact::Application(Application::Kafka) => "Kafka's brokers may have newer topics and leader epochs.".into(),
         RestoreFact::Application(Application::ClickHouse) => "ClickHouse's replicas may have newer parts.".into(),
         RestoreFact::Application(Application::Solr) => "Solr's nodes may have newer collections and replicas.".into(),
@@ -146,7 +146,9 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         RestoreFact::SessionsClosed => {
             "Locks and leaderships are released. Restart every client that doesn't open a new session automatically."
         }
-        RestoreFact::Application(Application::BookKeeper) => "Stop the bookies first, unless you can do without the newer ledgers.",
+        RestoreFact::Application(Application::BookKeeper) => {
+            "Keep its writers stopped until every bookie's garbage collection has deleted those ledgers, or new ones return old entries. To keep them, stop the bookies first."
+        }
         RestoreFact::Application(Application::Kafka) => "Stop them first, and start them afterwards. Newer topics are lost.",
         RestoreFact::Application(Application::ClickHouse) => "Their tables can become read-only until you run SYSTEM RESTORE REPLICA.",
         RestoreFact::Application(Application::Solr) => "Stop them first. A node can delete the cores that the restored state doesn't list.",

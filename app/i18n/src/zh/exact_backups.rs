@@ -108,7 +108,7 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::WritesUndone { after } => format!("自 {} 起的所有写入都将被撤销。", after.format_utc()),
         RestoreFact::DataReplaced { source } => format!("所有 znode 都将被替换为 {source} 的 znode。"),
         RestoreFact::SessionsClosed => "所有会话都将过期，其临时 znode 将被删除。".into(),
-        RestoreFact::Application(Application::BookKeeper) => "Bookie 会删除恢复后的元数据中未列出的所有 ledger。".into(),
+        RestoreFact::Application(Application::BookKeeper) => "BookKeeper 会丢失较新的 ledger，并把它们的 ID 分配给新的 ledger。".into(),
         RestoreFact::Application(Application::Kafka) => "Kafka 的 broker 可能有更新的主题和 leader epoch。".into(),
         RestoreFact::Application(Application::ClickHouse) => "ClickHouse 的副本可能有更新的数据片段。".into(),
         RestoreFact::Application(Application::Solr) => "Solr 的节点可能有更新的集合和副本。".into(),
@@ -136,7 +136,9 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         RestoreFact::WritesMayBeLost { .. } => "卷的末尾也可能有客户端从未收到确认的写入。如果卷已损坏，将使用次新的副本。",
         RestoreFact::WritesUndone { .. } | RestoreFact::DataReplaced { .. } => "当前数据会先保存为精确备份。",
         RestoreFact::SessionsClosed => "锁和主节点身份都会被释放。不会自行建立新会话的客户端需要重启。",
-        RestoreFact::Application(Application::BookKeeper) => "除非不再需要较新的 ledger，否则请先停止 bookie。",
+        RestoreFact::Application(Application::BookKeeper) => {
+            "在每个 bookie 的垃圾回收删除这些 ledger 之前，请勿启动写入方，否则新的 ledger 会读到旧条目。如需保留它们，请先停止 bookie。"
+        }
         RestoreFact::Application(Application::Kafka) => "请先停止它们，恢复后再启动。较新的主题会丢失。",
         RestoreFact::Application(Application::ClickHouse) => "在执行 SYSTEM RESTORE REPLICA 之前，它们的表可能变为只读。",
         RestoreFact::Application(Application::Solr) => "请先停止它们。节点可能删除恢复后的状态中未列出的 core。",

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.apache.bookkeeper.bookie.LedgerStorage;
 import org.apache.bookkeeper.client.BKException;
 import org.apache.bookkeeper.client.BookKeeper;
 import org.apache.bookkeeper.client.BookKeeper.DigestType;
 import org.apache.bookkeeper.client.BookKeeperAdmin;
 import org.apache.bookkeeper.client.LedgerEntry;
 import org.apache.bookkeeper.client.LedgerHandle;
-import org.apache.bookkeeper.common.component.LifecycleComponent;
 import org.apache.bookkeeper.conf.ClientConfiguration;
 import org.apache.bookkeeper.conf.ServerConfiguration;
 import org.apache.bookkeeper.server.EmbeddedServer;
@@ -41,7 +41,7 @@ public class Applications {
         for (String item : List.of("first", "second")) queue.offer(item.getBytes(UTF_8));
         ServerConfiguration bookieSettings = bookieSettings(arguments[0], arguments[1]);
         BookKeeperAdmin.initNewCluster(bookieSettings);
-        LifecycleComponent bookie = startBookie(bookieSettings);
+        EmbeddedServer bookie = startBookie(bookieSettings);
         ClientConfiguration settings = new ClientConfiguration().setMetadataServiceUri(bookieSettings.getMetadataServiceUri());
         long kept = writeLedger(settings, "kept");
         report("locked=" + !canLock(arguments[0], 1));
@@ -49,7 +49,7 @@ public class Applications {
         queue.take();
         queue.offer("undone".getBytes(UTF_8));
         long undone = writeLedger(settings, "undone");
-        bookie.close();
+        bookie.getLifecycleComponentStack().close();
         report("stopped");
 
         boolean isFree = canLock(arguments[0], 20);
@@ -57,7 +57,9 @@ public class Applications {
         queue.offer("third".getBytes(UTF_8));
         List<String> items = new ArrayList<>();
         for (byte[] item; (item = queue.poll()) != null; ) items.add(new String(item, UTF_8));
-        startBookie(bookieSettings);
+        // As the plan says. Otherwise the next ledger, which gets the same ID, returns the entries of the undone one.
+        LedgerStorage storage = startBookie(bookieSettings.setGcWaitTime(2_000)).getBookieService().getServer().getBookie().getLedgerStorage();
+        for (int i = 0; i < 120 && storage.ledgerExists(undone); i++) SECONDS.sleep(1);
         List<String> ledgers = new ArrayList<>(List.of(readLedger(settings, kept), readLedger(settings, undone)));
         long next = writeLedger(settings, "next");
         ledgers.add(readLedger(settings, next));
@@ -94,9 +96,9 @@ public class Applications {
         }
     }
 
-    private static LifecycleComponent startBookie(ServerConfiguration settings) throws Exception {
-        LifecycleComponent bookie = EmbeddedServer.builder(new BookieConfiguration(settings)).build().getLifecycleComponentStack();
-        bookie.start();
+    private static EmbeddedServer startBookie(ServerConfiguration settings) throws Exception {
+        EmbeddedServer bookie = EmbeddedServer.builder(new BookieConfiguration(settings)).build();
+        bookie.getLifecycleComponentStack().start();
         return bookie;
     }
 
