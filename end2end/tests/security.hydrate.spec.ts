@@ -37,8 +37,9 @@ test('an ensemble gets TLS and a user, which Connect shows, and then an observer
   await expect(async () => {
     await page.goto(`${ensemble}/security`);
     await expect(page.getByRole('link', { name: 'Rotate: solr' })).toBeVisible({ timeout: 1000 });
-  }).toPass();
-  await expect(main).toContainText('No client is connected to the plaintext port');
+    // The list is read once for each page, and may have a session of Menagerie's that hasn't ended yet.
+    await expect(main).toContainText('No client is connected to the plaintext port', { timeout: 1000 });
+  }).toPass({ timeout: 120_000 });
   await page.goto(ensemble);
   await expect(main).toContainText('zk-tls.secured.svc:2281');
   await expect(main).toContainText('zk-user-solr-1');
