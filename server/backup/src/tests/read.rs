@@ -143,6 +143,11 @@ fn history_has_each_write_with_the_state_before_and_after() {
     assert!(listed > 50, "{listed}");
 }
 
+fn gunzip(file: &[u8]) -> Option<Vec<u8>> {
+    let mut bytes = Vec::new();
+    io::Read::read_to_end(&mut flate2::read::GzDecoder::new(file), &mut bytes).ok().map(|_| bytes)
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 64, rng_seed: RngSeed::Fixed(41), failure_persistence: None, ..ProptestConfig::default() })]
 
@@ -170,10 +175,13 @@ proptest! {
         let (mut file, _) = FakeVolume::recorded("3.9.4").back_up_with(1, Some(Zxid(0x90)), &keys).unwrap();
         // The gzip header has a time and flags that nothing checks.
         let at = 10 + (at * (file.len() - 10) as f64) as usize;
+        let whole = gunzip(&file);
         match bit {
             Some(bit) => file[at] ^= 1 << bit,
             None => file.truncate(at),
         }
+        // Deflate has several codes for the same bytes, such as any distance into a run of zeros.
+        prop_assume!(whole.is_none() || gunzip(&file) != whole);
         prop_assert!(point(&[&file], Until::End).summarize().is_err());
     }
 }
