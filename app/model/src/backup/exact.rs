@@ -56,6 +56,16 @@ impl ExactBackup {
     pub fn is_done(&self) -> bool {
         self.state == BackupState::Done
     }
+
+    /// Returns whether it is finished, and was taken while the ensemble served. Only those hold nothing but committed writes.
+    pub fn is_committed(&self) -> bool {
+        self.is_done() && self.cause != BackupCause::Restore
+    }
+
+    /// Returns whether its tree lacks the digest that ZooKeeper logged.
+    pub fn is_doubtful(&self) -> bool {
+        self.matches_digest == Some(false)
+    }
 }
 
 /// Returns the name of a backup's or a log segment's file. It contains no colons, which some systems reject.

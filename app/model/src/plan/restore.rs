@@ -98,15 +98,15 @@ pub fn plan_recovery(cx: &PlanContext<'_>, lost: &[MyId], has_store: bool, input
     let mut guards = recovery_preconditions(cx, has_store);
     let mut sim = QuorumSimulation::new(cx);
     if can_plan(cx) && has_lost_quorum(cx) {
-        let is_no_member = |myid: &&MyId| members(cx).all(|member| member.myid != **myid);
+        let is_no_member = |myid: &&MyId| cx.status.desired_members().all(|member| member.myid != **myid);
         guards.extend(lost.iter().filter(is_no_member).map(|myid| Guard::blocks(GuardFact::NoSuchMember { myid: *myid })));
         guards.extend(check_members(cx, &lost, inputs));
         guards.extend(describe_copies(cx, &lost, inputs));
         // Members that Menagerie can't poll may be serving.
         let is_unknown = |member: &Member| member.state == MemberState::Unknown && is_available(member, &resources_of(member, inputs));
-        guards.extend(members(cx).any(is_unknown).then(|| Guard::blocks(GuardFact::StateUnknown)));
+        guards.extend(cx.status.desired_members().any(is_unknown).then(|| Guard::blocks(GuardFact::StateUnknown)));
         guards.extend(effects_on_clients(inputs));
-        let given_up = members(cx).filter(|member| lost.contains(&member.myid));
+        let given_up = cx.status.desired_members().filter(|member| lost.contains(&member.myid));
         let given_up: Vec<LostMember> = given_up.map(|member| LostMember::new(member, &resources_of(member, inputs))).collect();
         let claims: Vec<String> = given_up.iter().flat_map(LostMember::claims).map(|claim| claim.name.clone()).collect();
         guards.extend((!claims.is_empty()).then(|| warns(RestoreFact::ClaimsDeleted { claims })));
@@ -152,11 +152,6 @@ fn can_plan(cx: &PlanContext<'_>) -> bool {
     is_supported(cx.status) && !cx.is_stopped()
 }
 
-fn members<'a>(cx: &PlanContext<'a>) -> impl Iterator<Item = &'a Member> {
-    let status = cx.status;
-    status.members.iter().filter(|member| status.position(member.myid) <= status.replicas)
-}
-
 fn resources_of(member: &Member, inputs: &RestoreInputs) -> MemberResources {
     inputs.resources.iter().find(|(myid, _)| *myid == member.myid).map(|(_, resources)| resources.clone()).unwrap_or_default()
 }
@@ -171,7 +166,7 @@ fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
         (!exec.is_empty()).then(|| blocks(RestoreFact::NeedsExec)),
         guards::missing_permissions(&cx.status.name, &others),
         cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true })),
-        (!cx.is_stopped() && !members(cx).any(Member::votes)).then(|| Guard::blocks(GuardFact::StateUnknown)),
+        (!cx.is_stopped() && !cx.status.desired_members().any(Member::votes)).then(|| Guard::blocks(GuardFact::StateUnknown)),
         guards::no_other_operation(cx),
     ];
     // Every pod is recreated from the current template.
@@ -200,13 +195,13 @@ fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) ->
             _ => None,
         }
     };
-    members(cx).filter_map(check).collect()
+    cx.status.desired_members().filter_map(check).collect()
 }
 
 /// Says what each surviving volume and the newest backup hold, and so which writes may be lost.
 fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) -> Vec<Guard> {
     let content_of = |member: &Member| inputs.volumes.iter().find(|(myid, _)| *myid == member.myid).map(|(_, content)| *content);
-    let survivors = members(cx).filter(|member| !lost.contains(&member.myid));
+    let survivors = cx.status.desired_members().filter(|member| !lost.contains(&member.myid));
     let volumes: Vec<(&Member, VolumeContent)> =
         survivors.map(|member| (member, content_of(member).unwrap_or(VolumeContent::Unread))).collect();
     let in_backup = inputs.backup.as_ref().map(|backup| backup.last);
@@ -237,7 +232,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: Vec<LostMemb
     let copy_s = COPY_S.saturating_add(u16::try_from(bytes / COPY_BYTES_PER_S).unwrap_or(u16::MAX));
     let namespace = &cx.status.name.namespace;
     let config_map = format!("ConfigMap {namespace}/{}-start", cx.stateful_set);
-    let voters: Vec<MyId> = members(cx).filter(|member| member.votes()).map(|member| member.myid).collect();
+    let voters: Vec<MyId> = cx.status.desired_members().filter(|member| member.votes()).map(|member| member.myid).collect();
     let voter_count = voters.len() as u16;
     let data = || DiffLine::Same("data:".into());
     let hold = || "  hold: the time of the request".to_owned();

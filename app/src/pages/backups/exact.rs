@@ -44,7 +44,7 @@ pub fn exact_panels(page: &BackupsPage) -> AnyView {
 fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
     let text = &messages().exact_backups;
     let at = backup.at;
-    let is_doubtful = backup.matches_digest == Some(false);
+    let is_doubtful = backup.is_doubtful();
     let badge =
         if is_doubtful { erased(view! { <Badge shape=Shape::Warn label=text.unverified/> }) } else { state_badge(&backup.state, true) };
     let summary = match &backup.state {

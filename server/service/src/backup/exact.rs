@@ -147,11 +147,12 @@ impl Services {
 
     /// Records that someone gets znodes regardless of their ACLs.
     async fn audit_backup_read(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> Result<()> {
-        let intent =
-            AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details));
-        let number = self.store.begin_audit(&intent).await?;
-        self.store.complete_audit(number, &AuditOutcome::done(self.clock.now())).await?;
+        self.store.record_audit(&self.backup_read_intent(cx, name, details), &AuditOutcome::done(self.clock.now())).await?;
         Ok(())
+    }
+
+    pub(crate) fn backup_read_intent(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> AuditIntent {
+        AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details))
     }
 
     fn newest_exact_backup(&self, uid: &str) -> Option<(Timestamp, Option<Timestamp>)> {

@@ -195,7 +195,11 @@ async fn hold(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
 async fn await_available(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
     loop {
         let snapshot = run.await_snapshot().await?;
-        match wanted(&snapshot).try_for_each(|member| check_member(run, member, lost.iter().any(|lost| lost.myid == member.myid))) {
+        match snapshot
+            .status
+            .desired_members()
+            .try_for_each(|member| check_member(run, member, lost.iter().any(|lost| lost.myid == member.myid)))
+        {
             Err(Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Restore(RestoreFact::MemberUnavailable { .. }) }))
                 if run.check_deadline(Condition::MembersHeld).is_ok() => {}
             result => return result,
@@ -219,10 +223,6 @@ fn check_member(run: &Run<'_>, member: &Member, is_given_up: bool) -> Result<(),
     }
 }
 
-fn wanted(snapshot: &Snapshot) -> impl Iterator<Item = &Member> {
-    snapshot.status.members.iter().filter(|member| snapshot.status.position(member.myid) <= snapshot.status.replicas)
-}
-
 /// Returns whether each member is held, or `None` if its container can't be asked.
 async fn ask_held(members: &[RestoreMember]) -> HashMap<MyId, Option<bool>> {
     let answers = join_all(members.iter().map(|member| timeout(EXEC_TIMEOUT, member.files.is_held()))).await;
@@ -236,13 +236,13 @@ async fn await_held(run: &mut Run<'_>, recreates: bool) -> Result<Vec<RestoreMem
     let first = run.await_snapshot().await?;
     // The pods that exist now may predate the hold.
     let mut delete_at: HashMap<String, Instant> =
-        wanted(&first).filter_map(|member| Some((member.facts.as_ref()?.uid.clone(), Instant::now()))).collect();
+        first.status.desired_members().filter_map(|member| Some((member.facts.as_ref()?.uid.clone(), Instant::now()))).collect();
     loop {
         let snapshot = run.await_snapshot().await?;
         let members = members(run);
         let answers = ask_held(&members).await;
         let mut held = 0;
-        for member in wanted(&snapshot) {
+        for member in snapshot.status.desired_members() {
             let Some(facts) = member.facts.as_deref().filter(|facts| !facts.terminating) else { continue };
             match answers.get(&member.myid).copied().flatten() {
                 Some(true) => {
@@ -323,7 +323,7 @@ async fn recreate_held_pods(run: &mut Run<'_>) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let Some(snapshot) = Snapshot::take(run.services, &run.name) else { return Ok(()) };
     let answers = ask_held(&members(run)).await;
-    for member in wanted(&snapshot).filter(|member| answers.get(&member.myid) == Some(&Some(true))) {
+    for member in snapshot.status.desired_members().filter(|member| answers.get(&member.myid) == Some(&Some(true))) {
         let Some(facts) = &member.facts else { continue };
         if let Err(error) = cluster.delete_pod(&run.name.namespace, &member.pod, &facts.uid, false).await {
             warn!(operation.id = %run.id, %error, "could not recreate {}, so it starts later", member.pod);

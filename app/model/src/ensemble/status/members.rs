@@ -20,6 +20,11 @@ impl EnsembleStatus {
         member.facts.is_none() && self.position(member.myid) > self.replicas
     }
 
+    /// Returns the members that the desired size includes.
+    pub fn desired_members(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().filter(|member| self.position(member.myid) <= self.replicas)
+    }
+
     /// Returns the member's ordinal plus one, which is the smallest size that includes it.
     pub fn position(&self, myid: MyId) -> u16 {
         (u16::from(myid) + 1).saturating_sub(self.first_id())

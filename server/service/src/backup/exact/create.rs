@@ -227,7 +227,7 @@ impl BackupCopy<'_> {
             stored = None;
             match self.try_member(member).await {
                 Ok((backup, copied)) => {
-                    let rank = (backup.matches_digest != Some(false), if self.is_before_restore() { backup.zxid } else { Zxid(0) });
+                    let rank = (!backup.is_doubtful(), if self.is_before_restore() { backup.zxid } else { Zxid(0) });
                     if best.is_none_or(|(best, _)| rank > best) {
                         best = Some((rank, member));
                         stored = Some((backup, copied));

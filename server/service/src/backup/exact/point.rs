@@ -10,7 +10,7 @@ use menagerie_model::{
     action::restore::LastWrite,
     backup::{
         BackupBlocker,
-        exact::{BackupCause, ExactBackup, RestoreRange},
+        exact::{ExactBackup, RestoreRange},
     },
 };
 use menagerie_store::{LogChain, LogSegment};
@@ -68,7 +68,7 @@ impl Services {
 
     /// Finds the newest of `backups` that was taken while the ensemble served, with all logs that follow it.
     pub(super) async fn find_latest_point(&self, name: &EnsembleName, backups: &[ExactBackup]) -> Result<Option<StoredPoint>> {
-        let Some(backup) = backups.iter().find(|backup| backup.is_done() && backup.cause != BackupCause::Restore) else { return Ok(None) };
+        let Some(backup) = backups.iter().find(|backup| backup.is_committed()) else { return Ok(None) };
         let point = StoredPoint::at_backup(name, backup);
         let chains = self.store.log_chains(name).await?;
         let Some(chain) = chains.iter().find(|chain| continues(chain, backup) && chain.last_zxid >= backup.zxid) else {
@@ -96,8 +96,10 @@ pub(super) fn read_error(error: FileError) -> Error {
 }
 
 fn continues(chain: &LogChain, backup: &ExactBackup) -> bool {
-    let is_committed = backup.is_done() && backup.cause != BackupCause::Restore;
-    is_committed && backup.ensemble_uid == chain.ensemble_uid && backup.at >= chain.began_at && backup.cut_at <= chain.covered_until
+    backup.is_committed()
+        && backup.ensemble_uid == chain.ensemble_uid
+        && backup.at >= chain.began_at
+        && backup.cut_at <= chain.covered_until
 }
 
 /// Returns the newest backup before `at` whose logs reach that time. `backups` is newest first.
@@ -123,7 +125,10 @@ pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<Restor
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::{Zxid, backup::BackupState};
+    use menagerie_model::{
+        Zxid,
+        backup::{BackupState, exact::BackupCause},
+    };
 
     use super::*;
 

@@ -63,8 +63,7 @@ impl Services {
     /// Returns the members that have a pod, in the order of their ordinals.
     pub fn restore_members(&self, name: &EnsembleName, id: i64) -> Vec<RestoreMember> {
         let Ok(status) = self.status_of(name) else { return Vec::new() };
-        let members = status.members.iter().filter(|member| status.position(member.myid) <= status.replicas);
-        let members = members.filter_map(|member| {
+        let members = status.desired_members().filter_map(|member| {
             // The start script goes by the template. Some releases report the two directories swapped.
             let MemberFiles { container, directories } = self.member_files(name, member, None)?;
             Some(RestoreMember { myid: member.myid, files: StagedFiles { container, directories, id } })
@@ -139,7 +138,7 @@ impl Services {
         let open = self.opener(&point)?;
         let summary = blocking::run(move |runtime| open(&runtime).summarize()).await.map_err(read_error)?;
         // The plan has warned of a backup that lacked its digest from the start.
-        if summary.matches_digest == Some(false) && point.backup.matches_digest != Some(false) {
+        if summary.matches_digest == Some(false) && !point.backup.is_doubtful() {
             return Err(Error::internal(format!("the tree at {} lacks the digest that ZooKeeper logged", summary.zxid)));
         }
         Ok((format!("zxid {}, {} znodes", summary.zxid, summary.znodes), summary.contents))
@@ -166,7 +165,7 @@ impl Services {
         match self.complete_exact_backup(name, started, Ok(with_data)).await {
             Ok(backup) => {
                 let evidence = format!("{}: {}, zxid {} of {newest}", backup.at.format_utc(), backup.member, backup.zxid);
-                Ok(Saved { is_complete: backup.zxid >= newest && backup.matches_digest != Some(false), evidence })
+                Ok(Saved { is_complete: backup.zxid >= newest && !backup.is_doubtful(), evidence })
             }
             Err(failure) if failure.is_in_data => Ok(Saved { is_complete: false, evidence: failure.reason }),
             Err(failure) => Err(Error::internal("could not save the present data").with_source(failure.reason)),

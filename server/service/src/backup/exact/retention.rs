@@ -64,7 +64,7 @@ fn counted(all: &[ExactBackup]) -> Vec<Backup> {
         state: BackupState::Done,
         znodes: backup.znodes,
         // It then counts as incomplete, so the last verified backup stays.
-        hidden_digests: (backup.matches_digest == Some(false)).into(),
+        hidden_digests: backup.is_doubtful().into(),
         precedes_drop: backup.precedes_drop,
         ..Backup::started(backup.at)
     };
