@@ -14,7 +14,7 @@ use menagerie_routes as routes;
 use menagerie_routes::{RestoreQuery, RestoreTargetsQuery};
 
 use self::{
-    exact::{exact_panels, targets_panel},
+    exact::{exact_panels, restore_target_panel},
     lists::{BackupList, Restores},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
@@ -110,7 +110,9 @@ fn Body(
     };
     let targets = {
         let page = page.clone();
-        reactive(move || Some(chosen.get().point).filter(|time| page.can_manage && !time.is_empty()).map(|time| targets_panel(&page, time)))
+        reactive(move || {
+            Some(chosen.get().point).filter(|time| page.can_manage && !time.is_empty()).map(|time| restore_target_panel(&page, time))
+        })
     };
     // Without a store, the list of portable backups says how to get one.
     let exact = (page.schedule.is_some() || !page.exact.backups.is_empty()).then(|| exact_panels(&page));

@@ -116,7 +116,7 @@ fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRan
 }
 
 /// Each link leads to the target's own form, where the time can still be changed.
-pub fn targets_panel(page: &BackupsPage, time: String) -> AnyView {
+pub fn restore_target_panel(page: &BackupsPage, time: String) -> AnyView {
     let text = &messages().exact_backups;
     let form = RestorePointForm { source: page.ensemble.to_string(), time, review: String::new() };
     let targets = page.exact.targets.iter().map(|target| {
