@@ -107,11 +107,12 @@ impl Services {
         BackupFacts { last, bytes: backup.bytes, contents: backup.contents, matches_digest: backup.matches_digest, is_own }
     }
 
-    /// Returns the later of the newest backup with its logs, and the data that a restore has saved last. Both end before `limit`.
+    /// Returns the most recent of the newest backup with its logs, and all data that restores have saved. Each ends before `limit`.
     async fn find_recovery_point(&self, name: &EnsembleName, limit: Zxid) -> Result<Option<StoredPoint>> {
         let mut backups = self.current_exact_backups(name).await?;
         backups.retain(|backup| backup.is_done() && backup.zxid < limit);
-        let saved = backups.iter().find(|backup| backup.cause == BackupCause::Restore).map(|backup| StoredPoint::at_backup(name, backup));
+        // A second attempt may have saved less than the first.
+        let saved = backups.iter().filter(|backup| backup.cause == BackupCause::Restore).map(|backup| StoredPoint::at_backup(name, backup));
         Ok(self.find_latest_point(name, &backups).await?.into_iter().chain(saved).max_by_key(|point| point.last.zxid))
     }
 
