@@ -236,8 +236,8 @@ pub const fn follows(previous: Zxid, next: Zxid) -> bool {
     next.0 - 1 == previous.0 || next.epoch() > previous.epoch() && next.counter() == 1
 }
 
-/// An epoch begins with a zxid that no transaction has, so the end of the previous epoch is as far.
-const fn has_reached(zxid: Zxid, needed: Zxid) -> bool {
+/// Returns whether `zxid` is as far as `needed`. No transaction has an epoch's first zxid, so the previous epoch reaches that.
+pub const fn has_reached(zxid: Zxid, needed: Zxid) -> bool {
     zxid.0 >= needed.0 || needed.counter() == 0 && zxid.epoch() + 1 == needed.epoch()
 }
 

@@ -23,7 +23,7 @@ mod transaction;
 mod tree;
 mod znode;
 
-pub use data_dir::{DataDir, FileName, Loaded, Warning, follows, is_snapshot, load_snapshot};
+pub use data_dir::{DataDir, FileName, Loaded, Warning, follows, has_reached, is_snapshot, load_snapshot};
 pub use digest::{DataDigest, TreeDigest};
 pub use error::{Error, ErrorKind, LoadError};
 pub use jute::MAX_FIELD_BYTES;

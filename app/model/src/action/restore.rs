@@ -67,11 +67,11 @@ impl RecoverQuery {
 pub enum RestoreStep {
     /// Check the guards again, and replay the backup.
     Verify,
-    /// Recreate every pod so that it waits instead of starting its server. The claims of `lost` are deleted.
+    /// Recreate every pod, except those of `lost`, so that it waits instead of starting its server.
     Hold { lost: Vec<LostMember> },
     /// Back up the volume with the newest write.
     Save,
-    /// Put the files beside the data on every volume, with a server list that has these voters.
+    /// Give the lost members new volumes. Put the files beside the data on every volume, with a server list that has these voters.
     Stage { voters: Vec<MyId> },
     /// Tell all members at once to switch to those files and start.
     Switch,

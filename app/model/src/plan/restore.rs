@@ -3,7 +3,7 @@
 //! # Invariants
 //!
 //! - All members switch to the new files at once, or none does. Their earlier data is saved first.
-//! - A volume is deleted only if the user has named its member, and its pod can't read it.
+//! - A volume is deleted only if the user has named its member, its pod can't read it, and the data to rebuild from is in the store.
 
 use super::{
     DiffLine, Guard, GuardFact, Intent, LostMember, Plan, PlanContext, Step, guards, replace::MemberResources, rollback,
@@ -126,6 +126,14 @@ pub fn recovery_blocker(cx: &PlanContext<'_>, has_store: bool) -> Option<GuardFa
     Guard::first_blocker(recovery_preconditions(cx, has_store))
 }
 
+/// Returns the last write that a recovery's plan says it keeps.
+pub fn promised_write(plan: &Plan) -> Option<LastWrite> {
+    plan.guards.iter().find_map(|guard| match guard.fact {
+        GuardFact::Restore(RestoreFact::WritesMayBeLost { after }) => Some(after),
+        _ => None,
+    })
+}
+
 /// Returns the first setting that the ensemble lacks for this data.
 pub fn check_settings(contents: &Contents, settings: &SettingValues) -> Option<RestoreFact> {
     let value = |key| settings.get(&key).map(|value| value.trim());
@@ -241,14 +249,14 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: Vec<LostMemb
     sim.set_all(Step::Restore(RestoreStep::Hold { lost: lost.clone() }), VoterState::Stopped, HOLD_S);
     let script = DiffLine::Added("  restore.sh: makes a member wait, or switch to restored files".into());
     sim.record_write(config_map.clone(), vec![data(), script, DiffLine::Added(hold())]);
+    sim.push(Step::Restore(RestoreStep::Save), copy_s);
+    sim.push(Step::Restore(RestoreStep::Stage { voters }), copy_s.saturating_mul(2));
     for claim in lost.iter().flat_map(LostMember::claims) {
         sim.record_write(
             format!("PersistentVolumeClaim {namespace}/{}", claim.name),
             vec![DiffLine::Removed(format!("uid: {}", claim.uid))],
         );
     }
-    sim.push(Step::Restore(RestoreStep::Save), copy_s);
-    sim.push(Step::Restore(RestoreStep::Stage { voters }), copy_s.saturating_mul(2));
     sim.set_all(Step::Restore(RestoreStep::Switch), VoterState::Syncing, 1);
     sim.record_write(config_map, vec![data(), DiffLine::Removed(hold()), DiffLine::Added("  restored: the time of the request".into())]);
     cx.status.members.iter().filter(|member| cx.status.is_scaled_away(member)).for_each(|member| sim.forget(member.myid));

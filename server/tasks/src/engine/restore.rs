@@ -3,7 +3,8 @@
 //! # Invariants
 //!
 //! - An operation that ends before the switch lets the members start with their earlier data.
-//! - That data is removed only after it was saved, and after the restored tree was found equal to the backup.
+//! - A lost member's claim is deleted only once the store has the data that the plan has promised.
+//! - The earlier data is removed only after it was saved, and after the restored tree was found equal to the backup.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -16,7 +17,7 @@ use menagerie_model::{
     plan::{
         GuardFact, Intent, LostMember, Step,
         replace::MemberResources,
-        restore::{check_settings, is_available},
+        restore::{check_settings, is_available, promised_write},
     },
 };
 use menagerie_service::backup::RestoreMember;
@@ -174,12 +175,25 @@ async fn hold(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
         run.wait_to_rewrite_template(error).await?;
     }
     record(run, Condition::MembersHeld, false, "").await?;
-    for planned in lost {
-        let mut planned = planned.clone();
+    await_held(run, lost, true).await.map(drop)
+}
+
+/// Returns the members that the user has given up.
+fn lost_members(run: &Run<'_>) -> Vec<LostMember> {
+    let lost = run.progress.steps.iter().filter_map(|record| match &record.step {
+        Step::Restore(RestoreStep::Hold { lost }) => Some(lost),
+        _ => None,
+    });
+    lost.flatten().cloned().collect()
+}
+
+/// Deletes the claims and pods of members that were given up, and waits until their successors are held.
+async fn replace_lost(run: &mut Run<'_>, lost: Vec<LostMember>) -> Result<Vec<RestoreMember>, Halt> {
+    for mut planned in lost {
         if replace::claim_exists(run, &planned).await?
             && let Some(member) = run.await_snapshot().await?.member(planned.myid)
         {
-            // Its node may have come back since the step began, and the ensemble may have taken writes again.
+            // Its node may have come back since the hold, and the ensemble may have taken writes again.
             check_member(run, member, true)?;
             // A pod that is newer than the plan would keep the claim from going.
             planned.uid = member.facts.as_ref().map(|facts| facts.uid.clone());
@@ -188,7 +202,7 @@ async fn hold(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
         replace::await_gone(run, &planned).await?;
     }
     run.renew_deadline();
-    await_held(run, true).await.map(drop)
+    await_held(run, &[], true).await
 }
 
 /// Waits for pods that are being recreated, as in a node drain.
@@ -229,24 +243,28 @@ async fn ask_held(members: &[RestoreMember]) -> HashMap<MyId, Option<bool>> {
     members.iter().zip(answers).map(|(member, answer)| (member.myid, answer.ok().and_then(Result::ok))).collect()
 }
 
-/// Waits until every pod is held, and returns the members. With `recreates`, deletes the pods that aren't.
-async fn await_held(run: &mut Run<'_>, recreates: bool) -> Result<Vec<RestoreMember>, Halt> {
+/// Waits until every pod but those of `lost` is held, and returns those members. With `recreates`, deletes the pods that aren't.
+async fn await_held(run: &mut Run<'_>, lost: &[LostMember], recreates: bool) -> Result<Vec<RestoreMember>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
+    let is_kept = |myid: MyId| lost.iter().all(|lost| lost.myid != myid);
     let first = run.await_snapshot().await?;
     // The pods that exist now may predate the hold.
     let mut delete_at: HashMap<String, Instant> =
         first.status.desired_members().filter_map(|member| Some((member.facts.as_ref()?.uid.clone(), Instant::now()))).collect();
     loop {
         let snapshot = run.await_snapshot().await?;
-        let members = members(run);
+        let status = &snapshot.status;
+        let mut members = members(run);
+        members.retain(|member| is_kept(member.myid));
         let answers = ask_held(&members).await;
+        let kept: Vec<&Member> = status.desired_members().filter(|member| is_kept(member.myid)).collect();
         let mut held = 0;
-        for member in snapshot.status.desired_members() {
+        for member in kept {
             let Some(facts) = member.facts.as_deref().filter(|facts| !facts.terminating) else { continue };
             match answers.get(&member.myid).copied().flatten() {
                 Some(true) => {
-                    held += u16::from(!member.state.is_serving());
+                    held += usize::from(!member.state.is_serving());
                     continue;
                 }
                 Some(false) => {
@@ -258,12 +276,12 @@ async fn await_held(run: &mut Run<'_>, recreates: bool) -> Result<Vec<RestoreMem
                 run.with_retry(|| cluster.delete_pod(&namespace, &member.pod, &facts.uid, false)).await?;
             }
         }
-        let replicas = snapshot.status.replicas;
+        let expected = usize::from(status.replicas).saturating_sub(lost.len());
         // A pod beyond the replicas would keep running with its earlier data.
-        let pods = snapshot.status.members.iter().filter(|member| member.facts.is_some()).count();
-        let are_all_held = held == replicas && pods == usize::from(replicas) && replicas > 0;
+        let has_surplus = status.members.iter().any(|member| member.facts.is_some() && status.position(member.myid) > status.replicas);
+        let are_all_held = held == expected && !has_surplus && status.replicas > 0;
         if recreates || !are_all_held {
-            record(run, Condition::MembersHeld, are_all_held, format!("{held} of {replicas}")).await?;
+            record(run, Condition::MembersHeld, are_all_held, format!("{held} of {expected}")).await?;
         }
         if are_all_held {
             return Ok(members);
@@ -274,7 +292,8 @@ async fn await_held(run: &mut Run<'_>, recreates: bool) -> Result<Vec<RestoreMem
 }
 
 async fn save(run: &mut Run<'_>) -> Result<(), Halt> {
-    let members = await_held(run, false).await?;
+    let lost = lost_members(run);
+    let members = await_held(run, &lost, false).await?;
     let services = run.services;
     let name = run.name.clone();
     let saved = supervise(run, Condition::DataSaved, services.save_before_restore(&name, &members)).await?;
@@ -282,13 +301,21 @@ async fn save(run: &mut Run<'_>) -> Result<(), Halt> {
 }
 
 async fn stage(run: &mut Run<'_>, voters: &[MyId]) -> Result<(), Halt> {
-    let members = await_held(run, false).await?;
-    if !voters.iter().all(|voter| members.iter().any(|member| member.myid == *voter)) {
-        return Err(run.conflict());
-    }
+    let lost = lost_members(run);
+    let mut members = await_held(run, &lost, false).await?;
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
+    if matches!(intent, Intent::Recover { .. }) {
+        let promised = promised_write(&run.plan);
+        supervise(run, Condition::FilesStaged, services.check_recovery_source(&name, promised)).await?;
+    }
+    if !lost.is_empty() {
+        members = replace_lost(run, lost).await?;
+    }
+    if !voters.iter().all(|voter| members.iter().any(|member| member.myid == *voter)) {
+        return Err(run.conflict());
+    }
     let zxid = supervise(run, Condition::FilesStaged, services.stage_restore(&name, &intent, &members, voters)).await?;
     // A later leader with a lower zxid has the earlier data.
     run.progress.steps[run.step_index].watermark = Some(DataWatermark { zxid, znodes: 0 });

@@ -87,3 +87,29 @@ async fn backup_and_logs_rebuild_an_ensemble_without_any_volume() {
     // The server list that it got must support `reconfig`.
     crate::support::operations::scale_and_wait(fixture.services(), &fixture.name(), 5).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn recovery_deletes_no_claim_unless_it_keeps_the_promised_writes() {
+    let fixture = Fixture::new(3).await;
+    let namespace = fixture.name().namespace;
+    back_up(&fixture.server, &fixture.name()).await;
+    // Without its store, Menagerie ships none of the next writes.
+    let logs = fixture.folder.path().join(fixture.name().to_string()).join("exact/logs");
+    drop(std::fs::remove_dir_all(&logs));
+    std::fs::write(&logs, "").unwrap();
+    fixture.run(&["zk.set('/app/null', b'only on the volumes')"]).await;
+    tokio::join!(wipe(&fixture, &[1]), lose_volume(&fixture, 2));
+    // The log still tells the last write, but no backup can be made of it.
+    let damage = "for file in /data/version-2/snapshot.*; do echo damaged >$file; done";
+    let is_unavailable = |fact: &RestoreFact| matches!(fact, RestoreFact::MemberUnavailable { myid: 3, .. });
+    wait_for_facts(&fixture, &[], |facts| count_empty(facts) == 1 && facts.iter().filter(|fact| is_unavailable(fact)).count() == 1).await;
+    assert!(node::exec(&namespace, "zk-0", damage).status.success());
+    let claim = async || fixture.ensemble.claims().get("data-zk-2").await.unwrap().metadata;
+    let before = claim().await;
+
+    let operation = fixture.operate(Intent::Recover { lost: vec![3] }).await;
+    let failure = format!("{:?}", operation.failure);
+    assert!(failure.contains("could be saved") && failure.contains("has_switched: false"), "{failure}");
+    let after = claim().await;
+    assert_eq!((after.uid, after.deletion_timestamp), (before.uid, None));
+}

@@ -8,7 +8,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_datadir::FileName;
+use menagerie_datadir::{FileName, has_reached};
 use menagerie_kubernetes::StagedFiles;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb, Zxid,
@@ -170,6 +170,20 @@ impl Services {
             }
             Err(failure) if failure.is_in_data => Ok(Saved { is_complete: false, evidence: failure.reason }),
             Err(failure) => Err(Error::internal("could not save the present data").with_source(failure.reason)),
+        }
+    }
+
+    /// Fails unless a recovery has data to rebuild from, with the last write that its plan has promised.
+    pub async fn check_recovery_source(&self, name: &EnsembleName, promised: Option<LastWrite>) -> Result<()> {
+        let point = self.find_recovery_point(name, Zxid(u64::MAX)).await?;
+        let reached =
+            point.ok_or_else(|| Error::internal("no remaining volume has data that can be saved, and there is no backup"))?.last.zxid;
+        match promised.filter(|promised| !has_reached(reached, promised.zxid)) {
+            None => Ok(()),
+            Some(LastWrite { zxid, .. }) => Err(Error::internal(format!(
+                "the plan keeps the writes up to zxid {zxid}, but only those up to {reached} could be saved. To accept that, copy the files \
+                 off the volume that has the others, delete its claim and its pod, and recover again"
+            ))),
         }
     }
 
