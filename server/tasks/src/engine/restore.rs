@@ -326,8 +326,8 @@ async fn switch(run: &mut Run<'_>) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
     loop {
-        // This is the last moment at which an abort keeps the earlier data.
-        if run.save().await? == Some(ControlRequest::Abort) {
+        // This is the last moment at which an abort keeps the earlier data, unless an earlier attempt has switched after all.
+        if run.save().await? == Some(ControlRequest::Abort) && !release(run).await? {
             return Err(Halt::Aborted);
         }
         // The next transactions don't continue the shipped ones.
