@@ -22,11 +22,14 @@ impl Store {
     /// abort. Leasing clears a continue request, and leaves an abort request for the engine.
     ///
     /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested and no StatefulSet
-    /// is being recreated. An operation that this version can't read is left unchanged, for a replica that can.
+    /// is being recreated. A restore that has begun may hold its members, so it is left for a day.
+    ///
+    /// An operation that this version can't read is left unchanged, for a replica that can.
     pub async fn lease_next(&self, holder: &str, now: Timestamp, ttl: Duration, clusters: &[String]) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
-             where (cluster = any($1) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r))
+             where (cluster = any($1) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r)
+                 and (action not in ('restore', 'recover') or state = 'queued' or asked_at < now() - interval '1 day'))
                and (state = 'queued'
                  or state = 'running' and (lease_until is null or lease_until < now())
                  or state = 'paused' and wish in ('continue', 'abort'))
@@ -48,7 +51,8 @@ impl Store {
                  where id = (
                     select id from operation
                     where id = $5
-                      and (cluster = any($4) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r))
+                      and (cluster = any($4) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r)
+                        and (action not in ('restore', 'recover') or state = 'queued' or asked_at < now() - interval '1 day'))
                       and (state = 'queued'
                         or state = 'running' and (lease_until is null or lease_until < now())
                         or state = 'paused' and wish in ('continue', 'abort'))
