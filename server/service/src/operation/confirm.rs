@@ -13,7 +13,8 @@ use menagerie_model::{
     policy::{PolicyDecision, PolicyFact},
     request::Submitted,
 };
-use menagerie_store::{BeginError, BeginOptions, NewOperation};
+use menagerie_store::{AuditedNotice, BeginError, BeginOptions, NewOperation};
+use serde_json::json;
 
 use crate::{Services, request::Admission};
 
@@ -98,7 +99,16 @@ impl Services {
         };
         let action = new.plan.intent.action();
         let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
-        let id = match self.store.begin_operation_with(&new, &intent, options).await {
+        let mut options = options.clone();
+        // The other ensemble's administrators get every znode of the source.
+        if let Intent::Restore { source, at } = &new.plan.intent
+            && *source != name
+        {
+            let audit =
+                self.backup_read_intent(cx, source, json!({ "backup": at.rfc3339(), "into": name.to_string() })).with_reason(reason);
+            options.events.push(AuditedNotice { audit, notices: Vec::new() });
+        }
+        let id = match self.store.begin_operation_with(&new, &intent, &options).await {
             Ok(id) => id,
             Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
             Err(BeginError::Ceiling(exceeded)) => return Err(self.ceiling_error(*exceeded).await),
