@@ -18,7 +18,9 @@ use crate::{
 };
 
 /// The memory for changed znodes. Beyond it, the files are read once for each part of the paths.
-const MAX_OVERLAY_BYTES: usize = 32 << 20;
+const MAX_OVERLAY_BYTES: usize = MAX_CHANGES_MIB << 20;
+/// The same for a backup alone, whose logs begin at its snapshot.
+const MAX_BACKUP_OVERLAY_BYTES: usize = 32 << 20;
 /// Ends the splitting if the memory is taken by something that it doesn't divide.
 const MAX_PARTITION_BITS: u32 = 12;
 const MAX_SCHEMES: usize = 8;
@@ -109,6 +111,11 @@ impl Point<'_> {
     /// Reads and checks every file, and replays the logs.
     pub fn summarize(&self) -> Result<Summary, Error> {
         self.summarize_within(MAX_OVERLAY_BYTES, |_, _| Ok(())).map(|(summary, _)| summary)
+    }
+
+    /// Works like [`Self::summarize`] in less memory, which many changed znodes pay for with more passes over the files.
+    pub fn summarize_backup(&self) -> Result<Summary, Error> {
+        self.summarize_within(MAX_BACKUP_OVERLAY_BYTES, |_, _| Ok(())).map(|(summary, _)| summary)
     }
 
     /// Appends transactions in a new epoch that delete all ephemeral znodes and close all sessions. Returns the summary before them.

@@ -56,6 +56,8 @@ pub(super) struct ExactCache {
     /// By the ensemble's UID: when its newest backup began, and how far its logs are shipped.
     newest: watch::Sender<HashMap<String, (Timestamp, Option<Timestamp>)>>,
     reads: Arc<Semaphore>,
+    /// Apart from `reads`, so that a slow download can't prolong an outage.
+    replays: Arc<Semaphore>,
     /// Each account has one read at a time, so that it can't take all.
     readers: Mutex<HashMap<Uuid, Arc<Semaphore>>>,
     copies: Semaphore,
@@ -66,6 +68,7 @@ impl Default for ExactCache {
         Self {
             newest: watch::Sender::default(),
             reads: Arc::new(Semaphore::new(PARALLEL_READS)),
+            replays: Arc::new(Semaphore::new(PARALLEL_READS)),
             readers: Mutex::default(),
             copies: Semaphore::new(PARALLEL_COPIES),
         }

@@ -314,7 +314,7 @@ impl BackupCopy<'_> {
 
         let point = StoredPoint::at_backup(self.name, &ExactBackup { zxid: copied.last.zxid, ..self.started.clone() });
         let open = point.opener(self.archive.clone(), self.keys.clone());
-        let summary = blocking::run(move |runtime| open(&runtime).summarize());
+        let summary = blocking::run(move |runtime| open(&runtime).summarize_backup());
         match summary.await {
             Ok(summary) => Ok((copied, summary)),
             Err(error) if error.is_in_data() => Err(WriteFailure::Source(error)),

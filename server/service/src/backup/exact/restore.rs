@@ -124,6 +124,19 @@ impl Services {
         }
     }
 
+    /// Runs a replay for a restore. Each may take 256 MiB, so only a few run at once.
+    async fn replay<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(blocking::Runtime) -> Result<T, FileError> + Send + 'static,
+    ) -> Result<T, FileError> {
+        let permit = self.backups.exact.replays.clone().acquire_owned().await;
+        blocking::run(move |runtime| {
+            let _permit = permit;
+            work(runtime)
+        })
+        .await
+    }
+
     /// Tests the store, and replays the backup that will be needed. Returns evidence, and what its tree needs.
     pub async fn verify_restore(&self, name: &EnsembleName, intent: &Intent) -> Result<(String, Contents)> {
         let (archive, _) = self.exact_store()?;
@@ -137,7 +150,7 @@ impl Services {
         }
         let point = self.find_planned_point(name, intent, Zxid(u64::MAX)).await?;
         let open = self.opener(&point)?;
-        let summary = blocking::run(move |runtime| open(&runtime).summarize()).await.map_err(read_error)?;
+        let summary = self.replay(move |runtime| open(&runtime).summarize()).await.map_err(read_error)?;
         // The plan has warned of a backup that lacked its digest from the start.
         if summary.matches_digest == Some(false) && !point.backup.is_doubtful() {
             return Err(Error::internal(format!("the tree at {} lacks the digest that ZooKeeper logged", summary.zxid)));
@@ -198,7 +211,7 @@ impl Services {
         let open = self.opener(&point)?;
         let targets = members.to_vec();
         let now = self.clock.now();
-        let unpacked = blocking::run(move |runtime| {
+        let unpacked = self.replay(move |runtime| {
             let mut point = open(&runtime);
             let tree = point.close_sessions(|epoch| epoch.max(seen_epoch).saturating_add(EPOCH_MARGIN), now)?;
             let unpacked = point.unpack(|kind, file, bytes| {
@@ -243,7 +256,7 @@ impl Services {
         let actual = blocking::run(move |runtime| fingerprint_snapshot(&mut member.into_volume(runtime), &file)).await.map_err(failed)?;
         let open = self.opener(&self.find_planned_point(name, intent, Zxid(u64::from(staged.epoch()) << 32)).await?)?;
         let now = self.clock.now();
-        let expected = blocking::run(move |runtime| {
+        let expected = self.replay(move |runtime| {
             let mut point = open(&runtime);
             point.close_sessions(|_| staged.epoch(), now)?;
             point.summarize()
