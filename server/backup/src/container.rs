@@ -103,6 +103,7 @@ pub struct Entry<'a> {
     /// Has no folder, and is the name of a snapshot or a log.
     pub name: &'a str,
     pub kind: FileName,
+    pub bytes: u64,
     pub content: &'a mut dyn Read,
 }
 
@@ -119,13 +120,13 @@ pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> 
     let mut entries = archive.entries()?.raw(true);
     let mut next = || -> Result<_, Error> {
         let entry = entries.next().ok_or_else(|| Error::Format(format!("it lacks {CHECKSUMS}")))??;
-        Ok((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), Hashing::new(entry)))
+        Ok((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), entry.size(), Hashing::new(entry)))
     };
-    let (_, mut content) = next()?;
+    let (_, _, mut content) = next()?;
     let manifest = Manifest { is_encrypted, ..parse_manifest(content.by_ref().take(MAX_MANIFEST_BYTES))? };
     let mut checksums = checksum_line(content.context, MANIFEST);
     loop {
-        let (path, mut content) = next()?;
+        let (path, bytes, mut content) = next()?;
         if path == CHECKSUMS {
             let mut stored = Vec::new();
             content.take(MAX_CHECKSUMS_BYTES as u64).read_to_end(&mut stored)?;
@@ -137,7 +138,7 @@ pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> 
         let name = path.strip_prefix(FOLDER).unwrap_or_default();
         let kind = FileName::parse(name).filter(|_| checksums.len() < MAX_CHECKSUMS_BYTES);
         let kind = kind.ok_or_else(|| Error::Format(format!("it has the unexpected file {path:?}")))?;
-        if visit(Entry { manifest: &manifest, name, kind, content: &mut content })?.is_break() {
+        if visit(Entry { manifest: &manifest, name, kind, bytes, content: &mut content })?.is_break() {
             return Ok(manifest);
         }
         io::copy(&mut content, &mut io::sink())?;

@@ -67,6 +67,8 @@ pub struct Reached {
 pub struct SnapshotFacts {
     pub sessions: Vec<SessionId>,
     pub digest: Option<(Zxid, u64)>,
+    /// The size of its file.
+    pub bytes: u64,
 }
 
 impl Point<'_> {
@@ -162,7 +164,8 @@ impl Point<'_> {
                 if needed > reached && needed.counter() > 0 {
                     return Err(Error::EndsEarly { reached, needed });
                 }
-                facts = Some(SnapshotFacts { sessions: reader.sessions().iter().map(|(id, _)| *id).collect(), digest: reader.digest() });
+                let sessions = reader.sessions().iter().map(|(id, _)| *id).collect();
+                facts = Some(SnapshotFacts { sessions, digest: reader.digest(), bytes: entry.bytes });
             }
             Ok(ControlFlow::Continue(()))
         })?;

@@ -36,6 +36,9 @@ pub struct Summary {
     pub znodes: u64,
     /// About the size of an uncompressed snapshot of the tree.
     pub snapshot_bytes: u64,
+    /// The sizes of the snapshot, and about those of the logs, that [`Point::unpack`] hands out.
+    pub unpacked_snapshot_bytes: u64,
+    pub unpacked_log_bytes: u64,
     /// Whether the tree has the digest that ZooKeeper recorded. `None` if there is none to compare with.
     pub matches_digest: Option<bool>,
     pub contents: Contents,
@@ -163,9 +166,11 @@ impl Point<'_> {
         loop {
             let mut overlay = Overlay::<Checksum>::default();
             let mut sessions = SessionChanges::default();
+            let mut unpacked_log_bytes = 0;
             let reached = self.read_logs(|logged| {
                 sessions.apply(&logged);
                 totals.add_record(&logged);
+                unpacked_log_bytes += logged.record.len() as u64;
                 logged.apply(&mut overlay, |path| partition.contains(path));
                 while overlay.bytes() > max_bytes {
                     overlay.retain(|path| partition.contains(path));
@@ -196,7 +201,17 @@ impl Point<'_> {
             let matches_digest = recorded.map(|digest| totals.digest.matches(digest)).filter(|matches| *matches || owners.is_subset(&open));
             let Totals { znodes, snapshot_bytes, contents, fingerprint, .. } = totals;
             return Ok((
-                Summary { zxid: reached.zxid, at: reached.at, znodes, snapshot_bytes, matches_digest, contents, fingerprint },
+                Summary {
+                    zxid: reached.zxid,
+                    at: reached.at,
+                    znodes,
+                    snapshot_bytes,
+                    unpacked_snapshot_bytes: snapshot.bytes,
+                    unpacked_log_bytes,
+                    matches_digest,
+                    contents,
+                    fingerprint,
+                },
                 open,
             ));
         }

@@ -126,16 +126,10 @@ impl StagedFiles {
         self.run(script, &[folder, name, &bytes.len().to_string()], Some(bytes)).await.map(drop)
     }
 
-    /// Fails unless another snapshot fits on the volume. The first leader writes one before it serves.
-    pub async fn check_space(&self, snapshot_bytes: u64) -> io::Result<()> {
-        let report = self.run(r#"stat -fc '%a %S' "$data""#, &[], None).await?;
-        let free: Result<u64, _> = report.split_whitespace().map(str::parse::<u64>).product();
-        let needed = snapshot_bytes + SPARE_BYTES;
-        match free {
-            Ok(free) if free >= needed => Ok(()),
-            Ok(free) => Err(io::Error::other(format!("{} needs {} MiB more space", self.container.pod, (needed - free).div_ceil(1 << 20)))),
-            Err(error) => Err(io::Error::other(error)),
-        }
+    /// Returns how many bytes the volumes lack for this much more in the data and log directories.
+    pub async fn missing_space(&self, data_bytes: u64, log_bytes: u64) -> io::Result<u64> {
+        let report = self.run(r#"stat -fc '%a %S' "$data" "$log" && stat -Lc %d "$data" "$log""#, &[], None).await?;
+        missing_bytes(&report, data_bytes + SPARE_BYTES, log_bytes).ok_or_else(|| io::Error::other("could not read the free space"))
     }
 
     /// Checks the files against lines of `sha256sum`, and marks them as complete with the server list's version and the pods' roles.
@@ -167,6 +161,17 @@ impl StagedFiles {
         let command = [&["sh", "-c", &script, "sh", &self.directories.data, &self.directories.log, &id], arguments].concat();
         Ok(String::from_utf8_lossy(&self.container.run(&command, input, MAX_OUTPUT_BYTES).await?).into_owned())
     }
+}
+
+/// `report` has the free blocks and their size for both directories, and then their devices.
+fn missing_bytes(report: &str, data_bytes: u64, log_bytes: u64) -> Option<u64> {
+    let numbers: Vec<u64> = report.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
+    let [data_blocks, data_block_bytes, log_blocks, log_block_bytes, data_device, log_device] = numbers[..] else { return None };
+    let data_free = data_blocks.saturating_mul(data_block_bytes);
+    if data_device == log_device {
+        return Some((data_bytes + log_bytes).saturating_sub(data_free));
+    }
+    Some(data_bytes.saturating_sub(data_free) + log_bytes.saturating_sub(log_blocks.saturating_mul(log_block_bytes)))
 }
 
 #[cfg(test)]

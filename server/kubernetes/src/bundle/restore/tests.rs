@@ -109,3 +109,15 @@ fn volume_that_missed_the_restore_starts_empty() {
     }
     assert_eq!(member.read("data/version-2.before-7/snapshot.1").as_deref(), Some("old"));
 }
+
+#[test]
+fn directories_on_one_volume_share_its_space() {
+    for (report, expected) in [
+        ("10 100\n10 100\n7\n7\n", Some(200)),
+        ("10 100\n10 100\n7\n8\n", Some(0)),
+        ("10 100\n1 100\n7\n8\n", Some(400)),
+        ("10 100\n", None),
+    ] {
+        assert_eq!(missing_bytes(report, 700, 500), expected, "{report:?}");
+    }
+}

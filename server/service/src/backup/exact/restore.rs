@@ -137,7 +137,7 @@ impl Services {
         .await
     }
 
-    /// Tests the store, and replays the backup that will be needed. Returns evidence, and what its tree needs.
+    /// Tests the store, replays the backup that will be needed, and checks that it fits. Returns evidence, and what its tree needs.
     pub async fn verify_restore(&self, name: &EnsembleName, intent: &Intent) -> Result<(String, Contents)> {
         let (archive, _) = self.exact_store()?;
         archive.check().await.map_err(|error| Error::internal("could not write to the folder or bucket").with_source(error))?;
@@ -155,6 +155,8 @@ impl Services {
         if summary.matches_digest == Some(false) && !point.backup.is_doubtful() {
             return Err(Error::internal(format!("the tree at {} lacks the digest that ZooKeeper logged", summary.zxid)));
         }
+        let data_bytes = summary.unpacked_snapshot_bytes + summary.snapshot_bytes;
+        check_space(&self.restore_members(name, 0), data_bytes, summary.unpacked_log_bytes).await?;
         Ok((format!("zxid {}, {} znodes", summary.zxid, summary.znodes), summary.contents))
     }
 
@@ -221,7 +223,8 @@ impl Services {
             Ok((unpacked, tree.snapshot_bytes))
         });
         let (unpacked, snapshot_bytes) = unpacked.await.map_err(failed)?;
-        try_join_all(members.iter().map(|member| member.files.check_space(snapshot_bytes))).await.map_err(|error| failed(error.into()))?;
+        // The first leader writes another snapshot before it serves.
+        check_space(members, snapshot_bytes, 0).await?;
         let are_voters: Vec<bool> = members.iter().map(|member| voters.contains(&member.myid)).collect();
         // A server adopts the list with the highest version, which is a zxid.
         let version = u64::from(unpacked.zxid.epoch()) << 32;
@@ -268,4 +271,15 @@ impl Services {
             Err(Error::internal(format!("the tree of {pod} differs from the backup: it has {} of {} znodes", actual.0, expected.znodes)))
         }
     }
+}
+
+/// Fails if a member lacks the space. One that can't be asked is left to the later steps.
+async fn check_space(members: &[RestoreMember], data_bytes: u64, log_bytes: u64) -> Result<()> {
+    let asked = members.iter().map(|member| timeout(INSPECTION_TIMEOUT, member.files.missing_space(data_bytes, log_bytes)));
+    for (member, answer) in members.iter().zip(join_all(asked).await) {
+        if let Ok(Ok(missing @ 1..)) = answer {
+            return Err(Error::internal(format!("{} needs {} MiB more space", member.files.container.pod, missing.div_ceil(1 << 20))));
+        }
+    }
+    Ok(())
 }
