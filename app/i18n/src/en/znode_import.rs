@@ -35,7 +35,7 @@ pub fn file_error(error: &ImportFileError) -> String {
     match error {
         ImportFileError::Empty => "The file has no znodes. Check whether the export succeeded.".into(),
         ImportFileError::ServerData => {
-            "This is a ZooKeeper snapshot or transaction log. Start a server with it, and export from there.".into()
+            "This is a ZooKeeper snapshot or transaction log. Import its folder with menagerie znodes import.".into()
         }
         ImportFileError::ZkCliScript => "This is a zkCli script. Run it with zkCli.sh, or import an export instead.".into(),
         ImportFileError::Archive => "This is an archive. Unpack it, and import the file or folder in it.".into(),

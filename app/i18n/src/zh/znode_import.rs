@@ -36,7 +36,7 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
 pub fn file_error(error: &ImportFileError) -> String {
     match error {
         ImportFileError::Empty => "文件中没有 znode。请检查导出是否成功。".into(),
-        ImportFileError::ServerData => "这是 ZooKeeper 的快照或事务日志。请用它启动一个服务器，再从那里导出。".into(),
+        ImportFileError::ServerData => "这是 ZooKeeper 的快照或事务日志。请使用 menagerie znodes import 导入它所在的文件夹。".into(),
         ImportFileError::ZkCliScript => "这是 zkCli 脚本。请用 zkCli.sh 运行，或改为导入导出的文件。".into(),
         ImportFileError::Archive => "这是压缩包。请先解压，再导入其中的文件或文件夹。".into(),
         ImportFileError::Xml => "这是 XML 或 HTML，不是导出的文件。若要存入一个 znode，请将其作为该 znode 的数据上传。".into(),
