@@ -134,6 +134,10 @@ pub enum AuditAction {
     DownloadBackup,
     /// Set or reset an ensemble's backup schedule.
     SetBackupSchedule,
+    /// Begin a rehearsal of a restore. Its operations have rows of their own.
+    Rehearse,
+    /// Set or remove an ensemble's rehearsal schedule.
+    SetRehearsalSchedule,
     AcknowledgeAlert,
     MuteAlerts,
     /// End a mute early.
@@ -161,7 +165,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 89] = [
+    pub const ALL: [AuditAction; 91] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -237,6 +241,8 @@ impl AuditAction {
         AuditAction::TakeSnapshot,
         AuditAction::DownloadBackup,
         AuditAction::SetBackupSchedule,
+        AuditAction::Rehearse,
+        AuditAction::SetRehearsalSchedule,
         AuditAction::AcknowledgeAlert,
         AuditAction::MuteAlerts,
         AuditAction::UnmuteAlerts,

@@ -3,6 +3,7 @@
 pub mod exact;
 pub mod page;
 pub mod past;
+pub mod rehearsal;
 pub mod schedule;
 
 use serde::{Deserialize, Serialize};
@@ -211,6 +212,10 @@ pub enum BackupBlocker {
     UnknownKey,
     /// Too many of the requested znodes have changed since the backup to hold them in memory.
     TooManyChanges,
+    /// The ensemble's last rehearsal hasn't ended.
+    RehearsalRunning,
+    /// A policy of the rehearsal's namespace forbids one of its operations, or wants it approved.
+    RehearsalRestricted,
 }
 
 #[cfg(test)]

@@ -57,6 +57,7 @@ pub enum Field {
     Days,
     /// The interval between backups.
     EveryHours,
+    EveryDays,
     /// The number of backups to keep.
     Keep,
     /// How long a role lasts.
@@ -160,6 +161,7 @@ impl Field {
             Field::Duration => "duration",
             Field::Days => "days",
             Field::EveryHours => "everyHours",
+            Field::EveryDays => "everyDays",
             Field::Keep => "keep",
             Field::Password => "password",
             Field::Certificates => "certificates",

@@ -100,6 +100,8 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::BackUp => "Back up",
         AuditAction::RestoreBackup => "Restore backup",
         AuditAction::SetBackupSchedule => "Set backup schedule",
+        AuditAction::Rehearse => "Rehearse a restore",
+        AuditAction::SetRehearsalSchedule => "Set rehearsal schedule",
         AuditAction::TakeSnapshot => "Take snapshot",
         AuditAction::DownloadBackup => "Download exact backup",
     },

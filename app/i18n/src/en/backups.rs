@@ -130,6 +130,11 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::UnknownKey => {
             ("The backup is encrypted with a key that Menagerie doesn't have.", "Add that key as another line of backup.exact.key_file.")
         }
+        BackupBlocker::RehearsalRunning => ("The last rehearsal hasn't ended.", "The backups page shows what it waits for."),
+        BackupBlocker::RehearsalRestricted => (
+            "A policy of that namespace restricts creating, restoring or deleting an ensemble.",
+            "A rehearsal can't wait for approvals. Choose a namespace where those actions and custom sizes are free.",
+        ),
         BackupBlocker::TooManyChanges => {
             ("Too many of these znodes have changed since the backup.", "Choose a smaller subtree, or a time closer to a backup.")
         }

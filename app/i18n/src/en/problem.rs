@@ -59,6 +59,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Scope => "Scope",
         Field::Duration => "Duration",
         Field::EveryHours => "Interval in hours",
+        Field::EveryDays => "Interval in days",
         Field::Keep => "Number to keep",
         Field::Days => "Days",
         Field::Password => "Password",

@@ -100,6 +100,8 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::BackUp => "备份",
         AuditAction::RestoreBackup => "恢复备份",
         AuditAction::SetBackupSchedule => "设置备份计划",
+        AuditAction::Rehearse => "恢复演练",
+        AuditAction::SetRehearsalSchedule => "设置演练计划",
         AuditAction::TakeSnapshot => "获取快照",
         AuditAction::DownloadBackup => "下载精确备份",
     },

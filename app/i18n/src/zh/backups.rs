@@ -97,6 +97,10 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::ExactOff => ("此集群未配置精确备份。", "请在 Menagerie 的配置中设置 backup.exact.ensembles。"),
         BackupBlocker::NotCovered => ("没有该时间的精确备份，归档的日志也未覆盖它。", "请从备份页面选择一个时间。"),
         BackupBlocker::UnknownKey => ("此备份的加密密钥不在 Menagerie 的配置中。", "请把该密钥作为新的一行加入 backup.exact.key_file。"),
+        BackupBlocker::RehearsalRunning => ("上一次演练尚未结束。", "备份页面会显示它在等待什么。"),
+        BackupBlocker::RehearsalRestricted => {
+            ("该命名空间的策略限制了集群的创建、恢复或删除。", "演练无法等待审批。请选择不限制这些操作和自定义规格的命名空间。")
+        }
         BackupBlocker::TooManyChanges => ("备份之后发生变化的 znode 太多。", "请选择更小的子树，或更接近某个备份的时间。"),
     };
     (message.into(), advice.into())

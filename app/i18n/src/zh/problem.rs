@@ -59,6 +59,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Scope => "范围",
         Field::Duration => "时长",
         Field::EveryHours => "间隔（小时）",
+        Field::EveryDays => "间隔（天）",
         Field::Keep => "保留数量",
         Field::Days => "天数",
         Field::Password => "密码",

@@ -8,8 +8,9 @@ mod retained;
 pub mod stackable;
 mod volumes;
 
+pub(crate) use check::MIN_CPU;
 pub use check::check;
-pub(super) use check::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, MIN_STORAGE, check_heap_share, check_quantity};
+pub(super) use check::{MIN_HEAP_MB, MIN_MEMORY, MIN_STORAGE, check_heap_share, check_quantity};
 pub(super) use platform::normalize_quantity;
 pub use preset::{CUSTOM_SIZE, Preset};
 pub use retained::RetainedVolumes;
