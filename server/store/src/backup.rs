@@ -2,6 +2,7 @@
 
 mod exact;
 mod log_chain;
+mod rehearsal;
 mod schedule;
 
 use menagerie_model::{
@@ -10,7 +11,10 @@ use menagerie_model::{
 };
 use time::OffsetDateTime;
 
-pub use self::log_chain::{LogChain, LogSegment};
+pub use self::{
+    log_chain::{LogChain, LogSegment},
+    rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
+};
 use super::{Error, Result, Store, error::run_query, sanitize_text};
 
 /// The time without progress after which a backup or restore counts as interrupted. Longer than any single step waits.
