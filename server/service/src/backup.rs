@@ -21,7 +21,7 @@ use menagerie_integrations::archive::{Archive, Content};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Rights,
-    backup::{Backup, BackupBlocker, BackupState, BackupSummary, Restore, page::BackupsPage},
+    backup::{Backup, BackupBlocker, BackupState, BackupSummary, Restore, page::BackupsPage, rehearsal::is_temporary},
     error::AppError,
 };
 use menagerie_state::metrics::LastBackup;
@@ -206,7 +206,7 @@ impl Services {
     }
 
     pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
-        self.archive.is_some() && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
+        self.archive.is_some() && !is_temporary(name) && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
     }
 }
 

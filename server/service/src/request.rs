@@ -30,8 +30,8 @@ use menagerie_model::{
 };
 use menagerie_store::{Audience, RequestError, RequestFilter, RequestList, StoredRequest};
 
-pub(crate) use self::admission::Admission;
 pub use self::admission::parse_start;
+pub(crate) use self::{admission::Admission, review::to_cause};
 use crate::{Services, time_param::bad_parameter};
 
 const PAGE_SIZE: usize = 50;

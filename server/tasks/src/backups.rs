@@ -1,5 +1,5 @@
-//! Runs scheduled backups, and ships logs. Several backups of each format run at once, but only one per namespace, so that no team delays
-//! the others.
+//! Runs scheduled backups and rehearsals, and ships logs. Several backups of each format run at once, but only one per namespace, so that
+//! no team delays the others.
 //!
 //! # Invariants
 //!
@@ -29,6 +29,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 const PARALLEL_BACKUPS: usize = 3;
 const PARALLEL_SHIPMENTS: usize = 8;
 const SHIP_POLL_INTERVAL: Duration = Duration::from_secs(1);
+const REHEARSAL_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Copy)]
 enum Format {
@@ -39,6 +40,9 @@ enum Format {
 /// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     if services.archive.is_some() {
+        // A task of its own, because planning an operation takes much of a thread's stack.
+        let mut rehearsals = JoinSet::new();
+        rehearsals.spawn(rehearse(services.clone()));
         let portable = async { tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable)) };
         let exact = async { tokio::join!(run_scheduled(&services, Format::Exact), ship_logs(&services)) };
         stop.run_until_cancelled(async { tokio::join!(refresh(&services), portable, Box::pin(exact)) }).await;
@@ -58,6 +62,20 @@ async fn check_older(services: &Services) {
     loop {
         let checked = services.check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
         sleep(if checked.is_ok() { CHECK_INTERVAL } else { POLL_INTERVAL }).await;
+    }
+}
+
+async fn rehearse(services: Arc<Services>) {
+    if services.config.backup.exact.ensembles.is_empty() {
+        return;
+    }
+    loop {
+        if let Err(error) = services.begin_due_rehearsal().await {
+            debug!("{}", error.chain());
+        }
+        if !services.advance_rehearsal().await.inspect_err(|error| debug!("{}", error.chain())).unwrap_or(false) {
+            sleep(REHEARSAL_POLL_INTERVAL).await;
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Role, Scope, Verb};
-use crate::{EnsembleName, znode::ZnodePath};
+use crate::{EnsembleName, backup::rehearsal::is_temporary, znode::ZnodePath};
 
 /// A role on a scope of the fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -71,12 +71,12 @@ impl Rights {
 
     /// Returns whether `verb` is allowed on a znode.
     pub fn may_at(&self, verb: Verb, name: &EnsembleName, path: &ZnodePath) -> bool {
-        self.paths(verb, name).iter().any(|granted| granted.contains(path))
+        !is_closed(verb, name) && self.paths(verb, name).iter().any(|granted| granted.contains(path))
     }
 
     /// Returns whether `verb` is allowed on an ensemble.
     pub fn may(&self, verb: Verb, name: &EnsembleName) -> bool {
-        self.scopes(verb).iter().any(|scope| scope.covers(name))
+        !is_closed(verb, name) && self.scopes(verb).iter().any(|scope| scope.covers(name))
     }
 
     /// Returns whether `verb` is allowed in at least one scope.
@@ -108,6 +108,11 @@ impl Rights {
     pub const fn limit(&self) -> Option<&Binding> {
         self.limit.as_ref()
     }
+}
+
+/// A rehearsal's ensemble holds the znodes of another, which the roles in its namespace don't cover.
+fn is_closed(verb: Verb, name: &EnsembleName) -> bool {
+    verb.is_znode_verb() && is_temporary(name)
 }
 
 #[cfg(test)]

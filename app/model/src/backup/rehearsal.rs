@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-use super::{BackupState, exact::ExactBackup};
+use super::exact::ExactBackup;
 use crate::{
     EnsembleName, EnsembleStatus, OperationId, Timestamp,
-    action::create::{ClusterOffer, CreateForm, VersionOffer, VolumePolicy},
+    action::create::{ClusterOffer, CreateForm, MIN_CPU, VersionOffer, VolumePolicy},
     ensemble::driver::DriverKind,
     kubernetes::quantity::Quantity,
     request::Cause,
@@ -36,27 +36,24 @@ pub struct Rehearsal {
     pub failure: Option<Cause>,
     /// Why the next operation hasn't started yet.
     pub delay: Option<Cause>,
-    /// Whether the deletion failed after the ensemble was gone, so that its volume may remain.
+    /// Whether a deletion has failed, or has left the volume.
     pub has_leftovers: bool,
 }
 
 impl Rehearsal {
-    /// Returns the result, which is known before the temporary ensemble is removed.
-    pub fn state(&self) -> BackupState {
-        match (self.stage, self.proof) {
-            (_, Some(_)) => BackupState::Done,
-            (RehearsalStage::Create | RehearsalStage::Restore, None) => BackupState::Running,
-            (RehearsalStage::Remove | RehearsalStage::Ended, None) => BackupState::Failed { reason: String::new() },
-        }
+    /// Returns whether it won't prove the restore. That is known before the temporary ensemble is removed.
+    pub fn has_failed(&self) -> bool {
+        self.proof.is_none() && self.stage >= RehearsalStage::Remove
     }
 
-    /// Returns whether it changes without anybody's help.
+    /// Returns whether it is expected to change within minutes.
     pub fn is_progressing(&self) -> bool {
-        self.stage != RehearsalStage::Ended && self.delay.is_none()
+        self.stage != RehearsalStage::Ended && self.delay.is_none() && !self.has_leftovers
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+/// The stages in their order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RehearsalStage {
@@ -141,7 +138,7 @@ pub fn create_form(
     let volume_mib = volume.and_then(|volume| Quantity::parse(volume.size.as_deref()?)).map_or(0, Quantity::mib);
     let class = volume.and_then(|volume| volume.storage_class.clone());
     let has_default_class = cluster.storage_classes.iter().any(|class| class.default);
-    let is_enough = |cpu: &&str| Quantity::parse(cpu).is_some_and(|cpu| cpu >= crate::action::create::MIN_CPU.1);
+    let is_enough = |cpu: &&str| Quantity::parse(cpu).is_some_and(|cpu| cpu >= MIN_CPU.1);
     CreateForm {
         cluster: target.cluster.clone(),
         namespace: target.namespace.clone(),

@@ -17,6 +17,7 @@ use menagerie_model::{
     EnsembleName,
     access::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, Scheme, Scope, Verb},
     audit::AuditAction,
+    backup::rehearsal::is_temporary,
     error::AppError,
     form_field::{Field, FieldError},
 };
@@ -103,6 +104,10 @@ impl Services {
 
     /// Returns the credentials that may be sent to the ensemble that has this name now, the narrowest scopes last.
     pub(crate) fn usable_credentials(&self, name: &EnsembleName) -> Vec<EncryptedCredential> {
+        // A credential would let a member's snapshot or a daily measurement show another ensemble's znodes.
+        if is_temporary(name) {
+            return Vec::new();
+        }
         let cached = self.credentials.all();
         cached.iter().filter(|encrypted| encrypted.credential.scope.covers(name) && self.is_confirmed(encrypted, name)).cloned().collect()
     }

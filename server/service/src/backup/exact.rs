@@ -12,6 +12,7 @@ mod create;
 mod member;
 mod past;
 mod point;
+mod rehearsal;
 mod restore;
 mod retention;
 mod ship;
@@ -32,6 +33,7 @@ use menagerie_model::{
     backup::{
         BackupBlocker,
         exact::{ExactBackup, ExactBackups, file_name},
+        rehearsal::is_temporary,
     },
     plan::restore::{EXEC, MAX_ZNODES_WHEN_EMPTY, is_supported},
 };
@@ -55,6 +57,8 @@ const MAX_OFFERED_TARGETS: usize = 20;
 pub(super) struct ExactCache {
     /// By the ensemble's UID: when its newest backup began, and how far its logs are shipped.
     newest: watch::Sender<HashMap<String, (Timestamp, Option<Timestamp>)>>,
+    /// By the UID of each ensemble with a rehearsal schedule: when its last proven rehearsal began.
+    proven: watch::Sender<HashMap<String, Option<Timestamp>>>,
     reads: Arc<Semaphore>,
     /// Apart from `reads`, so that a slow download can't prolong an outage.
     replays: Arc<Semaphore>,
@@ -67,6 +71,7 @@ impl Default for ExactCache {
     fn default() -> Self {
         Self {
             newest: watch::Sender::default(),
+            proven: watch::Sender::default(),
             reads: Arc::new(Semaphore::new(PARALLEL_READS)),
             replays: Arc::new(Semaphore::new(PARALLEL_READS)),
             readers: Mutex::default(),
@@ -130,11 +135,14 @@ impl Services {
         let covered = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
         let lasts = covered.map(|status| {
             let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
+            let proven = self.backups.exact.proven.borrow().get(&status.uid).copied();
             LastExactBackup {
                 ensemble: status.name.clone(),
                 at,
                 ships_logs: self.ships_logs(&status.name),
                 shipped_until: shipped.flatten(),
+                has_rehearsals: proven.is_some(),
+                proven_at: proven.flatten(),
             }
         });
         lasts.collect()
@@ -144,6 +152,7 @@ impl Services {
         if !self.config.backup.exact.ensembles.is_empty() {
             let newest = self.store.newest_exact_backups().await?;
             self.backups.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
+            self.backups.exact.proven.send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
         }
         Ok(())
     }
@@ -167,7 +176,7 @@ impl Services {
     }
 
     pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
-        self.archive.is_some() && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
+        self.archive.is_some() && !is_temporary(name) && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
     }
 
     fn ships_logs(&self, name: &EnsembleName) -> bool {

@@ -110,7 +110,7 @@ impl Services {
 }
 
 /// Keeps what users may see of an error, and logs the rest if the fault is Menagerie's.
-pub(super) fn to_cause(error: Error) -> Cause {
+pub(crate) fn to_cause(error: Error) -> Cause {
     if matches!(error.kind, AppError::Internal { .. }) {
         warn!(error = %error.chain(), "could not process a change request");
     }

@@ -31,6 +31,9 @@ pub struct LastExactBackup {
     pub ships_logs: bool,
     /// `None` if shipping has stopped, or hasn't begun.
     pub shipped_until: Option<Timestamp>,
+    /// Whether rehearsals are scheduled, and when the last proven one began.
+    pub has_rehearsals: bool,
+    pub proven_at: Option<Timestamp>,
 }
 
 /// The latest finished backup of an ensemble.
@@ -53,6 +56,7 @@ pub(super) struct StateGauges {
     backup_timestamp: Gauges<3>,
     backup_complete: Gauges<3>,
     exact_backup_timestamp: Gauges<3>,
+    rehearsal_timestamp: Gauges<3>,
     logs_shipped_timestamp: Gauges<3>,
     can_record: Gauge,
     unreadable_rows: Gauges<1>,
@@ -74,6 +78,8 @@ impl StateGauges {
         registry.register("ensemble_exact_backup_timestamp_seconds", help, self.exact_backup_timestamp.clone());
         let help = "Until when an ensemble's transaction logs are shipped, in seconds since 1970; 0 during a gap.";
         registry.register("ensemble_logs_shipped_timestamp_seconds", help, self.logs_shipped_timestamp.clone());
+        let help = "When the last rehearsal that proved a restore began, in seconds since 1970; 0 if there is none.";
+        registry.register("ensemble_rehearsal_timestamp_seconds", help, self.rehearsal_timestamp.clone());
         registry.register("can_record", "1 while Postgres is available; no operation starts without it.", self.can_record.clone());
         registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
     }
@@ -89,12 +95,16 @@ impl StateGauges {
         self.backup_complete.clear();
         self.exact_backup_timestamp.clear();
         self.logs_shipped_timestamp.clear();
+        self.rehearsal_timestamp.clear();
         for (table, rows) in &snapshot.unreadable_rows {
             self.unreadable_rows.get_or_create(&[("table", (*table).to_owned())]).set(*rows as i64);
         }
         for backup in &snapshot.last_exact_backups {
             let labels = ensemble_labels(&backup.ensemble);
             self.exact_backup_timestamp.get_or_create(&labels).set(backup.at.map_or(0, |at| at.ms() / 1000));
+            if backup.has_rehearsals {
+                self.rehearsal_timestamp.get_or_create(&labels).set(backup.proven_at.map_or(0, |at| at.ms() / 1000));
+            }
             if backup.ships_logs {
                 self.logs_shipped_timestamp.get_or_create(&labels).set(backup.shipped_until.map_or(0, |at| at.ms() / 1000));
             }

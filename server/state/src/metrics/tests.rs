@@ -67,6 +67,8 @@ fn snapshot() -> Snapshot {
             at: Some(Timestamp::from_ms(5_000)),
             ships_logs: true,
             shipped_until: None,
+            has_rehearsals: true,
+            proven_at: None,
         }],
         last_backups: vec![LastBackup {
             ensemble: EnsembleName::new("alpha", "prod", "orders"),

@@ -14,7 +14,6 @@ use menagerie_datadir::{Lifetime, Znode};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     backup::{
-        BackupBlocker,
         exact::ExactBackup,
         past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
     },
@@ -35,7 +34,7 @@ use super::{
 };
 use crate::{
     Services,
-    backup::{Download, blocked},
+    backup::Download,
     time_param::parse_time,
     znode::{Record, ZnodeAccessError, parse_path},
 };
@@ -134,12 +133,16 @@ impl Services {
     }
 
     /// Also returns the time that names the point.
-    async fn find_requested_point(&self, name: &EnsembleName, backups: &[ExactBackup], at: &str) -> Result<(StoredPoint, Timestamp)> {
-        if let Some(at) = parse_time("at", at)?.map(Timestamp::from) {
-            return Ok((self.find_point(name, backups, at).await?, at));
-        }
-        let latest = self.find_latest_point(name, backups).await?.ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
-        let at = latest.last.at.filter(|at| *at > latest.backup.cut_at).unwrap_or(latest.backup.at);
+    pub(super) async fn find_requested_point(
+        &self,
+        name: &EnsembleName,
+        backups: &[ExactBackup],
+        at: &str,
+    ) -> Result<(StoredPoint, Timestamp)> {
+        let at = match parse_time("at", at)? {
+            Some(at) => at.into(),
+            None => self.latest_time(name, backups).await?,
+        };
         Ok((self.find_point(name, backups, at).await?, at))
     }
 
@@ -151,7 +154,7 @@ impl Services {
         }
     }
 
-    async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
+    pub(super) async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
         let cache = &self.backups.exact;
         let own = {
             let mut readers = cache.readers.lock();

@@ -79,6 +79,14 @@ impl Services {
         Ok(Some(StoredPoint { segments, until: Until::Zxid(chain.last_zxid), last, ..point }))
     }
 
+    /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the newest backup.
+    pub(super) async fn latest_time(&self, name: &EnsembleName, backups: &[ExactBackup]) -> Result<Timestamp> {
+        let backup = backups.iter().find(|backup| backup.is_committed()).ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
+        let chains = self.store.log_chains(name).await?;
+        let chain = chains.iter().find(|chain| continues(chain, backup) && chain.last_zxid >= backup.zxid);
+        Ok(chain.map(|chain| chain.covered_until).filter(|until| *until > backup.cut_at).unwrap_or(backup.at))
+    }
+
     pub(super) fn opener(&self, stored: &StoredPoint) -> Result<impl FnOnce(&Runtime) -> Point<'static> + Send + use<>> {
         let (archive, keys) = self.exact_store()?;
         Ok(stored.opener(archive, keys))

@@ -48,7 +48,7 @@ impl Services {
         Ok(())
     }
 
-    async fn remove_file(&self, key: &str) -> Result<()> {
+    pub(super) async fn remove_file(&self, key: &str) -> Result<()> {
         self.archive()?.remove(key).await.map_err(|error| Error::internal("could not remove a file").with_source(error))
     }
 }
