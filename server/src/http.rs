@@ -65,6 +65,8 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(forms::bookmark_znode))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(forms::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(forms::back_up_exactly))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(forms::rehearse))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule", post(forms::save_rehearsal_schedule))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(forms::restore_backup))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/schedule", post(forms::save_backup_schedule))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(forms::take_snapshot))

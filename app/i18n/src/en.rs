@@ -48,6 +48,7 @@ mod problem;
 mod publish;
 mod quorum_bar;
 mod receivers;
+mod rehearsal;
 mod release;
 mod remedy;
 mod repair;
@@ -157,6 +158,7 @@ pub static PAGES: PageMessages = PageMessages {
     znode_usage: znode_usage::ZNODE_USAGE,
     backups: backups::BACKUPS,
     exact_backups: exact_backups::EXACT_BACKUPS,
+    rehearsal: rehearsal::REHEARSAL,
     znodes: znodes::ZNODES,
 };
 

@@ -54,6 +54,7 @@ pub mod publish;
 pub mod punctuation;
 pub mod quorum_bar;
 pub mod receivers;
+pub mod rehearsal;
 pub mod replace;
 pub mod request;
 pub mod restart;
@@ -177,6 +178,7 @@ pub struct PageMessages {
     pub znode_usage: znode_usage::ZnodeUsageMessages,
     pub backups: backups::BackupMessages,
     pub exact_backups: exact_backups::ExactBackupMessages,
+    pub rehearsal: rehearsal::RehearsalMessages,
     pub znodes: znodes::ZnodeMessages,
 }
 

@@ -56,6 +56,7 @@ mod problem;
 mod publish;
 mod quorum_bar;
 mod receivers;
+mod rehearsal;
 mod release;
 mod remedy;
 mod repair;
@@ -165,6 +166,7 @@ pub static PAGES: PageMessages = PageMessages {
     znode_usage: znode_usage::ZNODE_USAGE,
     backups: backups::BACKUPS,
     exact_backups: exact_backups::EXACT_BACKUPS,
+    rehearsal: rehearsal::REHEARSAL,
     znodes: znodes::ZNODES,
 };
 

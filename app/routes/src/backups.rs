@@ -6,7 +6,7 @@ use menagerie_model::{
         ActionKind,
         restore::{RecoverQuery, RestorePointForm},
     },
-    backup::{past::PastQuery, schedule::ScheduleForm},
+    backup::{past::PastQuery, rehearsal::RehearsalForm, schedule::ScheduleForm},
 };
 use serde::{Deserialize, Serialize};
 
@@ -60,6 +60,21 @@ pub fn backups_with(name: &EnsembleName, form: &ScheduleForm) -> Href {
 /// Returns the form target that starts an exact backup.
 pub fn back_up_exactly(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups/exact"))
+}
+
+/// Returns the form target that starts a rehearsal.
+pub fn rehearse(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/rehearse"))
+}
+
+/// Returns the form target that changes the rehearsal schedule.
+pub fn rehearsal_schedule(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/rehearsal-schedule"))
+}
+
+/// Links to the backups page, with the rehearsal form filled in.
+pub fn backups_with_rehearsal(name: &EnsembleName, form: &RehearsalForm) -> Href {
+    Href(ensemble_path(name, "/backups") + &query::suffix(form))
 }
 
 /// Links to the download of an exact backup.

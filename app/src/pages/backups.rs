@@ -2,6 +2,7 @@
 
 mod exact;
 mod lists;
+mod rehearsals;
 mod restore;
 mod schedule;
 
@@ -9,13 +10,14 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use menagerie_i18n::{number::thousands, time::Span};
-use menagerie_model::backup::{BackupState, page::BackupsPage, schedule::ScheduleSettings};
+use menagerie_model::backup::{BackupState, page::BackupsPage, rehearsal::Rehearsal, schedule::ScheduleSettings};
 use menagerie_routes as routes;
 use menagerie_routes::{RestoreQuery, RestoreTargetsQuery};
 
 use self::{
     exact::{exact_panels, restore_target_panel},
     lists::{BackupList, Restores},
+    rehearsals::{RehearsalFormPanel, rehearsal_panel},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
 };
@@ -28,6 +30,7 @@ use crate::{
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+const REHEARSAL_POLL_INTERVAL: Duration = Duration::from_secs(4);
 
 #[component]
 pub fn Backups() -> impl IntoView {
@@ -79,6 +82,21 @@ fn Body(
             on_cleanup(move || timer.clear());
         }
     });
+    let is_rehearsing = page.rehearsals.all.first().is_some_and(Rehearsal::is_progressing);
+    Effect::new(move |_| {
+        // A rehearsal takes minutes and may start unasked, so it must not clear a form or fold a list that is in use.
+        let refetch_if_idle = move || {
+            if !matches!(
+                document().query_selector(".backups-page :is(input, textarea, select):focus, .backups-page details[open]"),
+                Ok(Some(_))
+            ) {
+                refetch.run(());
+            }
+        };
+        if is_rehearsing && let Ok(timer) = set_interval_with_handle(refetch_if_idle, REHEARSAL_POLL_INTERVAL) {
+            on_cleanup(move || timer.clear());
+        }
+    });
     let back_up = (page.can_manage && page.schedule.is_some() && !is_busy).then(|| {
         view! { <form method="post" action=routes::backups(&page.ensemble).to_string()><button class="btn primary">{text.back_up}</button></form> }
     });
@@ -116,6 +134,11 @@ fn Body(
     };
     // Without a store, the list of portable backups says how to get one.
     let exact = (page.schedule.is_some() || !page.exact.backups.is_empty()).then(|| exact_panels(&page));
+    let rehearsals = page.exact.is_on.then(|| rehearsal_panel(&page));
+    let rehearsal_form = (page.can_manage && page.exact.is_on)
+        .then(|| view! { <RehearsalFormPanel name=page.ensemble.clone() schedule=page.rehearsals.schedule.clone()/> });
+    let forms =
+        (schedule_form.is_some() || rehearsal_form.is_some()).then(|| view! { <div class="stack">{schedule_form}{rehearsal_form}</div> });
     let emptied = emptied_note(&page);
     let summary = totals(&page);
     view! {
@@ -124,8 +147,8 @@ fn Body(
         {summary}
         <div class="row">{back_up}{back_up_exactly}{refresh}{snapshot}{schedule}</div>
         <div class="both">
-            <div class="stack">{restore_form}{targets}<Restores page=page.clone()/>{exact}<BackupList page/></div>
-            {schedule_form}
+            <div class="stack">{restore_form}{targets}<Restores page=page.clone()/>{exact}{rehearsals}<BackupList page/></div>
+            {forms}
         </div>
     }
 }
@@ -139,13 +162,17 @@ fn totals(page: &BackupsPage) -> Option<impl IntoView + use<>> {
     let all: Vec<_> = done.iter().map(|backup| (backup.at, backup.bytes)).chain(exact).collect();
     let newest = all.iter().map(|(at, _)| *at).max()?;
     let bytes: u64 = all.iter().map(|(_, bytes)| bytes).sum();
+    let proven_at = page.rehearsals.all.iter().find(|rehearsal| rehearsal.proof.is_some()).map(|rehearsal| rehearsal.began_at);
     let read_at = page.read_at;
     let clock = use_clock();
     Some(reactive(move || {
-        figures(vec![
-            (text.backups.newest, (text.time.ago)(Span::between(newest, clock.now(read_at)))),
+        let ago = |at| (text.time.ago)(Span::between(at, clock.now(read_at)));
+        let mut totals = vec![
+            (text.backups.newest, ago(newest)),
             (text.backups.stored, thousands(count)),
             (text.backups.total_size, (text.znodes.bytes)(bytes)),
-        ])
+        ];
+        totals.extend(proven_at.map(|at| (text.rehearsal.last_proven, ago(at))));
+        figures(totals)
     }))
 }

@@ -21,7 +21,11 @@ use menagerie_integrations::archive::{Archive, Content};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Rights,
-    backup::{Backup, BackupBlocker, BackupState, BackupSummary, Restore, page::BackupsPage, rehearsal::is_temporary},
+    backup::{
+        Backup, BackupBlocker, BackupState, BackupSummary, Restore,
+        page::BackupsPage,
+        rehearsal::{Rehearsals, is_temporary},
+    },
     error::AppError,
 };
 use menagerie_state::metrics::LastBackup;
@@ -170,6 +174,7 @@ impl Services {
             ensemble: name.clone(),
             schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
             backups,
+            rehearsals: if exact.is_on { self.get_rehearsals(cx, name).await? } else { Rehearsals::default() },
             exact,
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),

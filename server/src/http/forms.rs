@@ -46,7 +46,7 @@ use serde::Deserialize;
 use self::submit::{WithSubmit, submit_context};
 pub use self::znodes::RejectedForm;
 pub(crate) use self::{
-    backups::{back_up, back_up_exactly, restore_backup, save_backup_schedule, take_snapshot},
+    backups::{back_up, back_up_exactly, rehearse, restore_backup, save_backup_schedule, save_rehearsal_schedule, take_snapshot},
     notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
     objects::object,
     znode_import::import_znodes,

@@ -238,6 +238,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("POST", "/ensembles/{e}/restore", OnEnsemble(Verb::Admin), Policy(Action::Restore)),
     ("POST", "/ensembles/{e}/recover", OnEnsemble(Verb::Admin), Policy(Action::Replace)),
     ("POST", "/ensembles/{e}/backups/exact", OnEnsemble(Verb::Admin), Independent),
+    ("POST", "/ensembles/{e}/backups/rehearse", OnEnsemble(Verb::Admin), Independent),
+    ("POST", "/ensembles/{e}/backups/rehearsal-schedule", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/security", OnEnsemble(Verb::Admin), Policy(Action::Configure)),
     ("POST", "/ensembles/{e}/stop", OnEnsemble(Verb::Stop), Policy(Action::Stop)),
     ("POST", "/ensembles/{e}/start", OnEnsemble(Verb::Start), Policy(Action::Start)),

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 74] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 76] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -26,6 +26,8 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 74] = [
     ("POST", "/ensembles/nothing/nothing/nothing/restore"),
     ("POST", "/ensembles/nothing/nothing/nothing/recover"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/exact"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearse"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearsal-schedule"),
     ("POST", "/ensembles/nothing/nothing/nothing/security"),
     ("POST", "/ensembles/nothing/nothing/nothing/upgrade"),
     ("POST", "/ensembles/nothing/nothing/nothing/delete"),

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, Timestamp,
-    backup::{Backup, BackupState, Restore, exact::ExactBackups, schedule::ScheduleSettings},
+    backup::{Backup, BackupState, Restore, exact::ExactBackups, rehearsal::Rehearsals, schedule::ScheduleSettings},
 };
 
 /// An ensemble's backups and restores, and the actions available to the viewer.
@@ -18,6 +18,8 @@ pub struct BackupsPage {
     pub backups: Vec<Backup>,
     #[serde(default)]
     pub exact: ExactBackups,
+    #[serde(default)]
+    pub rehearsals: Rehearsals,
     /// Newest first, each with the client address of its target ensemble.
     pub restores: Vec<(Restore, Option<String>)>,
     /// Whether the viewer can create, download and restore backups.

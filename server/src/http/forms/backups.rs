@@ -8,10 +8,10 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{download::attachment, problem};
-use menagerie_core::context::RequestContext;
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName,
-    backup::{RestoreForm, schedule::ScheduleForm},
+    backup::{RestoreForm, rehearsal::RehearsalForm, schedule::ScheduleForm},
     request::Submitted,
 };
 use menagerie_routes as routes;
@@ -37,6 +37,31 @@ pub(crate) async fn back_up_exactly(
     Path(name): Path<EnsembleName>,
 ) -> Response {
     redirect(services.back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+}
+
+/// Starts a rehearsal.
+pub(crate) async fn rehearse(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    Form(form): Form<RehearsalForm>,
+) -> Response {
+    return_to_rehearsals(services.rehearse(&cx, &name, &form.namespace).await.map(drop), &cx, &name, &form)
+}
+
+/// Sets or removes the rehearsal schedule.
+pub(crate) async fn save_rehearsal_schedule(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    Form(form): Form<RehearsalForm>,
+) -> Response {
+    return_to_rehearsals(services.save_rehearsal_schedule(&cx, &name, &form).await.map(drop), &cx, &name, &form)
+}
+
+fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &EnsembleName, form: &RehearsalForm) -> Response {
+    let page = if result.is_ok() { routes::backups(name) } else { routes::backups_with_rehearsal(name, form) };
+    redirect(result, cx, &page)
 }
 
 /// Starts or requests a restore.
