@@ -41,6 +41,7 @@ mod pod_template;
 mod policies;
 pub mod problem;
 mod receivers;
+mod rehearsals;
 mod requests;
 mod route;
 mod security;
@@ -122,6 +123,11 @@ fn endpoints() -> Vec<Endpoint> {
         route!(exact_backups::list_ranges),
         route!(exact_backups::export),
         route!(exact_backups::get_past_znode),
+        route!(rehearsals::list),
+        route!(rehearsals::create),
+        route!(rehearsals::get_schedule),
+        route!(rehearsals::set_schedule),
+        route!(rehearsals::remove_schedule),
         route!(backup_schedule::get),
         route!(backup_schedule::set),
         route!(backup_schedule::reset),

@@ -1,5 +1,6 @@
 //! `menagerie backups`: exact backups.
 
+mod rehearsals;
 mod unpack;
 
 use std::time::Duration;
@@ -59,6 +60,15 @@ pub enum Backups {
         #[arg(long, value_name = "TIME")]
         at: Option<String>,
     },
+    /// Restore into a temporary ensemble, compare, and remove it. Fails unless the restore is proven.
+    Rehearse(rehearsals::RehearseArgs),
+    /// List the last rehearsals.
+    Rehearsals {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+    },
+    /// Show or change how often a restore is rehearsed.
+    RehearsalSchedule(rehearsals::ScheduleArgs),
     /// Turn a backup's file into ZooKeeper's own files. Needs no server and no database.
     Unpack(unpack::UnpackArgs),
 }
@@ -85,6 +95,11 @@ impl Backups {
                 }
                 Ok(())
             }
+            Self::Rehearse(args) => rehearsals::rehearse(client, output, args).await,
+            Self::Rehearsals { ensemble } => {
+                show_list(output, fetch_all(client, &ensemble_path(ensemble, &["rehearsals"])?, &[]).await?, rehearsals::list)
+            }
+            Self::RehearsalSchedule(args) => rehearsals::schedule(client, output, args).await,
             Self::Unpack(args) => unpack::run(args),
         }
     }

@@ -40,7 +40,8 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
     let is_backup = ["/backup", "/backups", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix))
-        || path.contains("/exact-backup");
+        || path.contains("/exact-backup")
+        || path.contains("/rehearsal");
     let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
     let is_update = path.ends_with("/package");
     let is_request = path.contains("/requests/{id}");
@@ -201,7 +202,10 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "BackupConflict",
             409,
             "The backup, restore or snapshot is not currently possible.",
-            with_policy(vec![AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty }]),
+            with_policy(vec![
+                AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty },
+                AppError::Blocked { fact: Box::new(GuardFact::StateUnknown) },
+            ]),
         ),
         response(
             "LastAdministrator",
