@@ -5,7 +5,7 @@ use menagerie_model::{
     action::restore::LastWrite,
     backup::{
         exact::{BackupCause, ExactBackup},
-        past::{PastData, PastWrite},
+        past::{PastComparison, PastData, PastWrite},
     },
 };
 
@@ -57,6 +57,9 @@ pub struct ExactBackupMessages {
     pub export: &'static str,
     pub import: &'static str,
     pub export_hint: &'static str,
+    pub compare: &'static str,
+    pub compared: &'static str,
+    pub comparison: fn(&PastComparison) -> String,
 }
 
 pub(crate) enum WriteKind {

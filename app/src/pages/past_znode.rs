@@ -3,13 +3,13 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    backup::past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
+    backup::past::{PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite},
     znode::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
 
 use crate::{
-    components::PageTitle,
+    components::{Differences, PageTitle},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
@@ -25,7 +25,7 @@ pub fn PastZnode() -> impl IntoView {
     subscribe_layout();
     // Outside the loaded part, so that it stays when a time or a path is refused.
     let form = reactive(move || {
-        let PastQuery { path, at } = query.get();
+        let PastQuery { path, at, .. } = query.get();
         view! {
             <form class="panel" method="get" action=routes::past_znode(&name.get(), &PastQuery::default()).to_string()>
                 <div class="body stack tight">
@@ -49,7 +49,7 @@ pub fn PastZnode() -> impl IntoView {
 }
 
 fn link(page: &PastPage, path: &ZnodePath, at: Timestamp) -> String {
-    routes::past_znode(&page.ensemble, &PastQuery { path: path.to_string(), at: at.rfc3339() }).to_string()
+    routes::past_znode(&page.ensemble, &PastQuery::new(path, at)).to_string()
 }
 
 fn body(page: &PastPage) -> AnyView {
@@ -57,24 +57,60 @@ fn body(page: &PastPage) -> AnyView {
     let title = escape_invisible(page.path.as_str());
     let note = format!("{} · zxid {}", page.at.format_utc(), page.zxid);
     let current = page.version.as_ref().map_or_else(|| erased(view! { <p class="soft">{text.absent}</p> }), version);
-    let export = (page.can_export && page.version.is_some()).then(|| {
-        let file = routes::past_export(&page.ensemble, &PastQuery { path: page.path.to_string(), at: page.at.rfc3339() }).to_string();
-        view! {
-            <p class="soft">{text.export_hint}</p>
-            <div class="row">
-                <a class="btn s" rel="external" download="" href=file>{text.export}</a>
-                <a class="btn s" href=routes::import_znodes(&page.ensemble).to_string()>{text.import}</a>
-            </div>
-        }
-    });
+    let export = page.can_export.then(|| subtree_actions(page));
+    let comparison = page.comparison.as_ref().map(|comparison| comparison_view(page, comparison));
     let children = children(page);
     let writes = writes(page);
     erased(view! {
         <div class="stack">
             <Panel id="znode" title note><div class="body stack tight">{current}{export}</div></Panel>
+            {comparison}
             {children}
             {writes}
         </div>
+    })
+}
+
+fn subtree_actions(page: &PastPage) -> AnyView {
+    let text = &messages().exact_backups;
+    let query = PastQuery::new(&page.path, page.at);
+    let file = page.version.as_ref().map(|_| routes::past_export(&page.ensemble, &query).to_string());
+    let compare = routes::past_znode(&page.ensemble, &PastQuery { compare: "yes".into(), ..query.clone() }).to_string();
+    let action = routes::import_znodes(&page.ensemble).to_string();
+    let import = (page.can_import && file.is_some()).then(|| {
+        view! {
+            <form method="post" enctype="multipart/form-data" action=action>
+                <input type="hidden" name="past_path" value=query.path/>
+                <input type="hidden" name="past_at" value=query.at/>
+                <input type="hidden" name="replace" value="yes"/>
+                <button class="btn s">{text.import}</button>
+            </form>
+        }
+    });
+    let hint = (file.is_some() && !page.can_import).then(|| view! { <p class="soft">{text.export_hint}</p> });
+    erased(view! {
+        <div class="row">
+            <a class="btn s" href=compare>{text.compare}</a>
+            {import}
+            {file.map(|file| view! { <a class="btn s" rel="external" download="" href=file>{text.export}</a> })}
+        </div>
+        {hint}
+    })
+}
+
+fn comparison_view(page: &PastPage, comparison: &PastComparison) -> AnyView {
+    let text = &messages().exact_backups;
+    let import = &messages().znode_import;
+    let rows = comparison.rows.clone();
+    let is_cut = (rows.len() as u64) < comparison.differences();
+    let denied = (comparison.denied > 0).then(|| view! { <p class="soft">{(messages().znode_compare.denied)(comparison.denied)}</p> });
+    let table = (!rows.is_empty()).then(|| view! { <Differences rows source=page.at.format_utc() target=import.current can_copy=false/> });
+    let counts = (text.comparison)(comparison);
+    erased(view! {
+        <Panel id="comparison" title=text.compared>
+            <div class="body stack tight"><p>{counts}</p>{denied}{is_cut.then(|| view! { <p class="soft">{import.truncated}</p> })}</div>
+        </Panel>
+        {table}
     })
 }
 

@@ -6,7 +6,7 @@ use axum::{Extension, Json, extract::State, http::StatusCode, response::Response
 use menagerie_core::context::RequestContext;
 use menagerie_model::backup::past::PastQuery;
 use menagerie_service::Services;
-use menagerie_wire::{ExactBackup, Page, PastZnode, RestoreRange};
+use menagerie_wire::{ExactBackup, Page, PastComparison, PastZnode, RestoreRange};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
@@ -44,7 +44,7 @@ pub struct PastParams {
 
 impl From<PastParams> for PastQuery {
     fn from(PastParams { path, at }: PastParams) -> Self {
-        Self { path, at }
+        Self { path, at, ..Self::default() }
     }
 }
 
@@ -117,4 +117,16 @@ pub(super) async fn get_past_znode(
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Json<PastZnode>, ApiError> {
     Ok(Json(services.get_past_znode(&cx, &ensemble.into(), &params.into()).await?.into()))
+}
+
+/// Compares a subtree as it was with the live one. Only for administrators of the ensemble. It reads both, so it can take a while.
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/compare", tag = "znodes", operation_id = "comparePastZnodes", params(EnsemblePath, PastParams),
+    responses((status = 200, body = PastComparison)))]
+pub(super) async fn compare(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    ApiQuery(params): ApiQuery<PastParams>,
+) -> Result<Json<PastComparison>, ApiError> {
+    Ok(Json(services.compare_past_znodes(&cx, &ensemble.into(), &params.into()).await?.into()))
 }

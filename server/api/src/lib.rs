@@ -122,6 +122,7 @@ fn endpoints() -> Vec<Endpoint> {
         route!(exact_backups::get),
         route!(exact_backups::list_ranges),
         route!(exact_backups::export),
+        route!(exact_backups::compare),
         route!(exact_backups::get_past_znode),
         route!(rehearsals::list),
         route!(rehearsals::create),

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use clap::Subcommand;
 use menagerie_model::znode::escape_invisible;
-use menagerie_wire::{ExactBackup, PastVersion, PastZnode, RestoreRange};
+use menagerie_wire::{ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
 use serde_json::json;
 
 use crate::{
@@ -42,6 +42,16 @@ pub enum Backups {
     },
     /// Show a znode as it was, and the writes of any client before then.
     History {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// The znode's path.
+        path: String,
+        /// A backup's time, or one that the logs cover. Without it, the latest.
+        #[arg(long, value_name = "TIME")]
+        at: Option<String>,
+    },
+    /// Compare a subtree as it was with the live one.
+    Compare {
         /// `cluster/namespace/name`.
         ensemble: String,
         /// The znode's path.
@@ -86,6 +96,10 @@ impl Backups {
             Self::History { ensemble, path, at } => {
                 let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
                 show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query).await?, history)
+            }
+            Self::Compare { ensemble, path, at } => {
+                let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
+                show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "compare"])?, &query).await?, comparison)
             }
             Self::Export { ensemble, path, at } => {
                 let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
@@ -143,6 +157,19 @@ fn ranges(items: &[RestoreRange]) -> String {
         table.add_row([item.from.clone(), item.until.clone(), yes_no(item.open), or_dash(item.error.as_deref().map(escape_invisible))]);
     }
     table.trim_fmt()
+}
+
+fn comparison(PastComparison { same, changed, deleted, created, denied, differences }: &PastComparison) -> String {
+    let counts = format!("{changed} changed, {deleted} deleted, {created} created, {same} the same, {denied} hidden by ACLs");
+    if differences.is_empty() {
+        return counts;
+    }
+    let mut table = table(&["PATH", "BYTES THEN", "BYTES NOW"]);
+    for difference in differences {
+        table.add_row([escape_invisible(&difference.path), or_dash(difference.then), or_dash(difference.now)]);
+    }
+    let is_cut = (differences.len() as u64) < changed + deleted + created;
+    format!("{}\n{counts}{}", table.trim_fmt(), if is_cut { "\nonly the first are listed: name a smaller subtree" } else { "" })
 }
 
 fn history(znode: &PastZnode) -> String {

@@ -57,7 +57,7 @@ use menagerie_zookeeper::{
     znodes::{ReadError, StatResult},
 };
 
-pub(crate) use self::error::ZnodeAccessError;
+pub(crate) use self::{compare::cmp_walk_order, error::ZnodeAccessError};
 pub(super) use self::{restore::RestoreTarget, search::search_pattern};
 use super::Services;
 

@@ -373,6 +373,7 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("createExactBackup", OnEnsemble(Verb::Admin), Independent, ""),
     ("getExactBackup", OnEnsemble(Verb::Admin), Independent, ""),
     ("exportPastZnodes", OnEnsemble(Verb::Admin), Independent, ""),
+    ("comparePastZnodes", OnEnsemble(Verb::Admin), Independent, ""),
     ("getPastZnode", OnEnsemble(Verb::ZnodeRead), Independent, ""),
     ("listRehearsals", OnEnsemble(Verb::View), Independent, ""),
     ("createRehearsal", OnEnsemble(Verb::Admin), Independent, "{}"),

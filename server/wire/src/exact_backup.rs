@@ -116,6 +116,39 @@ impl From<past::PastPage> for PastZnode {
     }
 }
 
+/// How a live subtree differs from its past, in data and not in ACLs. Ephemeral znodes are left out.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"same": 1204, "changed": 0, "deleted": 1, "created": 0, "denied": 0,
+    "differences": [{"path": "/orders/config", "then": 18, "now": null}]}))]
+pub struct PastComparison {
+    pub same: u64,
+    pub changed: u64,
+    pub deleted: u64,
+    pub created: u64,
+    /// The live znodes that an ACL hides. What was created below them isn't counted.
+    pub denied: u64,
+    /// The first 200, in tree order.
+    pub differences: Vec<PastDifference>,
+}
+
+/// A znode that was changed, deleted or created.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"path": "/orders/config", "then": 18, "now": null}))]
+pub struct PastDifference {
+    pub path: String,
+    /// The data size in bytes; null if the znode didn't exist.
+    pub then: Option<u64>,
+    /// The data size in bytes; null if the znode is missing.
+    pub now: Option<u64>,
+}
+
+impl From<past::PastComparison> for PastComparison {
+    fn from(past::PastComparison { same, changed, deleted, created, denied, rows }: past::PastComparison) -> Self {
+        let differences = rows.into_iter().map(|row| PastDifference { path: row.relative_path, then: row.bytes, now: row.other_bytes });
+        Self { same, changed, deleted, created, denied, differences: differences.collect() }
+    }
+}
+
 /// One write to a znode.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"zxid": "0x300001a2f", "at": "2027-01-01T09:13:58.214Z", "session": "0x1000a3b2c4d0007", "before": null, "after": null}))]

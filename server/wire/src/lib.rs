@@ -72,7 +72,7 @@ pub use cluster_connection::{ClusterConnection, SaveClusterConnection};
 pub use credential::{ConfirmCredential, Credential, NewCredential};
 pub use direct_change::{DirectChange, DirectPreview, RequestedWrite};
 pub use ensemble::{Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
-pub use exact_backup::{ExactBackup, PastVersion, PastWrite, PastZnode, Recover, RestoreRange, RestoreTo};
+pub use exact_backup::{ExactBackup, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode, Recover, RestoreRange, RestoreTo};
 pub use finding::{FindingKind, FoundIn};
 pub use group_rule::{Created, GroupRule, NewGroupRule};
 pub use log::{LogEntry, Logs};

@@ -7,7 +7,10 @@ use menagerie_model::{
 };
 
 use super::{count, list, znodes::ZNODES};
-use crate::exact_backups::{ExactBackupMessages, WriteKind, format_write};
+use crate::{
+    exact_backups::{ExactBackupMessages, WriteKind, format_write},
+    number::thousands,
+};
 
 pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     title: "Exact backups",
@@ -64,8 +67,14 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     before: "Before",
     after: "After",
     export: "Download this subtree",
-    import: "Compare and import",
-    export_hint: "To bring znodes back, download the subtree and import it. The import compares it with the live tree first.",
+    import: "Bring back…",
+    export_hint: "To bring znodes back, you also need the editor role.",
+    compare: "Compare with now",
+    compared: "Since then",
+    comparison: |counts| {
+        let [changed, deleted, created, same] = [counts.changed, counts.deleted, counts.created, counts.same].map(thousands);
+        format!("{changed} changed, {deleted} deleted, {created} created, {same} the same.")
+    },
 };
 
 fn summary(backup: &ExactBackup) -> String {

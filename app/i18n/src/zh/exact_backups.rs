@@ -7,7 +7,10 @@ use menagerie_model::{
 };
 
 use super::{count, list, znodes::ZNODES};
-use crate::exact_backups::{ExactBackupMessages, WriteKind, format_write};
+use crate::{
+    exact_backups::{ExactBackupMessages, WriteKind, format_write},
+    number::thousands,
+};
 
 pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     title: "精确备份",
@@ -64,8 +67,14 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     before: "之前",
     after: "之后",
     export: "下载此子树",
-    import: "比较并导入",
-    export_hint: "如需找回 znode，请下载子树后导入。导入会先将它与当前的数据树比较。",
+    import: "找回…",
+    export_hint: "要找回 znode，还需要数据编辑员角色。",
+    compare: "与当前比较",
+    compared: "此后的变化",
+    comparison: |counts| {
+        let [changed, deleted, created, same] = [counts.changed, counts.deleted, counts.created, counts.same].map(thousands);
+        format!("{changed} 个已修改，{deleted} 个已删除，{created} 个新建，{same} 个相同。")
+    },
 };
 
 fn summary(backup: &ExactBackup) -> String {

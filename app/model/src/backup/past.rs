@@ -2,7 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp, Zxid, znode::ZnodePath};
+use crate::{
+    EnsembleName, Timestamp, Zxid,
+    znode::{ZnodePath, compare::Difference},
+};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -11,6 +14,33 @@ pub struct PastQuery {
     pub path: String,
     /// A backup's time, or one that the logs cover. Empty for the latest.
     pub at: String,
+    /// Asks for a comparison with the live subtree unless it is empty.
+    pub compare: String,
+}
+
+impl PastQuery {
+    pub fn new(path: &ZnodePath, at: Timestamp) -> Self {
+        Self { path: path.to_string(), at: at.rfc3339(), compare: String::new() }
+    }
+}
+
+/// How a live subtree differs from its past, in data and not in ACLs. Ephemeral znodes are left out.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PastComparison {
+    pub same: u64,
+    pub changed: u64,
+    pub deleted: u64,
+    pub created: u64,
+    /// The live znodes that an ACL hides. What was created below them isn't counted.
+    pub denied: u64,
+    /// The first differences in tree order, with absolute paths. The past is their source side.
+    pub rows: Vec<Difference>,
+}
+
+impl PastComparison {
+    pub const fn differences(&self) -> u64 {
+        self.changed + self.deleted + self.created
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -31,8 +61,11 @@ pub struct PastPage {
     pub writes_since: Timestamp,
     /// The time to ask for to see earlier writes, if the logs cover it.
     pub earlier: Option<Timestamp>,
-    /// Whether the viewer can download the subtree.
+    /// Whether the viewer can download the subtree, and compare it.
     pub can_export: bool,
+    /// Whether the viewer can also bring it back.
+    pub can_import: bool,
+    pub comparison: Option<PastComparison>,
     pub read_at: Timestamp,
 }
 

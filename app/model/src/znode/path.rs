@@ -93,7 +93,12 @@ impl ZnodePath {
 
     /// Returns whether `other` is this znode or one of its descendants.
     pub fn contains(&self, other: &Self) -> bool {
-        self.0 == "/" || other.0.strip_prefix(&self.0).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        self.contains_str(&other.0)
+    }
+
+    /// Works like [`Self::contains`], for a path that hasn't been parsed.
+    pub fn contains_str(&self, other: &str) -> bool {
+        self.0 == "/" || other.strip_prefix(&self.0).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
     /// Returns this path after moving `from` to `to`, or `None` if it is outside `from`.

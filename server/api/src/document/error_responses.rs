@@ -52,7 +52,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "Invalid" | "Changed" | "NoPackage" if path.contains("/cluster-connections/") => true,
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
         "NoEnsemble" if path.ends_with("/bulk-changes") => true,
-        "NoZnode" | "BadPath" if path.ends_with("/exact-backup/export") => true,
+        "NoZnode" | "BadPath" if path.ends_with("/exact-backup/export") || path.ends_with("/exact-backup/compare") => true,
         "NoRequest" => is_request,
         "DecisionForbidden" | "RequestConflict" => is_request && is_post,
         "Forbidden" | "Conflict" if is_request && is_post => false,

@@ -8,6 +8,7 @@
 //! - A restore or a download never mixes the files of two ensembles that have had the same name.
 
 mod blocking;
+mod compare;
 mod create;
 mod member;
 mod past;

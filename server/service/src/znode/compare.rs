@@ -206,7 +206,7 @@ async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: 
 }
 
 /// Compares paths in walk order: a znode before its children, and siblings by name.
-pub(super) fn cmp_walk_order(a: &str, b: &str) -> Ordering {
+pub(crate) fn cmp_walk_order(a: &str, b: &str) -> Ordering {
     match (a, b) {
         ("", "") => Ordering::Equal,
         ("", _) => Ordering::Less,

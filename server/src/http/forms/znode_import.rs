@@ -12,6 +12,7 @@ use axum::{
     http::Method,
     response::{IntoResponse, Redirect, Response},
 };
+use futures::TryStreamExt;
 use menagerie_api::problem;
 use menagerie_core::{
     context::RequestContext,
@@ -21,6 +22,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
+    backup::past::PastQuery,
     form_field::{Field, FieldError},
     request::Submitted,
     znode::{
@@ -49,6 +51,8 @@ struct ImportForm {
     /// The file as JSON lines.
     lines: String,
     skipped: Vec<String>,
+    /// Names a subtree in an exact backup, in place of a file.
+    past: PastQuery,
     to: String,
     /// Entries that replace hidden digests.
     acl: String,
@@ -71,7 +75,10 @@ pub(crate) async fn import_znodes(
     let mut reason = String::new();
     let response = async {
         state.services.open_import(&cx, &name)?;
-        let form = read_form(Request::from_parts(parts.clone(), body)).await?;
+        let mut form = read_form(Request::from_parts(parts.clone(), body)).await?;
+        if !form.past.at.is_empty() {
+            read_past(&state.services, &cx, &name, &mut form).await?;
+        }
         form.reason.as_deref().unwrap_or_default().clone_into(&mut reason);
         let records = parse_records(&form)?;
         let first = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
@@ -134,6 +141,8 @@ async fn read_form(request: Request) -> Result<ImportForm> {
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
             "file" | "lines" => read_file(&bytes, &mut form).map_err(|error| invalid_data(FieldError::Znode(error)))?,
+            "past_path" => form.past.path = text(),
+            "past_at" => form.past.at = text(),
             "to" => form.to = text(),
             "acl" => form.acl = text(),
             "replace" => form.replace = true,
@@ -146,7 +155,22 @@ async fn read_form(request: Request) -> Result<ImportForm> {
             _ => {}
         }
     }
-    if form.lines.is_empty() { Err(invalid_data(FieldError::Missing)) } else { Ok(form) }
+    if form.lines.is_empty() && form.past.at.is_empty() { Err(invalid_data(FieldError::Missing)) } else { Ok(form) }
+}
+
+async fn read_past(services: &Services, cx: &RequestContext, name: &EnsembleName, form: &mut ImportForm) -> Result<()> {
+    let mut content = services.export_past_znodes(cx, name, &form.past).await?.content;
+    let mut bytes = Vec::new();
+    while let Some(chunk) =
+        content.try_next().await.map_err(|error| Error::internal("could not read an exact backup").with_source(error))?
+    {
+        bytes.extend(chunk);
+        if bytes.len() > MAX_IMPORT_FILE_BYTES {
+            let too_large = ImportFileError::TooLarge { max: MAX_IMPORT_FILE_BYTES as u64 };
+            return Err(invalid_data(FieldError::Znode(ZnodeInputError::File(too_large))));
+        }
+    }
+    read_file(&bytes, form).map_err(|error| invalid_data(FieldError::Znode(error)))
 }
 
 fn read_file(bytes: &[u8], form: &mut ImportForm) -> std::result::Result<(), ZnodeInputError> {

@@ -63,6 +63,11 @@ impl Services {
         });
         let Past { zxid, znode, children, child_count, writes, has_earlier_writes } = past.await.map_err(read_error)?;
 
+        let comparison = match query.compare.is_empty() {
+            true => None,
+            false => Some(Box::pin(self.compare_past_znodes(cx, name, &PastQuery::new(&path, at))).await?),
+        };
+
         let version = znode.map(|znode| Version { data: znode.data, acl: znode.acl.unwrap_or_default() });
         // An ACL may have been added because the earlier data shouldn't have been open.
         let can_read = is_admin || {
@@ -96,6 +101,8 @@ impl Services {
             writes_since,
             earlier: find_start(&backups, &chains, earlier).map(|_| earlier),
             can_export: is_admin,
+            can_import: is_admin && cx.rights().may_at(Verb::ZnodeWrite, name, &path),
+            comparison,
             path,
             read_at: self.clock.now(),
         })
@@ -113,7 +120,7 @@ impl Services {
         let subtree = root.clone();
         let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
             let _permit = permit;
-            let keeps = |path: &str| is_within(path, subtree.as_str()) && !is_within(path, "/zookeeper");
+            let keeps = |path: &str| subtree.contains_str(path) && path.split('/').nth(1) != Some("zookeeper");
             open(&runtime).walk(keeps, |path, znode| match to_record(path, znode)? {
                 Some(record) => target.write_all(record.to_line().as_bytes()),
                 None => Ok(()),
@@ -165,10 +172,6 @@ impl Services {
         let busy = || Error::new(AppError::RateLimited { wait_s: READ_WAIT_S }, "could not read a backup while others are being read");
         timeout(Duration::from_secs(READ_WAIT_S.into()), acquire).await.ok().flatten().ok_or_else(busy)
     }
-}
-
-fn is_within(path: &str, root: &str) -> bool {
-    root == "/" || path.strip_prefix(root).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 fn is_readable_by_anyone(acl: &[Acl]) -> bool {
