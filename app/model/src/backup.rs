@@ -212,6 +212,8 @@ pub enum BackupBlocker {
     UnknownKey,
     /// Too many of the requested znodes have changed since the backup to hold them in memory.
     TooManyChanges,
+    /// The backup and its logs couldn't be read in the time that a response may take.
+    ReadTooSlow,
     /// The ensemble's last rehearsal hasn't ended.
     RehearsalRunning,
     /// A policy of the rehearsal's namespace forbids one of its operations, or wants it approved.

@@ -135,6 +135,10 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             "A policy of that namespace restricts creating, restoring or deleting an ensemble.",
             "A rehearsal can't wait for approvals. Choose a namespace where those actions and custom sizes are free.",
         ),
+        BackupBlocker::ReadTooSlow => (
+            "Reading the backup and its logs took too long.",
+            "Choose a smaller subtree or a time closer to a backup, or restore into a new ensemble and look there.",
+        ),
         BackupBlocker::TooManyChanges => {
             ("Too many of these znodes have changed since the backup.", "Choose a smaller subtree, or a time closer to a backup.")
         }

@@ -101,6 +101,7 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::RehearsalRestricted => {
             ("该命名空间的策略限制了集群的创建、恢复或删除。", "演练无法等待审批。请选择不限制这些操作和自定义规格的命名空间。")
         }
+        BackupBlocker::ReadTooSlow => ("读取备份及其日志耗时过长。", "请选择更小的子树或更接近某个备份的时间，或恢复到新集群后再查看。"),
         BackupBlocker::TooManyChanges => ("备份之后发生变化的 znode 太多。", "请选择更小的子树，或更接近某个备份的时间。"),
     };
     (message.into(), advice.into())

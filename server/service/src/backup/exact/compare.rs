@@ -18,7 +18,7 @@ use menagerie_zookeeper::{
 };
 use tokio::sync::mpsc;
 
-use super::{blocking, point::read_error};
+use super::{blocking, past::in_time, point::read_error};
 use crate::{
     Services,
     znode::{ZnodeAccessError, cmp_walk_order, is_client_znode, parse_path},
@@ -34,6 +34,10 @@ type Batch = Vec<(ZnodePath, Option<Vec<u8>>)>;
 impl Services {
     /// Compares a subtree as it was with the live one. It shows names regardless of their past ACLs, so it is for administrators.
     pub async fn compare_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
+        in_time(Box::pin(self.compare_past(cx, name, query))).await
+    }
+
+    async fn compare_past(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
         cx.authorize(Verb::Admin, name)?;
         let root = parse_path(&query.path)?;
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;

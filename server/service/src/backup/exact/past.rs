@@ -14,6 +14,7 @@ use menagerie_datadir::{Lifetime, Znode};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     backup::{
+        BackupBlocker,
         exact::ExactBackup,
         past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
     },
@@ -34,7 +35,7 @@ use super::{
 };
 use crate::{
     Services,
-    backup::Download,
+    backup::{Download, blocked},
     time_param::parse_time,
     znode::{Record, ZnodeAccessError, parse_path},
 };
@@ -42,10 +43,16 @@ use crate::{
 /// Binary data is shown as hex, which is of little use at length.
 const MAX_HEX_BYTES: usize = 64;
 const READ_WAIT_S: u32 = 20;
+/// Just below the limit of any GET request, whose error would tell nothing.
+const READ_TIMEOUT: Duration = Duration::from_secs(55);
 
 impl Services {
     /// Returns a znode as it was, and the writes to it before then.
     pub async fn get_past_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastPage> {
+        in_time(Box::pin(self.read_past_znode(cx, name, query))).await
+    }
+
+    async fn read_past_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastPage> {
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let is_admin = cx.rights().may(Verb::Admin, name);
@@ -130,7 +137,7 @@ impl Services {
         let task =
             tokio::spawn(async move { work.await.inspect_err(|error| warn!(%ensemble, %error, "could not export from an exact backup")) });
         // Until something is sent, a failure can still become an error response.
-        let first = match content.try_next().await {
+        let first = match in_time(async { Ok(content.try_next().await) }).await? {
             Ok(Some(first)) => first,
             Ok(None) => return Err(Error::new(AppError::NoZnode { path: root }, "could not find the znode in the backup")),
             Err(error) => return Err(read_error(task.await.ok().and_then(Result::err).unwrap_or(error.into()))),
@@ -172,6 +179,10 @@ impl Services {
         let busy = || Error::new(AppError::RateLimited { wait_s: READ_WAIT_S }, "could not read a backup while others are being read");
         timeout(Duration::from_secs(READ_WAIT_S.into()), acquire).await.ok().flatten().ok_or_else(busy)
     }
+}
+
+pub(super) async fn in_time<T>(read: impl Future<Output = Result<T>>) -> Result<T> {
+    timeout(READ_TIMEOUT, read).await.map_err(|_| blocked(BackupBlocker::ReadTooSlow))?
 }
 
 fn is_readable_by_anyone(acl: &[Acl]) -> bool {
