@@ -7,7 +7,8 @@
 //!
 //! - Every state of one and of three members is visited, including members whose pods an owner creates and whose votes have weights.
 //! - With a guard disabled, the checker finds the fault that the guard prevents.
-//! - A new action or guard must be added to the `action` module.
+//! - A new action or guard must be added to the `action` module. Restores and recoveries replace the data itself, so `restore` has a world
+//!   of its own for them.
 
 mod action;
 mod effect;
@@ -17,6 +18,7 @@ mod graph;
 mod interner;
 mod observe;
 mod pods;
+mod restore;
 mod server;
 mod transitions;
 mod view;
