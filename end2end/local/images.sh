@@ -67,6 +67,8 @@ contract() {
 
 base "$work/base"
 for version in $ZOOKEEPER_VERSIONS; do official "$version"; done
+# The oldest line whose files exact backups read.
+official 3.6.4
 stand_in bitnami/zookeeper 3.8.6 1001 bitnami-entrypoint.sh /entrypoint.sh
 stand_in cp-zookeeper 3.8.6 1000 confluent-run.sh /etc/confluent/docker/run
 

@@ -107,7 +107,16 @@ async fn set_replicas(ensemble: &TestEnsemble, replicas: i32) {
         .expect("the StatefulSet is scaled");
 }
 
-async fn create(services: &Services, ensemble: &TestEnsemble) {
+/// Defines the kind, and returns a configuration that offers it.
+pub async fn prepare(database: &TestDatabase, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
+    apply(ensemble, CRD).await;
+    let mut server_config = config(&database.url(), vec![ensemble.cluster()]);
+    let image = "oci.stackable.tech/sdp/zookeeper:3.9.4-stackable26.7.0".to_owned();
+    server_config.versions.push(VersionOffer { version: "3.9.4".into(), image, driver: DriverKind::Stackable });
+    server_config
+}
+
+pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let form = form(ensemble);
     let name = ensemble.name();
     let is_offered = async || {
@@ -181,11 +190,7 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
 async fn stackable_lifecycle_waits_for_operator() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
-    apply(&ensemble, CRD).await;
-    let mut server_config = config(&database.url(), vec![ensemble.cluster()]);
-    let image = "oci.stackable.tech/sdp/zookeeper:3.9.4-stackable26.7.0".to_owned();
-    server_config.versions.push(VersionOffer { version: "3.9.4".into(), image, driver: DriverKind::Stackable });
-    let server = TestServer::start(server_config).await;
+    let server = TestServer::start(prepare(&database, &ensemble).await).await;
     let services = &server.app.services;
     let name = ensemble.name();
     create(services, &ensemble).await;

@@ -5,6 +5,7 @@ mod drivers;
 mod faults;
 mod point_in_time;
 mod recovery;
+mod rehearsal;
 
 use std::{path::Path, time::Duration};
 
@@ -15,7 +16,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Operation, Timestamp,
     access::Scope,
-    action::create::CreateForm,
+    action::create::{CreateForm, VersionOffer},
     backup::{BackupState, exact::ExactBackup},
     plan::Intent,
 };
@@ -31,7 +32,9 @@ use crate::support::{
     members::connector,
     operations::{admin, assert_succeeded, start_operation, wait_for_end, wait_until, wait_until_healthy},
     postgres::TestDatabase,
+    shell::Shell,
     test_server::{TestServer, config, test_cluster},
+    users::api_client,
 };
 
 const SECRET: &str = "dGhpcyBpcyBvbmx5IGZvciB0aGUgdGVzdHMgaGVyZQ==";
@@ -59,7 +62,13 @@ impl Fixture {
         let database = TestDatabase::new().await;
         let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
         let folder = tempfile::tempdir().unwrap();
-        let server = TestServer::start(with_backups(config(&database.url(), vec![ensemble.cluster()]), folder.path())).await;
+        let mut config = with_backups(config(&database.url(), vec![ensemble.cluster()]), folder.path());
+        config.versions.push(VersionOffer {
+            version: "3.6.4".into(),
+            image: "docker.io/local/zookeeper:3.6.4".into(),
+            driver: Default::default(),
+        });
+        let server = TestServer::start(config).await;
         let form = CreateForm { settings: "extendedTypesEnabled=true\nsnapCount=1000".into(), ..form(&ensemble.name()) };
         assert_succeeded(&create_from_form(&server.app.services, &form, "StatefulSet").await);
         let fixture = Self { server, ensemble, folder, database };
@@ -156,6 +165,17 @@ pub async fn back_up(server: &TestServer, name: &EnsembleName) -> ExactBackup {
     let backup = load().await.unwrap();
     assert!(backup.is_done() && backup.matches_digest == Some(true), "{backup:?}");
     backup
+}
+
+/// Rehearses through the command, which must prove the restore and remove the temporary ensemble. Returns the rehearsal.
+pub async fn rehearse(server: &TestServer, name: &EnsembleName) -> Value {
+    server.sign_in().await;
+    let shell = Shell::new(&server.url, &api_client(server, "admin", "test").await.secret);
+    let (code, output) = shell.run(&["backups", "rehearse", &name.to_string(), "-o", "json"]).await;
+    assert_eq!(code, 0, "{output}");
+    let rehearsal: Value = serde_json::from_str(&output).unwrap();
+    assert_eq!((&rehearsal["state"], &rehearsal["stage"]), (&"proven".into(), &"ended".into()), "{rehearsal}");
+    rehearsal
 }
 
 /// Returns a whole second that is later than all writes so far, once it has begun.

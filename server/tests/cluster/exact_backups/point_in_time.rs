@@ -7,7 +7,7 @@ use reqwest::StatusCode;
 use zookeeper_client::{Client, SessionState, Stat};
 
 use super::*;
-use crate::support::{node, shell::Shell, users::api_client};
+use crate::support::node;
 
 /// Writes `/busy` until it is aborted, and records the stat after each write.
 async fn keep_writing(client: Client, stats: Arc<Mutex<Vec<Stat>>>) {
@@ -57,6 +57,12 @@ async fn restored_second_equals_what_clients_recorded() {
         serde_json::from_str(&succeed(&shell, &["backups", "history", &ensemble, "/app/queue", "-o", "json"]).await).unwrap();
     assert_eq!((&history["writes"][0]["session"], &history["writes"][0]["after"]), (&culprit, &Value::Null), "{history}");
     assert!(!succeed(&shell, &["backups", "history", &ensemble, "/secrets"]).await.contains("hunter2"));
+    let compare = ["backups", "compare", &ensemble, "/", "--at", &time, "-o", "json"];
+    fixture.run(&["zk.create('/added', b'new')"]).await;
+    let compared: Value = serde_json::from_str(&succeed(&shell, &compare).await).unwrap();
+    let paths: Vec<&Value> = compared["differences"].as_array().unwrap().iter().map(|difference| &difference["path"]).collect();
+    assert_eq!(paths, ["/added", "/app/queue", "/app/queue/item-0000000040", "/busy"], "{compared}");
+    assert_eq!(["created", "deleted", "changed", "denied"].map(|count| compared[count].as_u64().unwrap()), [1, 2, 1, 1], "{compared}");
     check_reader_is_held_to_acls(&fixture).await;
     check_unpacking(&fixture, &backup, &time).await;
     let editor = api_client(&fixture.server, "editor", "test").await.secret;
@@ -90,7 +96,7 @@ async fn check_reader_is_held_to_acls(fixture: &Fixture) {
         reqwest::Client::new().get(url).bearer_auth(&reader.secret).send().await.unwrap()
     };
     assert!(get("/znode?path=/app/订单 a").await.text().await.unwrap().contains("after the backup"));
-    for refused in ["/znode?path=/app/private", "/export?path=/app", ""] {
+    for refused in ["/znode?path=/app/private", "/export?path=/app", "/compare", ""] {
         assert_eq!(get(refused).await.status(), StatusCode::FORBIDDEN, "{refused}");
     }
     let scoped = api_client(&fixture.server, "viewer", &format!("{}:/app", fixture.name())).await;
