@@ -24,7 +24,8 @@ database() {
   "$LOCAL/postgres.sh" down harm
   "$LOCAL/postgres.sh" up harm
   psql -q "$("$LOCAL/postgres.sh" url harm)" -c 'create database menagerie'
-  rm -f "$RUN/password"
+  rm -rf "$RUN/password" "$RUN/backups"
+  mkdir "$RUN/backups"
   (umask 077 && openssl rand -base64 18 | tr '+/' '-_' >"$RUN/password")
 }
 

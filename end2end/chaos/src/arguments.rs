@@ -6,7 +6,7 @@ use clap::Parser;
 
 use crate::runner::Kind;
 
-const ACTIONS: [&str; 17] = [
+const ACTIONS: [&str; 19] = [
     "restart",
     "scale",
     "observers",
@@ -22,6 +22,8 @@ const ACTIONS: [&str; 17] = [
     "add-user",
     "rotate",
     "retire",
+    "restore",
+    "recover",
     "stop",
     "delete",
 ];

@@ -2,7 +2,7 @@
 
 mod ledger;
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::BTreeMap, ops::Range, sync::Arc, time::Duration};
 
 use ledger::{Ledger, bucket_path};
 use tokio::{
@@ -56,12 +56,30 @@ impl Clients {
 
     /// Returns the paths of acknowledged writes that no longer exist. Uses a new session that has synced with the leader.
     pub async fn lost_writes(&self) -> ChaosResult<Vec<String>> {
-        let acknowledged = self.ledger.acknowledged();
+        self.find_missing(self.ledger.acknowledged()).await
+    }
+
+    /// Returns the paths of those writes that don't exist, acknowledged or not.
+    pub async fn missing_writes(&self, numbers: Range<u32>) -> ChaosResult<Vec<String>> {
+        self.find_missing(ledger::by_bucket(numbers)).await
+    }
+
+    /// Returns the number of the last write that was sent.
+    pub fn position(&self) -> u32 {
+        self.ledger.position()
+    }
+
+    /// Stops expecting the writes so far from this number on.
+    pub fn forget_from(&self, first: u32) {
+        self.ledger.forget_from(first);
+    }
+
+    async fn find_missing(&self, expected: BTreeMap<u32, Vec<u32>>) -> ChaosResult<Vec<String>> {
         let check = async {
             let client = connect(&self.address).await?;
             client.sync("/").await?;
             let mut lost = Vec::new();
-            for (bucket, numbers) in acknowledged {
+            for (bucket, numbers) in expected {
                 let existing = match client.list_children(&bucket_path(bucket)).await {
                     Err(Error::NoNode) => Vec::new(),
                     result => result?,

@@ -24,6 +24,11 @@ impl Timestamp {
         u64::try_from(at.unix_timestamp_nanos() / 1_000_000).ok().map(Self)
     }
 
+    pub fn rfc3339(self) -> String {
+        let at = OffsetDateTime::from_unix_timestamp_nanos(i128::from(self.0) * 1_000_000).ok();
+        at.and_then(|at| at.format(&Rfc3339).ok()).unwrap_or_default()
+    }
+
     /// Returns the time since `earlier`, saturating at zero.
     pub const fn since(self, earlier: Self) -> Duration {
         Duration::from_millis(self.0.saturating_sub(earlier.0))

@@ -33,7 +33,9 @@ pub async fn watch(harness: Arc<Harness>, mut receiver: UnboundedReceiver<ApiWri
         };
         // Menagerie is also responsible for pods that Kubernetes removes because Menagerie changed the replica count.
         let is_scale_down = activity.action == "scale" && write.actor != Actor::User && !is_manual;
-        if write.removes_pod() && (write.actor == Actor::Menagerie || is_scale_down) {
+        // Their plans say that all members stop.
+        let is_outage = matches!(activity.action, "restore" | "recover");
+        if write.removes_pod() && !is_outage && (write.actor == Actor::Menagerie || is_scale_down) {
             tokio::spawn(verify_removal(harness.clone(), write));
         }
     }

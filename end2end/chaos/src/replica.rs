@@ -141,7 +141,7 @@ fn proxied_kubeconfig(kubeconfig: &Path) -> ChaosResult<(impl FnOnce(SocketAddr)
     Ok((rewrite, upstream))
 }
 
-/// Returns the contents of `menagerie.toml`: short timeouts and leases, both proxies, and the offered versions.
+/// Returns the contents of `menagerie.toml`: short timeouts and leases, both proxies, shared backups and the offered versions.
 fn render_config(listen: SocketAddr, folder: &Path, password: &Path) -> String {
     let folder = folder.display();
     let password = password.display();
@@ -151,6 +151,7 @@ fn render_config(listen: SocketAddr, folder: &Path, password: &Path) -> String {
          limits = {{ per_second = 1000, burst = 10000 }}\n\
          operation = {{ steady_s = 4, watch_s = 2, lease_s = 4, step_timeout_s = 240 }}\n\
          log = {{ format = 'text', filter = 'warn,server::task::engine=info' }}\n\
+         backup = {{ folder = '{folder}/../backups', ensembles = [], exact = {{ ensembles = ['*'], ship_logs = ['*'], ship_every_s = 5 }} }}\n\
          [[clusters]]\nname = '{CLUSTER}'\nkubeconfig = '{folder}/kubeconfig'\n"
     );
     let version_entry = |(version, image, driver): (&str, &str, &str)| {

@@ -5,6 +5,7 @@ mod deploy;
 mod follow;
 mod kind;
 mod recovery;
+mod restore;
 mod settle;
 mod submit;
 
@@ -18,6 +19,7 @@ use tokio::time::sleep;
 use crate::{
     ChaosResult,
     clients::Clients,
+    clock::Timestamp,
     harness::{Activity, Harness},
     rng::Rng,
 };
@@ -41,6 +43,8 @@ pub struct Runner {
     heap_mb: u16,
     connections: u16,
     last_action: Option<Action>,
+    /// The second that the next restore goes back to.
+    restore_time: Timestamp,
     /// Whether a plan warned that this ZooKeeper release loses writes when members restart.
     expects_data_loss: bool,
 }
@@ -80,6 +84,7 @@ impl Runner {
             heap_mb: 96,
             connections: 60,
             last_action: None,
+            restore_time: Timestamp::default(),
             expects_data_loss: false,
         }
     }
@@ -94,6 +99,7 @@ impl Runner {
         let mut rng = Rng::new(self.harness.args.seed, self.label, self.number);
         let action = self.next_action(&mut rng);
         self.set_activity(action.name(), false);
+        let restore = self.prepare_restore(action).await?;
         match self.submit(&action).await {
             Submission::Started(id) => {
                 self.last_action = Some(action);
@@ -111,7 +117,13 @@ impl Runner {
             }
         }
         self.set_activity("", false);
-        self.settle().await
+        let undone = match restore {
+            Some(restore) => self.finish_restore(&restore).await,
+            None => 0..0,
+        };
+        self.settle().await?;
+        self.check_undone(undone).await;
+        Ok(())
     }
 
     fn next_action(&self, rng: &mut Rng) -> Action {

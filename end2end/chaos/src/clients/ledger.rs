@@ -1,6 +1,6 @@
 //! A record of acknowledged writes and of the stalls between them.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, ops::Range, time::Duration};
 
 use parking_lot::Mutex;
 
@@ -28,6 +28,12 @@ pub fn bucket_path(bucket: u32) -> String {
     format!("{ROOT}/{bucket}")
 }
 
+pub fn by_bucket(numbers: Range<u32>) -> BTreeMap<u32, Vec<u32>> {
+    let mut buckets: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+    numbers.for_each(|number| buckets.entry(number / BUCKET_SIZE).or_default().push(number));
+    buckets
+}
+
 impl Ledger {
     /// Returns the bucket and number of the next write. Numbers are never reused.
     pub fn next(&self) -> (u32, u32) {
@@ -43,6 +49,14 @@ impl Ledger {
         if let Some(last) = inner.last.replace(at).filter(|last| at.since(*last) > MIN_STALL) {
             inner.stalls.push((last, at));
         }
+    }
+
+    pub fn position(&self) -> u32 {
+        self.0.lock().next
+    }
+
+    pub fn forget_from(&self, first: u32) {
+        self.0.lock().acknowledged.values_mut().for_each(|numbers| numbers.retain(|number| *number < first));
     }
 
     pub fn accepted(&self) -> u64 {

@@ -34,6 +34,10 @@ pub enum Action {
     RetirePassword,
     /// Replaces the lost member with this `myid`.
     Replace(usize),
+    /// Restores the ensemble in place, to a second shortly before.
+    Restore,
+    /// Destroys the volumes of a majority, and recovers from that.
+    Recover,
     Stop,
     Start,
     Delete {
@@ -57,6 +61,8 @@ impl Action {
             Self::UndoAdoption => "undo-adoption",
             Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => "security",
             Self::Replace(_) => "replace",
+            Self::Restore => "restore",
+            Self::Recover => "recover",
             Self::Stop => "stop",
             Self::Start => "start",
             Self::Delete { .. } => "delete",
@@ -79,6 +85,8 @@ impl Action {
     pub const fn max_rounds(self) -> usize {
         match self {
             Self::Adopt => 2,
+            // For the hold and the switch, and once more if a pod has started with an outdated ConfigMap.
+            Self::Restore | Self::Recover => 3,
             // Three, and one that completes an interrupted round.
             Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => 4,
             _ => 1,
@@ -111,7 +119,8 @@ impl Action {
             Self::AddUser => json!({ "addUsers": [format!("app{}", runner.number)] }),
             Self::RotatePassword => json!({ "rotate": ["super"] }),
             Self::RetirePassword => json!({ "retire": ["super"] }),
-            Self::Repair | Self::Adopt | Self::UndoAdoption | Self::Stop | Self::Start => json!({}),
+            Self::Restore => json!({ "time": runner.restore_time.rfc3339() }),
+            Self::Repair | Self::Adopt | Self::UndoAdoption | Self::Stop | Self::Start | Self::Recover => json!({}),
             Self::Replace(member) => json!({ "member": member }),
             Self::Delete { volumes } => json!({ "volumes": volumes }),
         }

@@ -84,6 +84,8 @@ impl Kind {
             (if is_own { 3 } else { 1 }, Action::RotatePassword),
             (if runner.last_action == Some(Action::RotatePassword) { 20 } else { 1 }, Action::RetirePassword),
             (if is_own { 3 } else { 1 }, Action::Stop),
+            (if is_own { 5 } else { 1 }, Action::Restore),
+            (weight_if(is_own, 3), Action::Recover),
             (2, Action::Delete { volumes: rng.percent(60) }),
         ];
         let selected = &runner.harness.args.actions;

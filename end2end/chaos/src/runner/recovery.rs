@@ -78,7 +78,7 @@ impl Runner {
         };
         let first =
             [Some(Action::Repair), Some(Action::UndoAdoption), undo, Some(Action::Scale(self.size)), Some(Action::Restart("panel"))];
-        let last = [Action::Scale(if self.size == 3 { 5 } else { 3 }), Action::Start];
+        let last = [Action::Scale(if self.size == 3 { 5 } else { 3 }), Action::Start, Action::Recover];
         first.into_iter().flatten().chain(lost.map(|ordinal: usize| Action::Replace(ordinal + 1))).chain(last).collect()
     }
 }

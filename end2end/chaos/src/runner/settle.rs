@@ -40,6 +40,8 @@ impl Runner {
             | Action::RotatePassword
             | Action::RetirePassword
             | Action::Replace(_)
+            | Action::Restore
+            | Action::Recover
             | Action::ExpandVolumes(_) => {}
         }
         Ok(())
