@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
+# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
 # beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
 # it away again; `up`, `measure` (as often as wanted) and `down` are its parts. `smoke` is a small run with a development build, which only shows that every measurement works.
 set -euo pipefail
@@ -16,7 +16,7 @@ SIZE=() LOG_LINES=99000
 kube() { "$LOCAL/node.sh" kubectl bench "$@"; }
 bench() { "$(binary menagerie-bench)" "${SIZE[@]}" "$@"; }
 
-# All that `measure --only trees` needs: no fleet.
+# All that `measure --only trees,backups` needs: no fleet.
 up_for_trees() {
   mkdir -p "$RUN"
   LOGS=$RUN/log
@@ -114,6 +114,7 @@ first_admin = { name = "admin", password_file = "$RUN/password" }
 session = { secure_cookie = false } # plain HTTP on loopback
 znodes = { measure_daily = false }
 limits = { per_second = 1000000, burst = 1000000, streams = 1000 }
+versions = [{ version = "3.9.4", image = "docker.io/local/zookeeper:3.9.4" }]
 
 [[clusters]]
 name = "bench"
@@ -129,7 +130,8 @@ measure() {
   (umask 077 && configuration >"$RUN/menagerie.toml")
   rm -f "$RUN/panel.log"
   BENCH_DATABASE=$("$LOCAL/postgres.sh" url bench menagerie) bench measure --panel "$(binary menagerie)" --config "$RUN/menagerie.toml" --url "http://$LISTEN" --password-file "$RUN/password" \
-    --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --zookeeper "$(zookeeper)" --python "$CLIENTS/python/bin/python" --classpath "$CLIENTS/java/*" "$@"
+    --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)" --zookeeper "$(zookeeper)" --python "$CLIENTS/python/bin/python" --classpath "$CLIENTS/java/*" \
+    --kubectl "$NODE_BIN/kubectl" "$@"
 }
 
 down() {

@@ -1,5 +1,6 @@
 //! Runs the measurements and their baselines together, on one machine.
 
+mod backups;
 mod changes;
 mod first_load;
 mod history;
@@ -53,6 +54,9 @@ pub struct Arguments {
     /// The classpath of ZooKeeper's Java client.
     #[arg(long)]
     classpath: String,
+    /// The `kubectl` program.
+    #[arg(long)]
+    kubectl: PathBuf,
     /// Run only these measurements. By default, all are run.
     #[arg(long, value_delimiter = ',')]
     only: Vec<Suite>,
@@ -71,6 +75,7 @@ enum Suite {
     Logs,
     History,
     SelfService,
+    Backups,
 }
 
 /// Runs the selected measurements in order and prints the report.
@@ -84,7 +89,7 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     if is_selected(Suite::Start) {
         server = startup::measure(server, &arguments, &api, &mut report).await?;
     }
-    if arguments.only == [Suite::Trees] {
+    if !arguments.only.is_empty() && arguments.only.iter().all(|suite| matches!(suite, Suite::Trees | Suite::Backups)) {
         startup::wait_for_total(&api, "&health=serves", |total| total > 0).await
     } else {
         startup::wait_for_health(&api).await
@@ -128,6 +133,9 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     }
     if is_selected(Suite::SelfService) {
         self_service::measure(&arguments, &api, &mut report).await?;
+    }
+    if is_selected(Suite::Backups) {
+        backups::measure(&arguments, &api, &mut report).await?;
     }
     println!("\n{report}");
     Ok(())

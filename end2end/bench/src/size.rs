@@ -11,6 +11,8 @@ pub struct Size {
     /// The fan-out at each depth of the tree. It has many small subtrees, like Kafka's topics.
     pub tree: [usize; 3],
     pub imported_znodes: usize,
+    /// The sizes of the tree that is backed up, in ascending order.
+    pub backed_up_znodes: [usize; 2],
     /// The number of lines that `bench.sh` logs. With ZooKeeper's own, they must fit the 100,000 that Menagerie reads.
     pub log_lines: usize,
     pub streams: usize,
@@ -33,6 +35,7 @@ const FULL: Size = Size {
     wide_znodes: [20_000, 300_000],
     tree: [500, 57, 6],
     imported_znodes: 100_000,
+    backed_up_znodes: [200_000, 2_000_000],
     log_lines: 99_000,
     streams: 200,
     deleted_pods: 40,
@@ -50,6 +53,7 @@ const SMOKE: Size = Size {
     wide_znodes: [300, 2_000],
     tree: [4, 57, 6],
     imported_znodes: 1_500,
+    backed_up_znodes: [1_000, 2_000],
     log_lines: 2_000,
     streams: 5,
     deleted_pods: 3,

@@ -4,9 +4,9 @@ use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWrit
 
 use crate::{BenchResult, size::size};
 
-const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
+pub const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 /// Znodes per transaction, which keeps a request far below ZooKeeper's 1 MB limit.
-const BATCH_SIZE: usize = 1_000;
+pub const BATCH_SIZE: usize = 1_000;
 
 /// The root of the tree.
 pub const TREE: &str = "/tree";
@@ -85,7 +85,7 @@ async fn create_batch(client: &Client, parent: &str, indices: std::ops::Range<us
     commit(writer).await
 }
 
-async fn commit(mut writer: MultiWriter<'_>) -> BenchResult {
+pub async fn commit(mut writer: MultiWriter<'_>) -> BenchResult {
     match writer.commit().await {
         Ok(_) => Ok(()),
         Err(MultiWriteError::RequestFailed { source } | MultiWriteError::OperationFailed { source, .. }) => Err(source.into()),

@@ -20,10 +20,24 @@ pub fn cpu_time(pid: u32) -> BenchResult<Duration> {
     Ok(TICK * (user + system))
 }
 
+/// Starts over with the kernel's record of the highest resident memory, which misses no short peak.
+pub fn reset_peak(pid: u32) -> BenchResult {
+    Ok(fs::write(format!("/proc/{pid}/clear_refs"), "5")?)
+}
+
+/// Returns the highest resident memory in MB.
+pub fn peak_mb(pid: u32) -> BenchResult<f64> {
+    status_mb(pid, "VmHWM:")
+}
+
 /// Returns the resident memory in MB.
 pub fn resident_mb(pid: u32) -> BenchResult<f64> {
+    status_mb(pid, "VmRSS:")
+}
+
+fn status_mb(pid: u32, key: &str) -> BenchResult<f64> {
     let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).ok_or("no such process")?;
+    let line = status.lines().find_map(|line| line.strip_prefix(key)).ok_or("no such process")?;
     let kb: f64 = line.trim().trim_end_matches(" kB").parse()?;
     Ok(kb * 1_024.0 / 1e6)
 }

@@ -49,6 +49,13 @@ impl Report {
         self.add_row([label, &format!("{ms:.1} ms"), &format!("{baseline_ms:.1} ms"), &format!("{:.2}", ms / baseline_ms), "", ""]);
     }
 
+    /// Adds a duration and its baseline. `target` is the maximum ratio.
+    pub fn add_time_limit(&mut self, label: &str, ms: f64, baseline_ms: f64, target: f64) {
+        let ratio = ms / baseline_ms;
+        let [time, baseline] = [ms, baseline_ms].map(|ms| format!("{:.2} s", ms / 1_000.0));
+        self.add_row([label, &time, &baseline, &format!("{ratio:.2}"), &format!("at most {target}"), yes_no(ratio <= target)]);
+    }
+
     fn add_row(&mut self, cells: [&str; 6]) {
         eprintln!("{}", cells.join("  "));
         self.0.push(cells.map(str::to_owned));
