@@ -34,6 +34,14 @@ test('a deletion is found in the history, and undone by a restore to the second 
   }).toPass({ timeout: 150_000, intervals: [3_000] });
   if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
 
+  await page.getByLabel('Time', { exact: true }).fill(time);
+  await main.getByRole('button', { name: 'Show' }).click();
+  await expect(page.getByRole('region', { name: path })).toContainText(data);
+  await main.getByRole('link', { name: 'Compare with now' }).click();
+  await expect(page.getByRole('region', { name: 'Since then' })).toContainText('0 changed, 1 deleted, 0 created');
+  await main.getByRole('button', { name: 'Bring back' }).click();
+  await expect(page.getByRole('region', { name: 'Result of the check' })).toContainText('1 znode to create');
+
   await page.goto(backups);
   await page.getByRole('region', { name: 'Restorable to the second' }).getByRole('link', { name: /^Restore: / }).first().click();
   await main.getByRole('link', { name: 'This ensemble' }).click();
@@ -56,4 +64,26 @@ test('a deletion is found in the history, and undone by a restore to the second 
   expect(await after.read(path)).toBe(data);
   await after.delete(path);
   after.close();
+});
+
+test('a rehearsal proves the restore, and removes its ensemble', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {
+  test.setTimeout(600_000);
+  const form = page.getByRole('region', { name: 'Rehearse a restore' });
+  const list = page.getByRole('region', { name: 'Rehearsals' });
+  await expect(async () => {
+    await page.goto(backups);
+    await expect(page.getByRole('region', { name: 'Restorable to the second' })).toBeVisible({ timeout: 1_000 });
+  }).toPass({ timeout: 200_000, intervals: [3_000] });
+
+  await form.getByLabel('Interval in days').fill('weekly');
+  await form.getByRole('button', { name: 'Save rehearsal schedule' }).click();
+  await expect(form.getByLabel('Interval in days')).toHaveAttribute('aria-invalid', 'true');
+  await form.getByRole('button', { name: 'Rehearse now' }).click();
+  await expect(list).toContainText('temporary ensemble.');
+  await expect(async () => {
+    if (!javaScriptEnabled) await page.reload();
+    await expect(list).not.toContainText('temporary ensemble.', { timeout: 2_000 });
+  }).toPass({ timeout: 400_000 });
+  await expect(list.getByRole('listitem')).toContainText(['equal to the backup']);
+  if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
 });
