@@ -5,7 +5,11 @@ use std::io::Write;
 use menagerie_datadir::{ErrorKind, LogFile, LogReader, Transaction, follows};
 use menagerie_model::{Timestamp, Zxid};
 
-use crate::{Error, Files, Keys, Manifest, RemoteFile, Volume, container::Writer, volume::RangeReader};
+use crate::{
+    Error, Files, Keys, Manifest, RemoteFile, Volume,
+    container::Writer,
+    volume::{RangeReader, prefetch},
+};
 
 /// A tar archive needs each file's size first, so logs are stored in parts of about this size.
 const LOG_PART_BYTES: usize = 4 << 20;
@@ -44,6 +48,8 @@ pub fn write_backup(
         return Err(Error::EndsEarly { reached: committed, needed: *start });
     }
     let mut writer = Writer::new(target, keys, &Manifest { after: *start, has_snapshot: true, ..manifest })?;
+    // It comes last in the file, but can be on its way while the logs are read.
+    prefetch(volume, snapshot, 0);
     let from = LogPosition { zxid: *start, at: None, record: None };
     let copied = LogCopy::new(&mut writer, from, committed).run(volume, files.clone())?;
     writer.add(snapshot.name(), snapshot.bytes, RangeReader::whole(volume, snapshot))?;

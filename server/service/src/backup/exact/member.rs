@@ -1,6 +1,6 @@
 //! The members' files, read through commands in their containers.
 
-use std::{io, time::Duration};
+use std::{collections::HashMap, io, time::Duration};
 
 use menagerie_backup::{BLOCK_BYTES, RemoteFile, Volume};
 use menagerie_core::observed::{Directories, Mode, ProbeOutcome};
@@ -19,7 +19,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// How long a member may take to log what it has applied.
 const LOG_WAITS: u8 = 10;
 const LOG_WAIT: Duration = Duration::from_millis(300);
-const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 const POLL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The place of one member's snapshots and logs.
@@ -35,8 +35,8 @@ impl MemberFiles {
         Ok(entries.into_iter().map(|entry| RemoteFile { path: entry.path, bytes: entry.bytes }).collect())
     }
 
-    pub const fn into_volume(self, runtime: Runtime) -> MemberVolume {
-        MemberVolume { files: self, runtime, prefetched: None, waits: 0 }
+    pub fn into_volume(self, runtime: Runtime) -> MemberVolume {
+        MemberVolume { files: self, runtime, prefetched: HashMap::new(), waits: 0 }
     }
 }
 
@@ -95,8 +95,8 @@ type Range = (String, u64, u64);
 pub struct MemberVolume {
     files: MemberFiles,
     runtime: Runtime,
-    /// If it isn't needed, the task still reads its range to the end.
-    prefetched: Option<(Range, JoinHandle<io::Result<Vec<u8>>>)>,
+    /// If one isn't needed, its task still reads it to the end.
+    prefetched: HashMap<Range, JoinHandle<io::Result<Vec<u8>>>>,
     waits: u8,
 }
 
@@ -107,14 +107,15 @@ impl Volume for MemberVolume {
 
     fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
         let range = (path.to_owned(), first_block, blocks);
-        let task =
-            self.prefetched.take().filter(|(prefetched, _)| *prefetched == range).map_or_else(|| self.spawn_read(range), |(_, task)| task);
+        let task = self.prefetched.remove(&range).unwrap_or_else(|| self.spawn_read(range));
         self.runtime.wait(async { task.await? })
     }
 
     fn prefetch(&mut self, path: &str, first_block: u64, blocks: u64) {
         let range = (path.to_owned(), first_block, blocks);
-        self.prefetched = Some((range.clone(), self.spawn_read(range)));
+        if !self.prefetched.contains_key(&range) {
+            self.prefetched.insert(range.clone(), self.spawn_read(range));
+        }
     }
 
     fn wait(&mut self) -> bool {
