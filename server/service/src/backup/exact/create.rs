@@ -19,7 +19,7 @@ use menagerie_model::{
 };
 use menagerie_store::{AuditIntent, AuditOutcome, LogChain};
 use serde_json::json;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout};
 use tracing::{info, warn};
 
 use super::{
@@ -31,6 +31,7 @@ use super::{
 use crate::{Services, backup::blocked};
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+const MEMBER_WAIT: Duration = Duration::from_secs(10);
 /// The newest snapshot may still be being written.
 const MAX_TRIED_SNAPSHOTS: usize = 3;
 /// Logs that are purged faster than they are shipped would otherwise cause one backup after another.
@@ -124,6 +125,11 @@ impl Services {
     }
 
     async fn copy_serving_member(&self, name: &EnsembleName, backup: ExactBackup) -> Result<()> {
+        // A replica that has just started hasn't asked the members for their directories yet.
+        let deadline = Instant::now() + MEMBER_WAIT;
+        while self.serving_files(name).is_err() && Instant::now() < deadline {
+            sleep(MEMBER_WAIT / 20).await;
+        }
         let members = self.serving_files(name).map(|all| all.into_iter().map(|files| Candidate { files, last_write: Zxid(0) }).collect());
         let result = self.complete_exact_backup(name, backup, members).await;
         if let Err(error) = self.remove_old_exact_backups(name).await {
