@@ -45,6 +45,8 @@ pub struct Runner {
     last_action: Option<Action>,
     /// The second that the next restore goes back to.
     restore_time: Timestamp,
+    /// Whether the test has destroyed a majority, which a recovery must make up for.
+    awaits_recovery: bool,
     /// Whether a plan warned that this ZooKeeper release loses writes when members restart.
     expects_data_loss: bool,
 }
@@ -85,6 +87,7 @@ impl Runner {
             connections: 60,
             last_action: None,
             restore_time: Timestamp::default(),
+            awaits_recovery: false,
             expects_data_loss: false,
         }
     }
@@ -100,6 +103,7 @@ impl Runner {
         let action = self.next_action(&mut rng);
         self.set_activity(action.name(), false);
         let restore = self.prepare_restore(action).await?;
+        self.awaits_recovery = action == Action::Recover;
         match self.submit(&action).await {
             Submission::Started(id) => {
                 self.last_action = Some(action);

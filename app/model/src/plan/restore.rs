@@ -177,8 +177,9 @@ fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
         (!cx.is_stopped() && !cx.status.desired_members().any(Member::votes)).then(|| Guard::blocks(GuardFact::StateUnknown)),
         guards::no_other_operation(cx),
     ];
-    // Every pod is recreated from the current template.
-    guards.into_iter().flatten().chain(rollback::check_unverified(cx)).collect()
+    // Every pod is recreated from the current template. Without a quorum that costs nothing, and no member could prove it first.
+    let unverified = if has_lost_quorum(cx) { Vec::new() } else { rollback::check_unverified(cx) };
+    guards.into_iter().flatten().chain(unverified).collect()
 }
 
 fn recovery_preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {

@@ -27,7 +27,7 @@ impl Runner {
                     .map(|(name, _, _, state)| format!("{name} {state:?}"));
                 let message =
                     format!("no action can recover the ensemble ({}); already tried: {tried:?}", state.collect::<Vec<_>>().join(", "));
-                if has_quorum {
+                if has_quorum || self.awaits_recovery {
                     harness.log.violation(label, self.number, message);
                 } else {
                     harness.log.print(label, format!("without a quorum {message}"));

@@ -127,3 +127,12 @@ fn other_ensemble_gets_a_warning_once_it_has_data() {
         assert_eq!(facts(&restore(&example, &inputs), GuardOutcome::Warns).contains(&replaced), expected, "{znodes:?}");
     }
 }
+
+#[test]
+fn unverified_template_blocks_only_while_there_is_a_quorum() {
+    let restarted_by_hand =
+        |example: Example| example.on_delete().with_revision("old").with_recorded_revision("old").with_newest_revision("new");
+    let inputs = with_backup(7, Contents::default());
+    assert!(matches!(restore(&restarted_by_hand(ensemble(3)), &inputs).blocker(), Some(GuardFact::Unverified { .. })));
+    assert_eq!(plan_recovery(&restarted_by_hand(without_quorum()).context(), &[2, 3], true, &inputs).blocker(), None);
+}
