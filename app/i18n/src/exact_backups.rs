@@ -59,6 +59,7 @@ pub struct ExactBackupMessages {
     pub export_hint: &'static str,
     pub compare: &'static str,
     pub compared: &'static str,
+    pub then: &'static str,
     pub comparison: fn(&PastComparison) -> String,
 }
 

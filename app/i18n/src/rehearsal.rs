@@ -15,6 +15,7 @@ pub struct RehearsalMessages {
     pub proof: fn(Timestamp, &str) -> String,
     pub stage: fn(RehearsalStage) -> Option<&'static str>,
     pub failed: &'static str,
+    pub details: &'static str,
     /// Takes the temporary ensemble.
     pub leftovers: fn(&str) -> String,
     pub form_title: &'static str,

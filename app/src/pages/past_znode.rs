@@ -58,7 +58,7 @@ fn body(page: &PastPage) -> AnyView {
     let note = format!("{} · zxid {}", page.at.format_utc(), page.zxid);
     let current = page.version.as_ref().map_or_else(|| erased(view! { <p class="soft">{text.absent}</p> }), version);
     let export = page.can_export.then(|| subtree_actions(page));
-    let comparison = page.comparison.as_ref().map(|comparison| comparison_view(page, comparison));
+    let comparison = page.comparison.as_ref().map(comparison_view);
     let children = children(page);
     let writes = writes(page);
     erased(view! {
@@ -98,13 +98,13 @@ fn subtree_actions(page: &PastPage) -> AnyView {
     })
 }
 
-fn comparison_view(page: &PastPage, comparison: &PastComparison) -> AnyView {
+fn comparison_view(comparison: &PastComparison) -> AnyView {
     let text = &messages().exact_backups;
     let import = &messages().znode_import;
     let rows = comparison.rows.clone();
     let is_cut = (rows.len() as u64) < comparison.differences();
     let denied = (comparison.denied > 0).then(|| view! { <p class="soft">{(messages().znode_compare.denied)(comparison.denied)}</p> });
-    let table = (!rows.is_empty()).then(|| view! { <Differences rows source=page.at.format_utc() target=import.current can_copy=false/> });
+    let table = (!rows.is_empty()).then(|| view! { <Differences rows source=text.then target=import.current can_copy=false/> });
     let counts = (text.comparison)(comparison);
     erased(view! {
         <Panel id="comparison" title=text.compared>

@@ -71,6 +71,7 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     export_hint: "To bring znodes back, you also need the editor role.",
     compare: "Compare with now",
     compared: "Since then",
+    then: "Then",
     comparison: |counts| {
         let [changed, deleted, created, same] = [counts.changed, counts.deleted, counts.created, counts.same].map(thousands);
         format!("{changed} changed, {deleted} deleted, {created} created, {same} the same.")
@@ -149,7 +150,7 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         RestoreFact::VolumeHolds { .. } | RestoreFact::BackupHolds { .. } => "",
         RestoreFact::NothingLeft => "Create a new ensemble, and restore a portable backup into it.",
         RestoreFact::WritesMayBeLost { .. } => {
-            "A volume can also end in writes that clients never saw confirmed. If it is damaged, the next most recent copy is used."
+            "A volume can also end in writes that clients never saw confirmed. If this write can't be saved, the recovery fails and deletes nothing."
         }
         RestoreFact::WritesUndone { .. } | RestoreFact::DataReplaced { .. } => "The present data is saved as an exact backup first.",
         RestoreFact::SessionsClosed => {

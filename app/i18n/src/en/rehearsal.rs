@@ -17,6 +17,7 @@ pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
         RehearsalStage::Ended => None,
     },
     failed: "The restore wasn't proven.",
+    details: "Details",
     leftovers: |name| format!("A copy of the data may remain in {name} or its volume. Delete both."),
     form_title: "Rehearse a restore",
     schedule: |schedule| {

@@ -71,6 +71,7 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     export_hint: "要找回 znode，还需要数据编辑员角色。",
     compare: "与当前比较",
     compared: "此后的变化",
+    then: "当时",
     comparison: |counts| {
         let [changed, deleted, created, same] = [counts.changed, counts.deleted, counts.created, counts.same].map(thousands);
         format!("{changed} 个已修改，{deleted} 个已删除，{created} 个新建，{same} 个相同。")
@@ -142,7 +143,9 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         RestoreFact::VolumeHolds { content: VolumeContent::Unread, .. } => "Pod 进入等待后会读取它；如果它的数据最新，就使用它。",
         RestoreFact::VolumeHolds { .. } | RestoreFact::BackupHolds { .. } => "",
         RestoreFact::NothingLeft => "请新建一个集群，并把可移植备份恢复到其中。",
-        RestoreFact::WritesMayBeLost { .. } => "卷的末尾也可能有客户端从未收到确认的写入。如果卷已损坏，将使用次新的副本。",
+        RestoreFact::WritesMayBeLost { .. } => {
+            "卷的末尾也可能有客户端从未收到确认的写入。如果无法保存这次写入，重建会失败，且不会删除任何内容。"
+        }
         RestoreFact::WritesUndone { .. } | RestoreFact::DataReplaced { .. } => "当前数据会先保存为精确备份。",
         RestoreFact::SessionsClosed => "锁和主节点身份都会被释放。不会自行建立新会话的客户端需要重启。",
         RestoreFact::Application(Application::BookKeeper) => {

@@ -16,6 +16,7 @@ pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
         RehearsalStage::Ended => None,
     },
     failed: "恢复未通过验证。",
+    details: "详情",
     leftovers: |name| format!("{name} 或它的卷中可能仍有数据副本。请将两者删除。"),
     form_title: "演练恢复",
     schedule: |schedule| {

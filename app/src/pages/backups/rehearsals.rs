@@ -58,7 +58,7 @@ fn row(page: &BackupsPage, rehearsal: &Rehearsal) -> AnyView {
         <li>
             {badge}
             <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now=page.read_at/></span></p>{notes}</div>
-            {operation.map(|href| view! { <a class="btn s" href=href>{messages().problem.see_operation}</a> })}
+            {operation.map(|href| view! { <a class="btn s" href=href>{text.details}</a> })}
         </li>
     })
 }
