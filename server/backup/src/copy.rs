@@ -80,7 +80,7 @@ pub fn last_write(volume: &mut dyn Volume) -> Result<Option<(Zxid, Option<Timest
         let mut last = None;
         let reader = LogReader::new(RangeReader::at(volume, log, 0)).map(LogReader::without_end_check);
         let read = reader.and_then(|mut reader| reader.try_for_each(|item| item.map(|transaction| last = Some(transaction))));
-        // What lies before damage still tells how far the member got.
+        // The records before damage still tell how far the member got.
         if let Err(error @ Error::Io(_)) = read.map_err(|error| Error::in_file(log.name(), error)) {
             return Err(error);
         }

@@ -68,7 +68,7 @@ pub struct Version {
     pub acl: Arc<[Acl]>,
 }
 
-/// What writes have set. The other parts are as they were before.
+/// The parts that writes have set. The other parts are as they were before.
 #[derive(Clone, Default)]
 struct Edit {
     is_deleted: bool,

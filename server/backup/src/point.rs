@@ -33,7 +33,7 @@ pub struct Point<'a> {
     pub segments: Vec<Open<'a>>,
     pub until: Until,
     pub keys: Keys,
-    /// What the backup is known to be, if there is a record of it.
+    /// The backup's recorded identity, if there is one.
     pub origin: Option<Origin>,
     /// Transactions that follow that moment, as from [`Self::close_sessions`].
     pub appended: Option<LogFile>,
@@ -63,7 +63,7 @@ pub struct Reached {
     pub digest: Option<u64>,
 }
 
-/// What a snapshot has beside its znodes.
+/// The parts of a snapshot beside its znodes.
 pub struct SnapshotFacts {
     pub sessions: Vec<SessionId>,
     pub digest: Option<(Zxid, u64)>,

@@ -14,7 +14,7 @@ use crate::{Change, Stat, Transaction, Znode, parent_of};
 /// An estimate of what a patch or an ACL entry costs beside its text and data.
 const OVERHEAD_BYTES: usize = 256;
 
-/// What a caller keeps of a znode's data.
+/// The part of a znode's data that a caller keeps.
 pub trait Retained {
     fn new(path: &str, data: Option<Vec<u8>>) -> Self;
 

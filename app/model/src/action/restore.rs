@@ -94,7 +94,7 @@ pub struct LastWrite {
     pub at: Option<Timestamp>,
 }
 
-/// What a member's volume holds.
+/// The content of a member's volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VolumeContent {

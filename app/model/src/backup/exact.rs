@@ -95,7 +95,7 @@ impl BackupCause {
     }
 }
 
-/// What a tree needs from the ensemble that it is restored into, and from its users.
+/// The demands of a tree on the ensemble that it is restored into, and on its users.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contents {
     pub has_ttl: bool,

@@ -112,6 +112,6 @@ pub enum Condition {
     FilesStaged,
     /// The members are told to start from the restored files.
     FilesSwitched,
-    /// What ZooKeeper has loaded equals the backup, in data, ACLs and stats.
+    /// The tree that ZooKeeper has loaded equals the backup, in data, ACLs and stats.
     TreeEqual,
 }

@@ -1,4 +1,4 @@
-//! What is copied from a member, and when that is refused.
+//! Copies from a member, and the cases in which they are refused.
 
 use std::process::Command;
 

@@ -52,7 +52,7 @@ impl RestoreMember {
     }
 }
 
-/// What became of the data that was on the volumes.
+/// The result of saving the data on the volumes.
 pub struct Saved {
     /// Whether a backup has its newest write, or there was none. Otherwise the files must stay on the volumes.
     pub is_complete: bool,
