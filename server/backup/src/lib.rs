@@ -16,6 +16,7 @@ mod encryption;
 mod error;
 mod past;
 mod point;
+mod read_ahead;
 mod summary;
 mod unpack;
 mod volume;

@@ -8,7 +8,7 @@ use std::{
 use menagerie_datadir::{FileName, LogFile, LogReader, Overlay, Retained, SessionId, SnapshotReader, Transaction, Znode, follows};
 use menagerie_model::{Timestamp, Zxid};
 
-use crate::{Error, Keys, Manifest, container};
+use crate::{Error, Keys, Manifest, container, read_ahead::read_ahead};
 
 /// The limit on the changes that are held in memory with their data.
 pub const MAX_CHANGES_MIB: usize = 256;
@@ -73,7 +73,11 @@ pub struct SnapshotFacts {
 
 impl Point<'_> {
     /// Visits the znodes that `keeps` selects, with parents first. An error at the end means that they can't be trusted.
-    pub fn walk(&self, keeps: impl Fn(&str) -> bool, mut visit: impl FnMut(&str, Znode) -> io::Result<()>) -> Result<(), Error> {
+    pub fn walk(
+        &self,
+        keeps: impl Fn(&str) -> bool + Sync,
+        mut visit: impl FnMut(&str, Znode) -> io::Result<()> + Send,
+    ) -> Result<(), Error> {
         let mut overlay = Overlay::default();
         let reached = self.read_logs(|logged| logged.apply_within_limit(&mut overlay, &keeps))?;
         self.read_tree(overlay, reached.zxid, &keeps, |path, znode| Ok(visit(path, znode)?)).map(drop)
@@ -129,12 +133,12 @@ impl Point<'_> {
     }
 
     /// Streams the snapshot through `overlay`, which has the logs up to `reached`.
-    pub(crate) fn read_tree<D: Retained>(
+    pub(crate) fn read_tree<D: Retained + Send>(
         &self,
         mut overlay: Overlay<D>,
         reached: Zxid,
-        keeps: impl Fn(&str) -> bool,
-        mut visit: impl FnMut(&str, Znode<D>) -> Result<(), Error>,
+        keeps: impl Fn(&str) -> bool + Sync,
+        mut visit: impl FnMut(&str, Znode<D>) -> Result<(), Error> + Send,
     ) -> Result<SnapshotFacts, Error> {
         let facts = self.read_snapshot(reached, |path, znode| {
             let merged = if keeps(path) { overlay.merge(path, znode) } else { None };
@@ -148,24 +152,26 @@ impl Point<'_> {
     pub(crate) fn read_snapshot(
         &self,
         reached: Zxid,
-        mut visit: impl FnMut(&str, Znode) -> Result<(), Error>,
+        mut visit: impl FnMut(&str, Znode) -> Result<(), Error> + Send,
     ) -> Result<SnapshotFacts, Error> {
         let mut facts = None;
         self.read_backup(|entry| {
             if let FileName::Snapshot(_) = entry.kind {
-                let damaged = |error| Error::in_file(entry.name, error);
-                let mut reader = SnapshotReader::new(entry.content).map_err(damaged)?;
-                for item in &mut reader {
-                    let (path, znode) = item.map_err(damaged)?;
-                    visit(&path, znode)?;
-                }
-                // The start of an epoch is no transaction.
-                let needed = reader.newest_zxid();
-                if needed > reached && needed.counter() > 0 {
-                    return Err(Error::EndsEarly { reached, needed });
-                }
-                let sessions = reader.sessions().iter().map(|(id, _)| *id).collect();
-                facts = Some(SnapshotFacts { sessions, digest: reader.digest(), bytes: entry.bytes });
+                let container::Entry { name, bytes, content, .. } = entry;
+                facts = Some(read_ahead(content, |content| {
+                    let damaged = |error| Error::in_file(name, error);
+                    let mut reader = SnapshotReader::new(content).map_err(damaged)?;
+                    for item in &mut reader {
+                        let (path, znode) = item.map_err(damaged)?;
+                        visit(&path, znode)?;
+                    }
+                    // The start of an epoch is no transaction.
+                    let needed = reader.newest_zxid();
+                    if needed > reached && needed.counter() > 0 {
+                        return Err(Error::EndsEarly { reached, needed });
+                    }
+                    Ok(SnapshotFacts { sessions: reader.sessions().iter().map(|(id, _)| *id).collect(), digest: reader.digest(), bytes })
+                })?);
             }
             Ok(ControlFlow::Continue(()))
         })?;

@@ -157,7 +157,7 @@ impl Point<'_> {
     pub(crate) fn summarize_within(
         &self,
         max_bytes: usize,
-        mut visit_ephemeral: impl FnMut(SessionId, &str) -> Result<(), Error>,
+        mut visit_ephemeral: impl FnMut(SessionId, &str) -> Result<(), Error> + Send,
     ) -> Result<(Summary, BTreeSet<SessionId>), Error> {
         let mut totals = Totals::default();
         let mut owners = BTreeSet::new();

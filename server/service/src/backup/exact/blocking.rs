@@ -88,7 +88,7 @@ pub async fn run<T: Send + 'static>(work: impl FnOnce(Runtime) -> Result<T, Erro
 /// Returns what `work` writes, and a future that runs it. The stream ends with an error unless `work` succeeds.
 pub fn pipe<T: Send + 'static, F>(size: Size, work: F) -> (Content<'static>, impl Future<Output = Result<T, Error>> + use<T, F>)
 where
-    F: FnOnce(Runtime, &mut dyn Write) -> Result<T, Error> + Send + 'static,
+    F: FnOnce(Runtime, &mut (dyn Write + Send)) -> Result<T, Error> + Send + 'static,
 {
     let (sender, receiver) = mpsc::channel(QUEUED_CHUNKS);
     let content = stream::try_unfold(receiver, async |mut receiver: mpsc::Receiver<Option<Bytes>>| {
@@ -120,7 +120,7 @@ pub async fn put<T: Send + 'static>(
     archive: &dyn Archive,
     key: &str,
     size: Size,
-    work: impl FnOnce(Runtime, &mut dyn Write) -> Result<T, Error> + Send + 'static,
+    work: impl FnOnce(Runtime, &mut (dyn Write + Send)) -> Result<T, Error> + Send + 'static,
 ) -> Result<T, WriteFailure> {
     let (content, result) = pipe(size, work);
     match tokio::join!(result, archive.put(key, content)) {
