@@ -80,7 +80,12 @@ async fn measure_backups(
         let (backup, ms) = while_writing(client, during_backup, back_up(arguments, api, znodes)).await?;
         at = backup;
         backup_ms.push(ms);
-        copy_ms.push(while_writing(client, during_copy, copy(arguments)).await?.1);
+        let mut copied = while_writing(client, during_copy, copy(arguments)).await;
+        // The connection of a long `kubectl exec` is sometimes reset.
+        if copied.is_err() {
+            copied = while_writing(client, during_copy, copy(arguments)).await;
+        }
+        copy_ms.push(copied?.1);
         let rest = async {
             sleep(Duration::from_secs(size().load_s.into())).await;
             Ok(())
