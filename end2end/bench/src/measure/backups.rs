@@ -37,6 +37,8 @@ const PRINT_FILES: &str = r#"snapshot=$(ls -t /data/version-2/snapshot.* | head 
 
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("backups.yaml");
+    // An interrupted run may have left the larger tree.
+    run(kubectl(arguments).args(["delete", "namespace", "backups", "--ignore-not-found"])).await?;
     run(kubectl(arguments).args(["apply", "-f"]).arg(manifest)).await?;
     let folder = arguments.config.with_file_name("backups");
     std::fs::create_dir_all(&folder)?;
