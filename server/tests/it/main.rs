@@ -32,6 +32,7 @@ mod expand_volumes;
 mod forbidden;
 mod group_roles;
 mod helm_release;
+mod kustomize;
 mod language;
 mod least_privilege;
 mod live;
