@@ -197,7 +197,7 @@ impl Bundle<'_> {
             "name": name,
             "namespace": namespace,
             "labels": labels,
-            "annotations": {mark::BUNDLE: mark::BUNDLE_VERSION},
+            "annotations": mark::annotations(mark::BUNDLE_VERSION),
         });
         build_object::<K>(name, namespace, metadata, body)
     }

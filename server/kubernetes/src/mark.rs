@@ -1,6 +1,6 @@
 //! The names, labels and annotations that mark Menagerie's objects. No other module spells them out.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
@@ -23,6 +23,16 @@ pub const BUNDLE_VERSION: &str = "2";
 const SUPPORTED_BUNDLES: [&str; 3] = ["1", BUNDLE_VERSION, ADOPTED_BUNDLE];
 /// The version of adopted ensembles, with their own IDs and directories. Releases that assume the usual ones don't manage it.
 pub const ADOPTED_BUNDLE: &str = "2-adopted";
+
+/// With label tracking, Argo CD takes every object without an owner for part of the Application that its instance label names. These
+/// annotations keep it from pruning or deleting the object, and from reporting the Application as out of sync.
+pub const IGNORED_BY_ARGO: [(&str, &str); 2] =
+    [("argocd.argoproj.io/sync-options", "Prune=false,Delete=false"), ("argocd.argoproj.io/compare-options", "IgnoreExtraneous")];
+
+/// Returns the annotations of an object that Menagerie creates for an ensemble.
+pub(crate) fn annotations(bundle_version: &'static str) -> BTreeMap<&'static str, &'static str> {
+    IGNORED_BY_ARGO.into_iter().chain([(BUNDLE, bundle_version)]).collect()
+}
 
 /// Annotations during an adoption: its stage, the template revision before it, and whether the transaction logs have moved.
 pub const ADOPTION: &str = "menagerie.dev/adoption";

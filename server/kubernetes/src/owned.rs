@@ -86,7 +86,7 @@ impl Cluster {
         body["metadata"] = json!({
             "name": name,
             "labels": {"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": ensemble.name, mark::MANAGED_BY: mark::MANAGER},
-            "annotations": {mark::BUNDLE: if parent.is_adopted { mark::ADOPTED_BUNDLE } else { mark::BUNDLE_VERSION }},
+            "annotations": mark::annotations(if parent.is_adopted { mark::ADOPTED_BUNDLE } else { mark::BUNDLE_VERSION }),
             "ownerReferences": Vec::from_iter((!outlives_ensemble).then_some(owner)),
         });
         let body: DynamicObject = serde_json::from_value(body).map_err(|error| refused(error.to_string()))?;

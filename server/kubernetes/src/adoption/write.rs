@@ -198,7 +198,7 @@ impl Cluster {
             Transition::Finish => {
                 set_round(None).await?;
                 annotations.extend(removals(deployer::ANNOTATIONS));
-                annotations.insert(mark::BUNDLE.into(), mark::ADOPTED_BUNDLE.into());
+                annotations.extend(mark::annotations(mark::ADOPTED_BUNDLE).into_iter().map(|(key, value)| (key.into(), value.into())));
                 annotations.insert(mark::FORMED.into(), "yes".into());
                 annotations.insert(mark::LAST_GOOD_REVISION.into(), live.revision().into());
                 let mut labels = removals(deployer::LABELS);

@@ -69,7 +69,7 @@ impl AdoptedBundle {
             "name": name,
             "namespace": self.ensemble.namespace,
             "labels": {"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": self.ensemble.name, mark::MANAGED_BY: mark::MANAGER},
-            "annotations": {mark::BUNDLE: mark::ADOPTED_BUNDLE},
+            "annotations": mark::annotations(mark::ADOPTED_BUNDLE),
         });
         build_object::<K>(name, self.ensemble.namespace.clone(), metadata, body)
     }

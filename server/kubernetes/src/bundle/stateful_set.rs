@@ -2,6 +2,8 @@
 //!
 //! Pods start in parallel, because none is ready until a majority runs. The readiness probe requires serving; the liveness probe doesn't.
 
+use std::collections::BTreeMap;
+
 use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 
@@ -121,5 +123,6 @@ fn claim_template(bundle: &Bundle) -> Value {
     if let Some(class) = &bundle.spec.storage_class {
         spec["storageClassName"] = json!(class);
     }
-    json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec})
+    let metadata = json!({"name": "data", "annotations": BTreeMap::from(mark::IGNORED_BY_ARGO)});
+    json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec})
 }

@@ -38,6 +38,17 @@ fn stateful_set() -> StatefulSet {
 }
 
 #[test]
+fn argo_cd_neither_prunes_nor_reports_any_object_or_claim() {
+    let objects = build_objects(&name(), &spec(), &Target::default());
+    let claim = &objects.last().unwrap().value["spec"]["volumeClaimTemplates"][0];
+    for object in objects.iter().map(|object| &object.value).chain([claim]) {
+        let annotations = &object["metadata"]["annotations"];
+        assert_eq!(annotations["argocd.argoproj.io/sync-options"], "Prune=false,Delete=false", "{object}");
+        assert_eq!(annotations["argocd.argoproj.io/compare-options"], "IgnoreExtraneous", "{object}");
+    }
+}
+
+#[test]
 fn review_lists_objects_in_order_without_secrets() {
     let writes = writes(&name(), &spec(), &Target { creates_namespace: true, ..Target::default() });
     let objects: Vec<_> = writes.iter().map(|write| write.object.as_str()).collect();
