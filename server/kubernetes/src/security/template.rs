@@ -89,6 +89,8 @@ fn settings(security: &Security) -> Vec<String> {
         set("serverCnxnFactory", &"org.apache.zookeeper.server.NettyServerCnxnFactory");
         set("secureClientPort", &TLS_PORT);
         set("ssl.clientAuth", &"want");
+        // Some releases otherwise accept only TLS 1.3, and Kafka offers only 1.2 by default.
+        set("ssl.enabledProtocols", &"TLSv1.3,TLSv1.2");
         set("client.certReload", &true);
         set("sslQuorum", &(tls.members >= Enforcement::Used));
         set("portUnification", &(tls.members < Enforcement::Required));
@@ -180,6 +182,13 @@ mod tests {
     use menagerie_model::action::security::SecurityForm;
 
     use super::*;
+
+    #[test]
+    fn client_port_accepts_tls_1_2() {
+        let form = SecurityForm { tls: "menagerie".into(), ..SecurityForm::default() };
+        let security = form.to_change().unwrap().apply_to(&Security::default()).unwrap();
+        assert!(settings(&security).contains(&"ssl.enabledProtocols=TLSv1.3,TLSv1.2".to_owned()));
+    }
 
     #[test]
     fn turning_everything_off_restores_the_template() {
