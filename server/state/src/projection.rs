@@ -16,7 +16,11 @@ pub(super) use member::down_cause;
 use menagerie_core::observed::{ObservedEnsemble, ProbeState, Probes, ReportedConfig};
 use menagerie_model::{
     EnsembleStatus, Member, MemberState, QuorumBar, Timestamp, VoterState,
-    ensemble::{finding::Finding, member::Srvr},
+    ensemble::{
+        finding::Finding,
+        member::Srvr,
+        security::{Security, TLS_PORT, tls_service},
+    },
 };
 pub(super) use totals::QuorumStatus;
 pub(super) use voters::is_pod_of;
@@ -97,7 +101,7 @@ pub fn project(
         znodes: totals::leader_or_max(&views, leader, |view| view.fresh().map(|srvr| srvr.znodes)),
         data_size: totals::leader_or_max(&views, leader, |view| view.fresh().and_then(|_| view.member.mntr.as_ref()?.value.data_size)),
         lag: views.iter().filter(|view| view.member.votes()).filter_map(|view| view.member.behind).max(),
-        client_endpoint: observed.client_endpoint.clone(),
+        client_endpoint: client_endpoint(observed),
         changed_at: now,
         seen_at: observed.seen_at,
         events: observed.events.clone(),
@@ -114,6 +118,17 @@ impl MemberView<'_> {
     /// Returns the `srvr` response of a member that is currently serving or read-only.
     pub fn fresh(&self) -> Option<&Srvr> {
         self.member.current_srvr().map(|srvr| &srvr.value)
+    }
+}
+
+/// Returns the address of the TLS Service once Menagerie has begun to close the plaintext port.
+fn client_endpoint(observed: &ObservedEnsemble) -> Option<String> {
+    let name = &observed.name;
+    match &observed.startup.security {
+        Some(state) if !state.all().all(Security::allows_plaintext) => {
+            Some(format!("{}.{}.svc:{TLS_PORT}", tls_service(&name.name), name.namespace))
+        }
+        _ => observed.client_endpoint.clone(),
     }
 }
 

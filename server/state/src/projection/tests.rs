@@ -1,9 +1,11 @@
-use menagerie_core::observed::{CrashLog, Mode, ProbeOutcome, UnreachablePeer};
+use menagerie_core::observed::{CrashLog, Mode, ProbeOutcome, Startup, UnreachablePeer};
 use menagerie_model::{
     Health, MyId, ServerFault, VoterState, Votes, Zxid,
+    action::security::SecurityForm,
     ensemble::{
         finding::{DownCause, Finding},
         member::{Mntr, Source},
+        security::SecurityState,
     },
 };
 
@@ -573,7 +575,7 @@ fn differing_voter_counts_are_reported_after_a_minute() {
 
 #[test]
 fn voters_from_env_count_after_unobserved_scale_down() {
-    let startup = menagerie_core::observed::Startup { listed_voters: vec![1, 2, 3, 4, 5], ..Default::default() };
+    let startup = Startup { listed_voters: vec![1, 2, 3, 4, 5], ..Default::default() };
     let status = ensemble("orders").voters(2).voting_view(&[]).startup(startup).not_serving(1).not_serving(2).status();
     assert_eq!(status.quorum.voters, 5);
     assert!(matches!(status.findings[0], Finding::VotersScaledAway { voters: 5, desired: 2, .. }), "{:?}", status.findings);
@@ -589,4 +591,17 @@ fn oom_kill_is_reported_for_a_day() {
     };
     assert!(kinds(60_000).contains(&"oom_killed"));
     assert!(!kinds(90_000_000).contains(&"oom_killed"));
+}
+
+#[test]
+fn client_endpoint_is_the_tls_service_once_plaintext_is_closed() {
+    let form = SecurityForm { tls: "menagerie".into(), ..SecurityForm::default() };
+    let endpoint = |allows_plaintext| {
+        let mut template = form.to_change().unwrap().apply_to(&Security::default()).unwrap();
+        template.tls.as_mut().unwrap().allows_plaintext = allows_plaintext;
+        let security = Some(Box::new(SecurityState { template, pods: Default::default(), is_unreadable: false }));
+        three_voters().startup(Startup { security, ..Startup::default() }).status().client_endpoint
+    };
+    assert_eq!(endpoint(true), three_voters().status().client_endpoint);
+    assert_eq!(endpoint(false).as_deref(), Some("orders-tls.prod.svc:2281"));
 }
