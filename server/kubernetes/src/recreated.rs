@@ -69,11 +69,11 @@ impl Cluster {
         sets.into_iter().chain(stand_ins).map(|set| self.backdate(set)).collect()
     }
 
-    /// Makes a stand-in the owner of the pods, which have no owner or already the new one.
+    /// Makes a stand-in the owner of the pods that have no controller, or the StatefulSet that it stands in for.
     pub(crate) fn attach_to_stand_in(&self, set: &StatefulSet, pods: &mut [Arc<Pod>]) {
         let (namespace, name) = key(set);
         if self.is_recreating(namespace, name) {
-            for pod in pods {
+            for pod in pods.iter_mut().filter(|pod| may_belong_to(pod, name)) {
                 Arc::make_mut(pod).metadata.owner_references = Some(Vec::from_iter(set.controller_owner_ref(&())));
             }
         }
@@ -81,7 +81,11 @@ impl Cluster {
 
     pub(crate) fn awaits_adoption(&self, pod: &Pod) -> bool {
         let set = pod.metadata.name.as_deref().and_then(strip_ordinal);
-        pod.metadata.namespace.as_deref().zip(set).is_some_and(|(namespace, set)| self.is_recreating(namespace, set))
+        pod.metadata
+            .namespace
+            .as_deref()
+            .zip(set)
+            .is_some_and(|(namespace, set)| may_belong_to(pod, set) && self.is_recreating(namespace, set))
     }
 
     fn stand_in(&self, namespace: &str, name: &str) -> Option<Arc<StatefulSet>> {
@@ -99,4 +103,32 @@ impl Cluster {
 
 fn key(set: &StatefulSet) -> (&str, &str) {
     (set.metadata.namespace.as_deref().unwrap_or_default(), set.metadata.name.as_deref().unwrap_or_default())
+}
+
+/// The UID can't tell, because the pod's reference leads to the old StatefulSet at first, and to the new one in the end.
+fn may_belong_to(pod: &Pod, set: &str) -> bool {
+    pod.controller().is_none_or(|owner| owner.api_version == "apps/v1" && owner.kind == "StatefulSet" && owner.name == set)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    #[test]
+    fn stand_in_refuses_the_pod_of_another_controller() {
+        let owner =
+            |api_version, kind, name| json!([{"apiVersion": api_version, "kind": kind, "name": name, "uid": "1", "controller": true}]);
+        for (owners, expected) in [
+            (Value::Null, true),
+            (owner("apps/v1", "StatefulSet", "zk"), true),
+            (owner("apps/v1", "StatefulSet", "other"), false),
+            (owner("apps.kruise.io/v1beta1", "StatefulSet", "zk"), false),
+            (owner("batch/v1", "Job", "zk"), false),
+        ] {
+            let pod: Pod = serde_json::from_value(json!({"metadata": {"name": "zk-0", "ownerReferences": owners}})).unwrap();
+            assert_eq!(may_belong_to(&pod, "zk"), expected, "{owners}");
+        }
+    }
 }
