@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use menagerie_core::recreation::Recreation;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, QuorumBar, Timestamp,
     access::Scope,
@@ -301,4 +302,27 @@ async fn operation_list_paginates_and_filters() {
     assert_eq!(list("", "alpha/many/zk-1", "").await, (11, 11, 1));
     assert_eq!(list("", "\"alpha/many/zk-1\"", "").await, (1, 1, 1));
     assert_eq!(list("succeeded", "", "-3").await, (0, 0, 1));
+}
+
+#[tokio::test]
+async fn aborted_recreation_in_a_removed_cluster_is_leased_after_a_day() {
+    let db = TestDatabase::new().await;
+    let operation = begin(&db.store, &orders(), Intent::Stop).await.unwrap();
+    let manifest = Some(serde_json::json!({}));
+    let recreation = Recreation {
+        operation,
+        ensemble: orders(),
+        ensemble_uid: "7c1f".into(),
+        created_at: at(0),
+        manifest,
+        is_deleting: true,
+        new_uid: None,
+    };
+    db.store.save_recreation(&recreation).await.unwrap();
+    for (hours, wish, is_leased) in [(23, Some("abort"), false), (25, None, false), (25, Some("abort"), true)] {
+        let age = sqlx::query("update operation set asked_at = now() - make_interval(hours => $1), wish = $2");
+        age.bind(hours).bind(wish).execute(&db.pool).await.unwrap();
+        let leased = db.store.lease_next("elsewhere", at(1), LEASE_DURATION, &[]).await.unwrap();
+        assert_eq!(leased.is_some(), is_leased, "{wish:?} after {hours} hours");
+    }
 }

@@ -21,15 +21,15 @@ impl Store {
     /// An operation needs an engine if it is queued, running with an expired or released lease, or paused with a request to continue or
     /// abort. Leasing clears a continue request, and leaves an abort request for the engine.
     ///
-    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested and no StatefulSet
-    /// is being recreated. A restore that has begun may hold its members, so it is left for a day.
+    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested. The recreation of a
+    /// StatefulSet and a restore that has begun may have left the members without a controller or on hold, so they are left for a day.
     ///
     /// An operation that this version can't read is left unchanged, for a replica that can.
     pub async fn lease_next(&self, holder: &str, now: Timestamp, ttl: Duration, clusters: &[String]) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
-             where (cluster = any($1) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r)
-                 and (action not in ('restore', 'recover') or state = 'queued' or asked_at < now() - interval '1 day'))
+             where (cluster = any($1) or wish = 'abort' and (asked_at < now() - interval '1 day'
+                 or id not in (select r.operation from stateful_set_recreation r) and (action not in ('restore', 'recover') or state = 'queued')))
                and (state = 'queued'
                  or state = 'running' and (lease_until is null or lease_until < now())
                  or state = 'paused' and wish in ('continue', 'abort'))
@@ -51,8 +51,9 @@ impl Store {
                  where id = (
                     select id from operation
                     where id = $5
-                      and (cluster = any($4) or wish = 'abort' and id not in (select r.operation from stateful_set_recreation r)
-                        and (action not in ('restore', 'recover') or state = 'queued' or asked_at < now() - interval '1 day'))
+                      and (cluster = any($4) or wish = 'abort' and (asked_at < now() - interval '1 day'
+                        or id not in (select r.operation from stateful_set_recreation r)
+                          and (action not in ('restore', 'recover') or state = 'queued')))
                       and (state = 'queued'
                         or state = 'running' and (lease_until is null or lease_until < now())
                         or state = 'paused' and wish in ('continue', 'abort'))
