@@ -11,7 +11,7 @@ use menagerie_core::{
 };
 use menagerie_integrations::{oidc::OidcProvider, prometheus::Prometheus};
 use menagerie_kubernetes::{Cluster, required_permissions};
-use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind};
+use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::restore::EXEC};
 use menagerie_store::Store;
 use tokio::time::{sleep, timeout};
 
@@ -142,12 +142,18 @@ async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
             format_permissions(missing)
         )),
     };
-    vec![Row::new(component.clone(), read_access), Row::new(format!("{component}, changes"), Ok(describe_allowed_actions(&cluster).await))]
+    let mut rows = vec![Row::new(component.clone(), read_access)];
+    let Some(missing) = cluster.fetch_missing_permissions().await else {
+        rows.push(Row::new(format!("{component}, changes"), Ok("Kubernetes did not report the permissions".into())));
+        return rows;
+    };
+    rows.push(Row::new(format!("{component}, changes"), Ok(describe_allowed_actions(&missing))));
+    rows.push(Row::new(format!("{component}, files"), Ok(describe_file_access(&missing))));
+    rows
 }
 
 /// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it isn't a failure.
-async fn describe_allowed_actions(cluster: &Cluster) -> String {
-    let Some(missing) = cluster.fetch_missing_permissions().await else { return "Kubernetes did not report the permissions".into() };
+fn describe_allowed_actions(missing: &[Permission]) -> String {
     let allowed =
         |action: &ActionKind| !required_permissions(*action, DriverKind::StatefulSet).iter().any(|permission| missing.contains(permission));
     let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) = ActionKind::ALL.into_iter().partition(allowed);
@@ -159,6 +165,27 @@ async fn describe_allowed_actions(cluster: &Cluster) -> String {
     }
 }
 
+/// The role is often bound in single namespaces, so its absence here isn't a failure.
+fn describe_file_access(missing: &[Permission]) -> String {
+    if missing.contains(&EXEC) {
+        format!("missing: {EXEC}. Exact backups, restores and recoveries work only in namespaces where the role menagerie-files is bound")
+    } else {
+        "exact backups, restores and recoveries can reach the members' files".into()
+    }
+}
+
 fn format_permissions(permissions: &[Permission]) -> String {
     permissions.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn missing_exec_is_named_with_its_role() {
+        let message = describe_file_access(&[EXEC]);
+        assert!(message.contains("pods/exec") && message.contains("menagerie-files"), "{message}");
+        assert!(!describe_file_access(&[]).contains("missing"));
+    }
 }

@@ -56,7 +56,15 @@ async fn check_reports_database_and_cluster_status() {
     };
     let (code, text) = check(&database.url(), &kubeconfig);
     assert_eq!(code, 0, "{text}");
-    for part in ["PostgreSQL", "migrations are missing", "no users yet", "cluster test", "reachable and readable", "all are allowed"] {
+    for part in [
+        "PostgreSQL",
+        "migrations are missing",
+        "no users yet",
+        "cluster test",
+        "reachable and readable",
+        "all are allowed",
+        "members' files",
+    ] {
         assert!(text.contains(part), "no `{part}` in:\n{text}");
     }
     let (code, text) = check("postgres://nobody@127.0.0.1:1/none", "/none/such");
