@@ -302,6 +302,8 @@ pub struct Startup {
     pub acls_skipped: Option<SkippedBy>,
     /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at least one of them.
     pub snapshots_open: bool,
+    /// Whether the servers have SASL logins, and aren't known to have FIPS mode turned off.
+    pub has_sasl_in_fips_mode: bool,
     /// The TLS client port, if there is also a plaintext one.
     pub secure_port: Option<u16>,
     /// Ports that may accept TLS clients if the usual port is closed, most likely first.
@@ -326,6 +328,7 @@ impl Startup {
             heap_above_limit: self.heap_above_limit.or(other.heap_above_limit),
             acls_skipped: self.acls_skipped.or(other.acls_skipped),
             snapshots_open: self.snapshots_open || other.snapshots_open,
+            has_sasl_in_fips_mode: self.has_sasl_in_fips_mode || other.has_sasl_in_fips_mode,
             secure_port: self.secure_port.or(other.secure_port),
             listed_voters: Vec::new(),
             adoption: None,

@@ -16,16 +16,21 @@ pub const EXTRA_CONFIG_VAR: &str = "ZOO_CFG_EXTRA";
 /// `zoo.cfg` keys, which are also JVM system properties.
 pub const SKIP_ACL: &str = "skipACL";
 pub const SECURE_PORT: &str = "secureClientPort";
+pub const FIPS_MODE: &str = "fips-mode";
 const SNAPSHOT_KEYS: [&str; 2] = ["admin.snapshot.enabled", "admin.restore.enabled"];
+
+/// The JVM flag that names the file with the SASL logins.
+pub const JAAS_FLAG: &str = "-Djava.security.auth.login.config=";
 
 /// Returns whether the variable holds JVM flags or settings.
 pub fn is_flag_var(name: &str) -> bool {
     name == TOOL_OPTIONS_VAR || name == EXTRA_CONFIG_VAR || JVM_FLAG_VARS.contains(&name)
 }
 
-/// Removes everything but the heap size and the known settings from a value.
+/// Removes everything but the heap size, the JAAS file and the known settings from a value.
 pub fn keep_relevant(value: &str) -> String {
-    let words: Vec<&str> = value.split_whitespace().filter(|word| parse_heap(word).is_some() || parse_setting(word).is_some()).collect();
+    let is_relevant = |word: &&str| parse_heap(word).is_some() || parse_setting(word).is_some() || word.contains(JAAS_FLAG);
+    let words: Vec<&str> = value.split_whitespace().filter(is_relevant).collect();
     words.join(" ")
 }
 
@@ -51,7 +56,7 @@ pub fn parse_mib(amount: &str) -> Option<u32> {
 pub fn parse_setting(word: &str) -> Option<(&str, &str)> {
     let word = word.trim_matches(['"', '\'']);
     let (key, value) = word.strip_prefix("-Dzookeeper.").unwrap_or(word).split_once('=')?;
-    (key == SKIP_ACL || key == SECURE_PORT || SNAPSHOT_KEYS.contains(&key)).then_some((key, value))
+    ([SKIP_ACL, SECURE_PORT, FIPS_MODE].contains(&key) || SNAPSHOT_KEYS.contains(&key)).then_some((key, value))
 }
 
 /// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the entire database, are both disabled.

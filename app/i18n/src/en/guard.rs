@@ -100,7 +100,8 @@ fn fact(fact: &GuardFact) -> String {
             format!("No ready MiddlewareOperator watches {namespace}; the ready ones watch {}.", list(watched))
         }
         GuardFact::NamespaceCreated { namespace } => format!("Namespace {namespace} will be created."),
-        GuardFact::DataDiffers { myid } => format!("The data of member {myid} differs from the leader's."),
+        GuardFact::DataDiffers { myid } => format!("The data of member {myid} differs from that of the others."),
+        GuardFact::FipsRefusesSasl { version } => format!("The members have SASL logins, and {version} refuses DIGEST-MD5 in FIPS mode."),
         GuardFact::NotGranted { verb } => format!("You don't have permission to {} here.", verb_label(*verb)),
         GuardFact::OperatorProblem { problem } => (OWNER.fact)(problem),
         GuardFact::OperatorSizeRange { object, min, max, .. } => format!("{object} can have {min} to {max} members."),
@@ -241,6 +242,9 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::DataNotRetained { .. } => "You won't be able to delete the ensemble and keep its data.".into(),
         GuardFact::NotWatched { .. } => "Without an operator there, no pods will be created.".into(),
         GuardFact::ImagePull { .. } => "The first start waits until it is pulled.".into(),
+        GuardFact::FipsRefusesSasl { .. } => {
+            "Set fips-mode=false in zoo.cfg first, unless it is there. Otherwise the members stay healthy, but every login with a password fails.".into()
+        }
         GuardFact::DataDiffers { .. } => "Changes are blocked: either member may hold the only correct copy.".into(),
         GuardFact::NotGranted { .. } => "Ask an administrator for a role that allows it.".into(),
         GuardFact::OperatorProblem { problem } => capitalise((OWNER.advice)(problem)),

@@ -86,7 +86,8 @@ fn fact(fact: &GuardFact) -> String {
             format!("没有就绪的 MiddlewareOperator 作用于 {namespace}；已就绪的作用于 {}。", list(watched))
         }
         GuardFact::NamespaceCreated { namespace } => format!("命名空间 {namespace} 也将被创建。"),
-        GuardFact::DataDiffers { myid } => format!("成员 {myid} 的数据与 Leader 不一致。"),
+        GuardFact::DataDiffers { myid } => format!("成员 {myid} 的数据与其他成员不一致。"),
+        GuardFact::FipsRefusesSasl { version } => format!("成员配置了 SASL 登录，而 {version} 在 FIPS 模式下拒绝 DIGEST-MD5。"),
         GuardFact::NotGranted { verb } => format!("你的角色在这里没有“{}”权限。", verb_label(*verb)),
         GuardFact::OperatorProblem { problem } => (OWNER.fact)(problem),
         GuardFact::OperatorSizeRange { object, min, max, .. } => format!("{object} 可以有 {min} 到 {max} 个成员。"),
@@ -222,6 +223,9 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::DataNotRetained { .. } => "删除它就是删除数据：要求保留卷的删除会被拒绝。".into(),
         GuardFact::NotWatched { .. } => "除非另有 Operator 作用于那里，否则不会创建 Pod。".into(),
         GuardFact::ImagePull { .. } => "首次启动要等镜像拉取完成。".into(),
+        GuardFact::FipsRefusesSasl { .. } => {
+            "如果 zoo.cfg 中还没有 fips-mode=false，请先设置。否则成员保持健康，但所有密码登录都会失败。".into()
+        }
         GuardFact::DataDiffers { .. } => "数据不一致时不做任何自动操作：其中之一可能是唯一的副本。".into(),
         GuardFact::NotGranted { .. } => "此集群的管理员可以绑定有此权限的角色。".into(),
         GuardFact::OperatorProblem { problem } => (OWNER.advice)(problem).into(),

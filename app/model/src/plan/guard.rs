@@ -275,6 +275,10 @@ pub enum GuardFact {
         to: String,
         change: VersionChange,
     },
+    /// The members have SASL passwords, which this version refuses unless FIPS mode is turned off.
+    FipsRefusesSasl {
+        version: String,
+    },
     /// With this driver the owner chooses the image, so Menagerie doesn't change it.
     #[serde(rename = "ImageElsewhere")]
     UpgradeUnsupported {

@@ -37,6 +37,8 @@ use crate::{
 const WRITE_S: u16 = 2;
 /// pravega's status follows its StatefulSet every 30 s (measured: 31 s for three members).
 const OPERATOR_S: u16 = 30;
+/// Later releases refuse DIGEST-MD5 in FIPS mode, which is their default (ZOOKEEPER-5043).
+const LAST_WITH_DIGEST_MD5: &str = "3.9.5";
 
 /// The requested version.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,6 +48,8 @@ pub struct Target {
     pub image: Option<String>,
     /// Whether a pod in the cluster runs the image, which means that some node has it.
     pub image_seen: bool,
+    /// Whether the members have SASL logins, and aren't known to have FIPS mode turned off.
+    pub has_sasl_in_fips_mode: bool,
 }
 
 /// Plans a change to the target version.
@@ -58,6 +62,9 @@ pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
     if let Some(image) = &target.image {
         let from = current_version(cx.status, cx.last_good);
         let change = classify_change(cx.status, from.as_deref(), &version, image);
+        if target.has_sasl_in_fips_mode && refuses_digest_md5(&version) && !from.as_deref().is_some_and(refuses_digest_md5) {
+            guards.push(Guard::warns(GuardFact::FipsRefusesSasl { version: version.clone() }));
+        }
         guards.push(Guard { outcome: change.outcome(), fact: GuardFact::TargetVersion { from, to: version.clone(), change } });
         if change != VersionChange::SameImage && KnownIssue::for_version(&version).is_some() {
             guards.push(Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }));
@@ -95,6 +102,10 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     guards.extend(data_loss::guards(cx, Termination::Rolling));
     guards.extend(if is_rolled_by_operator(cx) { operator_pause(cx) } else { writes_pause(cx) });
     guards
+}
+
+fn refuses_digest_md5(version: &str) -> bool {
+    parse_version(version) > parse_version(LAST_WITH_DIGEST_MD5)
 }
 
 fn is_rolled_by_operator(cx: &PlanContext<'_>) -> bool {

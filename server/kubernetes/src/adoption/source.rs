@@ -163,14 +163,18 @@ impl Reader {
             self.set("metricsProvider.className", "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
             self.set("metricsProvider.httpPort", metrics_port.as_deref().unwrap_or("7000"));
         }
-        if self.carry_credentials("ZOO_ENABLE_AUTH", &CLIENT_AUTH_VARS)? {
+        let has_client_sasl = self.carry_credentials("ZOO_ENABLE_AUTH", &CLIENT_AUTH_VARS)?;
+        if has_client_sasl {
             self.set("authProvider.1", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
         }
-        if self.carry_credentials("ZOO_ENABLE_QUORUM_AUTH", &QUORUM_AUTH_VARS)? {
+        let has_member_sasl = self.carry_credentials("ZOO_ENABLE_QUORUM_AUTH", &QUORUM_AUTH_VARS)?;
+        if has_member_sasl {
             for key in ["enableSasl", "learnerRequireSasl", "serverRequireSasl"] {
                 self.set(&format!("quorum.auth.{key}"), "true");
             }
-            // From 3.9.4 on, the default forbids DIGEST-MD5.
+        }
+        if has_client_sasl || has_member_sasl {
+            // The default forbids DIGEST-MD5: between members from 3.9.4 on, and for clients after 3.9.5.
             self.set("fips-mode", "false");
         }
         let suffixes: Vec<String> = self.unread.keys().filter_map(|name| name.strip_prefix("ZOO_CFG_")).map(str::to_owned).collect();

@@ -97,6 +97,8 @@ fn settings_keep_their_effective_values() {
         (official(), "extendedTypesEnabled", None),
         (official().env("ZOO_4LW_COMMANDS_WHITELIST", "stat, conf"), "4lw.commands.whitelist", Some("conf,mntr,ruok,srvr,stat")),
         (bitnami().env("ZOO_CFG_snapshot_compression_method", "gz"), "snapshot.compression.method", Some("gz")),
+        (bitnami().env("ZOO_ENABLE_AUTH", "yes").env("ZOO_SERVER_USERS", "a").env("ZOO_SERVER_PASSWORDS", "b"), "fips-mode", Some("false")),
+        (bitnami(), "fips-mode", None),
         (mounted(), "tickTime", Some("3000")),
         (mounted(), "jute.maxbuffer", None),
     ];

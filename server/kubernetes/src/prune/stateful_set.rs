@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// Variables whose values are cached: members, IDs, ports, directories and the heap. No known image puts secrets in them.
-const SAFE_VARS: [&str; 12] = [
+const SAFE_VARS: [&str; 13] = [
     "ZOO_SERVERS",
     "ZOO_MY_ID",
     "MYID_OFFSET",
@@ -35,6 +35,7 @@ const SAFE_VARS: [&str; 12] = [
     flags::DATA_DIR_VAR,
     flags::LOG_DIR_VAR,
     "ZOO_HEAP_SIZE",
+    "ZOO_FIPS_MODE",
     HEAP_VAR,
 ];
 

@@ -38,7 +38,8 @@ impl Services {
             .find(|offer| offer.version == version)
             .map(|offer| deployed::image_for(status, version).unwrap_or_else(|| offer.image.clone()));
         let image_seen = image.as_ref().is_some_and(|image| self.is_image_in_use(&status.name.cluster, image));
-        Target { version: version.to_owned(), image, image_seen }
+        let has_sasl_in_fips_mode = self.state.observed(&status.name).is_some_and(|observed| observed.startup.has_sasl_in_fips_mode);
+        Target { version: version.to_owned(), image, image_seen, has_sasl_in_fips_mode }
     }
 
     pub(super) fn offered_versions<'a>(&'a self, status: &'a EnsembleStatus) -> impl Iterator<Item = &'a VersionOffer> {

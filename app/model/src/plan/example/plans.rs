@@ -55,7 +55,10 @@ impl Example {
 
     pub fn upgrade(&self, version: &str) -> Plan {
         let image = format!("docker.io/library/zookeeper:{version}");
-        upgrade::plan(&self.context(), &Target { version: version.into(), image: Some(image), image_seen: true })
+        upgrade::plan(
+            &self.context(),
+            &Target { version: version.into(), image: Some(image), image_seen: true, has_sasl_in_fips_mode: false },
+        )
     }
 
     pub fn configure(&self, changes: &[SettingChange], later: bool) -> Plan {

@@ -126,7 +126,12 @@ impl Action {
             }
             Self::Upgrade(template) => {
                 let version = version(revision(template));
-                let target = upgrade::Target { version: version.into(), image: Some(format!("zookeeper:{version}")), image_seen: true };
+                let target = upgrade::Target {
+                    version: version.into(),
+                    image: Some(format!("zookeeper:{version}")),
+                    image_seen: true,
+                    has_sasl_in_fips_mode: false,
+                };
                 with_versions(example, |cx| upgrade::plan(cx, &target))
             }
             Self::Deploy(_) => {

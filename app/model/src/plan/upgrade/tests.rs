@@ -60,7 +60,7 @@ fn version_change_determines_outcome() {
 #[test]
 fn unoffered_version_is_blocked() {
     let example = ensemble(3).with_version("3.8.4");
-    let plan = plan(&example.context(), &Target { version: "3.9.9".into(), image: None, image_seen: false });
+    let plan = plan(&example.context(), &Target { version: "3.9.9".into(), image: None, image_seen: false, has_sasl_in_fips_mode: false });
     assert_eq!(plan.blocker(), Some(&GuardFact::VersionOffered { version: "3.9.9".into(), offered: false }));
     assert!(plan.steps.is_empty());
 }
@@ -69,7 +69,10 @@ fn unoffered_version_is_blocked() {
 fn unseen_image_warns() {
     let example = ensemble(3).with_version("3.8.4");
     let image = "docker.io/library/zookeeper:3.9.4".to_owned();
-    let plan = plan(&example.context(), &Target { version: "3.9.4".into(), image: Some(image.clone()), image_seen: false });
+    let plan = plan(
+        &example.context(),
+        &Target { version: "3.9.4".into(), image: Some(image.clone()), image_seen: false, has_sasl_in_fips_mode: false },
+    );
     assert!(plan.guards.contains(&Guard::warns(GuardFact::ImagePull { image })));
 }
 
@@ -141,4 +144,21 @@ fn opensaola_gets_the_version_and_its_operator_replaces_the_pods() {
     assert_eq!(plan.blocker(), None);
     assert_eq!(plan.writes[0].lines.last(), Some(&super::DiffLine::Added("    version: 3.7.2".into())));
     assert!(matches!(plan.steps[2].step, Step::AwaitRollout { .. }));
+}
+
+#[test]
+fn upgrade_past_3_9_5_warns_if_sasl_meets_fips_mode() {
+    for (from, to, has_sasl_in_fips_mode, expected) in [
+        ("3.9.5", "3.9.7", true, true),
+        ("3.8.6", "3.9.7", true, true),
+        ("3.9.4", "3.9.5", true, false),
+        ("3.9.6", "3.9.7", true, false),
+        ("3.9.5", "3.9.7", false, false),
+    ] {
+        let mut example = ensemble(3);
+        example.status.version = Some(from.into());
+        let target = Target { version: to.into(), image: Some(format!("zookeeper:{to}")), image_seen: true, has_sasl_in_fips_mode };
+        let warning = Guard::warns(GuardFact::FipsRefusesSasl { version: to.into() });
+        assert_eq!(plan(&example.context(), &target).guards.contains(&warning), expected, "{from} to {to}");
+    }
 }

@@ -44,6 +44,8 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
             heap_above_limit: above_limit(container, heap_mb),
             secure_port: has_tls.then_some(TLS_PORT),
             tls_candidates: Vec::from_iter(configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT)),
+            // Menagerie turns FIPS mode off together with its own SASL, and with adopted logins between members.
+            has_sasl_in_fips_mode: has_variable(container, "SASL_USERS") && !has_variable(container, "QUORUM_USERS"),
             security,
             observers: mark::observers(&set.stateful_set.metadata),
             observer_target: mark::observer_target(&set.stateful_set.metadata),
@@ -70,6 +72,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         },
         snapshots_open: is_config_known
             && !flags::are_snapshots_disabled(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
+        has_sasl_in_fips_mode: has_sasl(container) && !is_fips_mode_off(container, &settings),
         secure_port: secure_port(container),
         listed_voters: listed_voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
         tls_candidates: tls_candidates(container, configured_port),
@@ -78,6 +81,21 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
         observers: Vec::new(),
         observer_target: None,
     }
+}
+
+/// Returns whether the template names a JAAS file, or the users from which Bitnami's image writes one.
+fn has_sasl(container: &Container) -> bool {
+    let mut flag_values =
+        container.env.iter().flatten().filter(|variable| flags::is_flag_var(&variable.name)).flat_map(|variable| &variable.value);
+    has_variable(container, "ZOO_SERVER_USERS") || flag_values.any(|value| value.contains(flags::JAAS_FLAG))
+}
+
+fn is_fips_mode_off(container: &Container, settings: &[(String, String)]) -> bool {
+    matches!(variable(container, "ZOO_FIPS_MODE"), Some("no" | "false")) || settings.contains(&to_owned_pair((flags::FIPS_MODE, "false")))
+}
+
+fn has_variable(container: &Container, name: &str) -> bool {
+    container.env.iter().flatten().any(|variable| variable.name == name)
 }
 
 /// Returns `None` unless the template or a pod has TLS or SASL.

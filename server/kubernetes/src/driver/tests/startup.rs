@@ -43,6 +43,21 @@ fn heap_is_known_only_if_sources_agree() {
 }
 
 #[test]
+fn sasl_counts_as_in_fips_mode_unless_the_template_turns_that_off() {
+    let jaas = "-Djava.security.auth.login.config=/conf/jaas.conf";
+    let users = json!({"name": "ZOO_SERVER_USERS", "value": "kafka"});
+    for (env, expected) in [
+        (json!([]), false),
+        (variable("SERVER_JVMFLAGS", jaas), true),
+        (variable("JVMFLAGS", &format!("{jaas} -Dzookeeper.fips-mode=false")), false),
+        (json!([users]), true),
+        (json!([users, {"name": "ZOO_FIPS_MODE", "value": "no"}]), false),
+    ] {
+        assert_eq!(plain_with(env.clone(), |_| {}).has_sasl_in_fips_mode, expected, "{env}");
+    }
+}
+
+#[test]
 fn official_image_leaves_snapshots_open_by_default() {
     let both = "admin.snapshot.enabled=false admin.restore.enabled=false";
     let flags = "-Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false";
