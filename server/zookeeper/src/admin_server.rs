@@ -13,7 +13,10 @@ use menagerie_model::{MyId, Timestamp, ensemble::member::Mntr};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 pub use self::snapshot::{SnapshotError, snapshot};
-use crate::clients::{Connection, Connections, Dump, PathsBySession, WatchSummary};
+use crate::{
+    clients::{Connection, Connections, Dump, PathsBySession, WatchSummary},
+    digest::DigestLog,
+};
 
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
@@ -50,6 +53,11 @@ pub async fn server_stats(stream: impl Stream, timeout: Duration) -> Result<Prob
 /// `configuration` (3.5 on): the running settings; `None` while the server does not serve.
 pub async fn conf(stream: impl Stream, timeout: Duration) -> Result<Option<RunningConfig>, AdminError> {
     response::conf(&exchange::get(stream, "configuration", timeout).await?)
+}
+
+/// `hash` (3.6 on): the recent digests of the tree; `None` while the server does not serve.
+pub async fn digests(stream: impl Stream, timeout: Duration) -> Result<Option<DigestLog>, AdminError> {
+    response::parse(&exchange::get(stream, "hash", timeout).await?)
 }
 
 /// `connections` (3.5 on): the connected clients.

@@ -9,6 +9,7 @@ pub mod clients;
 pub mod conf;
 pub mod config;
 pub mod decode;
+pub mod digest;
 pub mod four_letter;
 pub mod identity;
 pub mod log;

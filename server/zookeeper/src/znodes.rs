@@ -2,6 +2,7 @@
 
 mod base64_text;
 mod cache;
+mod compare;
 mod convert;
 mod multi_read;
 pub mod quota;
@@ -15,6 +16,7 @@ mod write;
 use std::time::Duration;
 
 pub use cache::{MAX_CHILD_LIST_BYTES, NamesCache};
+pub use compare::{TreeComparison, compare_trees};
 use futures::future::join_all;
 use menagerie_model::znode::{Acl, Child, Stat, ZnodePath};
 pub use multi_read::ReadOutcome;
