@@ -14,3 +14,8 @@ pub struct ReplaceMessages {
     /// The link next to a lost member.
     pub link: &'static str,
 }
+
+/// Returns the command that makes these PersistentVolumes outlive their claims.
+pub(crate) fn retain_command(volumes: &[String]) -> String {
+    format!(r#"kubectl patch pv {} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#, volumes.join(" "))
+}

@@ -8,12 +8,6 @@ use menagerie_model::{
 pub enum Headline<'a> {
     Maintenance(Maintenance),
     TwoLeaders(&'a [MyId]),
-    DigestDiffers(MyId),
-    ZnodeCountDiffers {
-        myid: MyId,
-        znodes: u64,
-        leader_znodes: u64,
-    },
     NoQuorum,
     LeaderUnreachable,
     Unknown,
@@ -56,8 +50,6 @@ impl<'a> Headline<'a> {
     fn from_inconsistency(finding: &'a Finding) -> Option<Self> {
         match *finding {
             Finding::TwoLeaders { ref members } => Some(Self::TwoLeaders(members)),
-            Finding::DigestDiffers { myid, .. } => Some(Self::DigestDiffers(myid)),
-            Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => Some(Self::ZnodeCountDiffers { myid, znodes, leader_znodes }),
             _ => None,
         }
     }
@@ -125,7 +117,7 @@ impl<'a> Advice<'a> {
     }
 
     fn while_all_serve(status: &'a EnsembleStatus) -> Self {
-        match status.findings.iter().find(|finding| finding.diverged_member().is_some()) {
+        match status.findings.iter().find(|finding| finding.is_data_difference()) {
             Some(divergence) => Self::FixRootCause(divergence),
             None if status.is_low_on_heap() => Self::RaiseHeap,
             None => Self::AwaitSync,

@@ -86,7 +86,7 @@ fn Members(page: EnsembleSummary) -> impl IntoView {
     if let Some(fact) = blocker.filter(|fact| fact.is_permanent() || matches!(fact, GuardFact::NotGranted { .. })) {
         return blocked_action(&name, ActionKind::Replace, &fact, None);
     }
-    let data_differs = status.findings.iter().any(|finding| finding.diverged_member().is_some());
+    let data_differs = status.has_data_difference();
     if !data_differs && status.members.iter().all(|member| member.state.is_serving()) {
         let fact = GuardFact::AllVotersServe { serving: status.quorum.serving, voters: status.quorum.voters };
         return blocked_action(&name, ActionKind::Replace, &fact, None);

@@ -26,10 +26,10 @@ use menagerie_model::{
     kubernetes::{node::PodRequirements, selector::Labels},
     plan::last_good::LastKnownGood,
 };
-pub use mismatches::DigestMismatches;
+pub use mismatches::{DigestMismatches, MismatchTrend, SettledCount};
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::HostNames;
-pub use reported::{CommittedConfig, ReportedConfig, StoredConfig};
+pub use reported::{CommittedConfig, ReportedConfig, StoredConfig, StoredDifference};
 use tokio::time::Instant;
 
 /// Maximum number of events retained per ensemble.
@@ -198,6 +198,8 @@ pub struct ProbeState {
     pub srvr: Option<Observation<Srvr>>,
     pub mntr: Option<Arc<Observation<Mntr>>>,
     pub mismatches: Option<DigestMismatches>,
+    /// The znode count when the member was last idle.
+    pub settled_count: Option<SettledCount>,
     /// The number of voters that the member reports, and since when.
     pub quorum_size: Option<(u16, Timestamp)>,
     /// The result of the last log read, and its time.
@@ -232,6 +234,7 @@ impl ProbeState {
         if let ProbeOutcome::Serving { mode, srvr } = &outcome {
             self.mode = Some(*mode);
             self.not_serving_at = None;
+            self.settle_count(srvr, at);
             self.zxid_history.retain(|(seen_at, _)| seen_at.plus_ms(ZXID_HISTORY_MS) >= at);
             self.zxid_history.push((at, srvr.zxid));
             self.srvr = Some(Observation { value: srvr.clone(), at, from });
@@ -248,6 +251,14 @@ impl ProbeState {
         self.last = Some((at, outcome));
     }
 
+    fn settle_count(&mut self, srvr: &Srvr, at: Timestamp) {
+        let reading = (srvr.zxid, srvr.znodes);
+        let is_repeated = self.srvr.as_ref().is_some_and(|previous| (previous.value.zxid, previous.value.znodes) == reading);
+        if is_repeated && self.settled_count.is_none_or(|settled| (settled.zxid, settled.znodes) != reading) {
+            self.settled_count = Some(SettledCount { zxid: srvr.zxid, znodes: srvr.znodes, first_seen_at: at });
+        }
+    }
+
     /// Returns whether the same pod is still serving in the same mode and epoch.
     pub fn is_unchanged(&self, pod_uid: &str, outcome: &ProbeOutcome) -> bool {
         let role = |outcome: &ProbeOutcome| {
@@ -260,7 +271,7 @@ impl ProbeState {
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
         mntr.value.load = mntr.value.load.with_means_since(self.mntr.as_ref().map(|earlier| earlier.value.load).unwrap_or_default());
         let zxid = self.srvr.as_ref().map_or(Zxid(0), |srvr| srvr.value.zxid);
-        self.mismatches = mntr.value.digest_mismatches.map(|count| DigestMismatches::update(self.mismatches, count, zxid));
+        self.mismatches = mntr.value.digest_mismatches.map(|count| DigestMismatches::update(self.mismatches, count, zxid, mntr.at));
         let since = |size| self.quorum_size.filter(|(reported, _)| *reported == size).map_or(mntr.at, |(_, since)| since);
         self.quorum_size = mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
         self.mntr = Some(Arc::new(mntr));

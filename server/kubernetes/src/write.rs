@@ -32,7 +32,7 @@ pub use expand::Expansion;
 pub use image::{ImageTarget, LiveImage};
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
-    core::v1::{PersistentVolumeClaim, Pod},
+    core::v1::{PersistentVolume, PersistentVolumeClaim, Pod},
 };
 use kube::{
     Api, Resource,
@@ -90,6 +90,19 @@ impl Cluster {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let live = with_timeout(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim)).await?;
         Ok(live.and_then(|claim| claim.metadata.uid))
+    }
+
+    /// Returns the name of the PersistentVolume that a claim is bound to.
+    pub fn volume_name(&self, namespace: &str, claim: &str) -> Option<String> {
+        self.objects.claims.find(namespace, claim)?.spec.as_ref()?.volume_name.clone()
+    }
+
+    /// Fetches whether a PersistentVolume keeps its data when its claim is deleted.
+    pub async fn is_volume_retained(&self, volume: &str) -> Result<bool, WriteError> {
+        let volumes: Api<PersistentVolume> = Api::all(self.client.clone());
+        let live = with_timeout(format!("PersistentVolume {volume}"), volumes.get(volume)).await?;
+        let policy = live.spec.and_then(|spec| spec.persistent_volume_reclaim_policy);
+        Ok(policy.as_deref() == Some("Retain") && live.metadata.deletion_timestamp.is_none())
     }
 
     /// Fetches a StatefulSet's resource version and `spec.replicas`, with its ensemble's UID.

@@ -6,6 +6,7 @@ mod check;
 mod create;
 mod exact;
 mod file;
+mod replaced;
 mod restore;
 mod retention;
 mod schedule;

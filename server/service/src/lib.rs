@@ -6,6 +6,7 @@
 
 pub mod access;
 pub mod account;
+mod agreement;
 pub mod alert;
 pub mod audit;
 mod audited;

@@ -1,4 +1,4 @@
-//! Decides what counts as a status change: everything except counters, ages and the resource version.
+//! Decides what counts as a status change: everything except counters, ages, the resource version and proofs of agreement.
 //!
 //! The structs are destructured exhaustively, so that a new field can't be overlooked.
 
@@ -26,6 +26,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         since,
         maintenance,
         findings,
+        agreeing: _,
         quorum,
         weights,
         quorum_bar,
@@ -103,9 +104,7 @@ fn event_differs(before: &KubeEvent, after: &KubeEvent) -> bool {
 fn finding_differs(before: &Finding, after: &Finding) -> bool {
     match (before, after) {
         (Finding::HeapPressure { heap_mb: a, .. }, Finding::HeapPressure { heap_mb: b, .. }) => a != b,
-        (Finding::MemberLags { myid: a, .. }, Finding::MemberLags { myid: b, .. })
-        | (Finding::ZnodeCountDiffers { myid: a, .. }, Finding::ZnodeCountDiffers { myid: b, .. })
-        | (Finding::DigestDiffers { myid: a, .. }, Finding::DigestDiffers { myid: b, .. }) => a != b,
+        (Finding::MemberLags { myid: a, .. }, Finding::MemberLags { myid: b, .. }) => a != b,
         _ => before != after,
     }
 }

@@ -7,7 +7,6 @@
 //! - A Service that selects two ensembles is reported.
 
 mod causes;
-mod consistency;
 mod faults;
 mod forecasts;
 mod orphaned_voters;
@@ -26,7 +25,10 @@ use menagerie_model::{
     },
 };
 
-use super::projection::{self, MemberView};
+use super::{
+    agreement::DataEvidence,
+    projection::{self, MemberView},
+};
 
 /// An election and a sync take seconds. A running pod that hasn't served for this long won't rejoin by itself.
 const REJOIN_TIMEOUT_MS: i64 = 60_000;
@@ -40,6 +42,7 @@ pub(super) fn collect(
     observed: &ObservedEnsemble,
     views: &[MemberView<'_>],
     reported: &ReportedConfig,
+    evidence: &DataEvidence,
     (leader, is_leader_unseen): (Option<usize>, bool),
     unreachable_since: Option<Timestamp>,
     now: Timestamp,
@@ -47,7 +50,8 @@ pub(super) fn collect(
     let mut findings: Vec<Finding> = Vec::new();
     findings.extend(if is_leader_unseen { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
-    findings.extend(consistency::check(views, leader));
+    findings.extend(evidence.findings(views, leader));
+    findings.extend(check_versions(views));
     findings.extend(check_membership(observed, views, reported, now));
     findings.extend(projection::external_voters_finding(views, reported));
     findings.extend(unreachable_since.map(|since| Finding::KubernetesUnreachable { since }));
@@ -166,6 +170,13 @@ fn check_settings(observed: &ObservedEnsemble) -> Option<Finding> {
 
 fn check_services(observed: &ObservedEnsemble) -> impl Iterator<Item = Finding> {
     observed.shared_services.iter().map(|(service, with)| Finding::ServiceShared { service: service.clone(), with: with.clone() })
+}
+
+fn check_versions(views: &[MemberView<'_>]) -> Option<Finding> {
+    let mut versions: Vec<String> = views.iter().filter_map(|view| view.fresh().map(|srvr| srvr.version.clone())).collect();
+    versions.sort();
+    versions.dedup();
+    (versions.len() > 1).then_some(Finding::MixedVersions { versions })
 }
 
 fn check_size(views: &[MemberView<'_>]) -> Option<Finding> {

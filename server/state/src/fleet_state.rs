@@ -3,6 +3,7 @@
 //! Callers push updates, and the status table reflects them immediately. This module makes no requests.
 
 mod ensembles;
+mod evidence;
 
 use std::{
     collections::{HashMap, HashSet},
@@ -11,9 +12,10 @@ use std::{
 };
 
 use ensembles::Ensembles;
+use evidence::EvidenceEntry;
 use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
 use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, ensemble::finding::Finding};
-use parking_lot::{Mutex, RwLock};
+use parking_lot::{Mutex, MutexGuard, RwLock};
 use tokio::{sync::watch, time::Instant};
 
 use super::{
@@ -44,6 +46,8 @@ pub struct FleetState {
     /// The open operations of all replicas. Call `on_operations_changed` after changing them.
     pub operations: watch::Sender<OpenOperations>,
     ensembles: RwLock<Ensembles>,
+    /// What comparisons have shown, by ensemble. It is loaded before the ensembles are listed.
+    evidence: RwLock<HashMap<EnsembleName, EvidenceEntry>>,
     /// The clusters whose first full listing has been applied.
     listed: RwLock<HashSet<String>>,
     /// The clusters whose pods are still being listed, and since when.
@@ -121,6 +125,7 @@ impl FleetState {
                 self.statuses.remove(&name);
                 self.leaders.remove(&name);
                 self.costs.forget(&name);
+                self.forget_proof(&name);
             }
         }
     }
@@ -274,12 +279,16 @@ impl FleetState {
 
     /// Recomputes an ensemble's status. Even without new input, a response may have expired.
     pub fn refresh(&self, name: &EnsembleName, now: Timestamp) {
-        let _guard = self.refresh_lock.lock();
+        self.refresh_locked(&self.refresh_lock.lock(), name, now);
+    }
+
+    fn refresh_locked(&self, _guard: &MutexGuard<'_, ()>, name: &EnsembleName, now: Timestamp) {
         let before = self.statuses.find(name);
         let status = self.read(|ensembles| {
             let entry = ensembles.get(name)?;
             let before = before.as_ref().map(|row| &*row.status);
-            let mut status = project(&entry.observed, &entry.probes, &entry.reported, before, entry.unreachable_since, now);
+            let evidence = self.evidence_of(name, &entry.observed.uid);
+            let mut status = project(&entry.observed, &entry.probes, &entry.reported, &evidence, before, entry.unreachable_since, now);
             let open = self.operations.borrow().clone();
             let operation = open.as_deref().and_then(|open| open.get(name));
             let maintenance = maintenance::detect(&status, &entry.observed, &entry.reported, operation, now);

@@ -100,7 +100,7 @@ fn is_real_failure(finding: &Finding) -> bool {
         | Finding::LeaderUnreachable
         | Finding::TlsOnly { .. }
         | Finding::KubernetesUnreachable { .. } => true,
-        other => other.is_root_cause() || other.diverged_member().is_some(),
+        other => other.is_root_cause() || other.is_data_difference(),
     }
 }
 

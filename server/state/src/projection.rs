@@ -26,7 +26,7 @@ pub(super) use totals::QuorumStatus;
 pub(super) use voters::is_pod_of;
 
 use self::voters::Voters;
-use super::{change, findings, verdict};
+use super::{agreement::DataEvidence, change, findings, verdict};
 
 /// A member's status under construction, with the probe results that it is based on.
 pub(super) struct MemberView<'a> {
@@ -44,6 +44,7 @@ pub fn project(
     observed: &ObservedEnsemble,
     probes: &Probes,
     reported: &ReportedConfig,
+    evidence: &DataEvidence,
     previous: Option<&EnsembleStatus>,
     unreachable_since: Option<Timestamp>,
     now: Timestamp,
@@ -71,7 +72,7 @@ pub fn project(
     fill_voter_states(&mut views, leader.is_some());
 
     let has_unseen_leader = leader::has_unseen_leader(&views, previous, now);
-    let findings = findings::collect(observed, &views, reported, (leader, has_unseen_leader), unreachable_since, now);
+    let findings = findings::collect(observed, &views, reported, evidence, (leader, has_unseen_leader), unreachable_since, now);
     mark_faulty_as_down(&mut views, &findings);
     let quorum_status = QuorumStatus::new(&views, (leader.is_some(), has_unseen_leader), weights.as_ref());
     let is_stopped = observed.stopped.is_some() && observed.replicas == 0;
@@ -106,6 +107,7 @@ pub fn project(
         seen_at: observed.seen_at,
         events: observed.events.clone(),
         findings: findings::filter_by_health(health, findings),
+        agreeing: evidence.agreeing(&views, leader),
         members: views.into_iter().map(|view| view.member).collect(),
     };
     if let Some(previous) = previous.filter(|previous| !change::differs(previous, &status)) {

@@ -16,6 +16,7 @@ mod cluster_connection;
 mod configuration;
 mod confirmed_workload;
 mod credential;
+mod data_difference;
 pub mod direct_change;
 mod error;
 mod history;

@@ -6,6 +6,7 @@
 pub mod access;
 pub mod actions;
 pub mod added_clusters;
+pub mod agreement;
 pub mod alerts;
 pub mod backups;
 pub mod candidates;
@@ -74,9 +75,11 @@ async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
     prepare::migrate_schema(&services, &stop).await;
     recreations::load(&services, &stop).await;
     committed_config::load_saved(&services).await;
+    agreement::load_saved(&services, &stop).await;
     tokio::join!(
         prepare::ensure_first_admin(&services, &stop),
         added_clusters::run(services.clone(), stop.clone()),
+        agreement::run(services.clone(), stop.clone()),
         engine::run(services.clone(), stop.clone()),
         open_operations::run(services.clone(), stop.clone()),
         recreations::run(services.clone(), stop.clone()),

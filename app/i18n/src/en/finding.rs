@@ -7,7 +7,7 @@ use super::{
     super::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
     count, list,
     owner::OWNER,
-    release, remedy, risk, server_fault, stop,
+    release, remedy, replace, risk, server_fault, stop,
     time::TIME,
 };
 use crate::{number::thousands, punctuation::Punctuation};
@@ -168,6 +168,8 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::TwoLeaders { members } => {
             format!("Members {} both claim to be the leader.", list(members))
         }
+        Finding::MemberDiverged { myid } => format!("The data of member {myid} differs from that of the majority."),
+        Finding::DataDisputed { members } => replace::dispute(members),
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
             let member_count = count(*znodes, "znode", "znodes");
             let leader_count = thousands(*leader_znodes);
@@ -303,6 +305,10 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::VotersScaledAway { .. } => "set the replicas back to the configured number.",
         Finding::NoLeader => "bring lost voters back. If all of them run and this lasts, read their logs.",
         Finding::TwoLeaders { .. } => "wait 20 s; if it persists, look for a network partition.",
+        Finding::MemberDiverged { .. } => "don't restart anything, which could spread its data. Replace that member.",
+        Finding::DataDisputed { .. } => {
+            "don't restart anything. Menagerie compares the members; if this lasts, bring back those that are down, and add a credential that can read every znode."
+        }
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
             "don't restart anything. Replace the member only if all the others agree; otherwise escalate to a ZooKeeper expert."
         }

@@ -126,6 +126,7 @@ fn step_result(step: &Step, took: &str) -> String {
     match step {
         Step::Recheck => "All checks passed".into(),
         Step::RestartMember { .. } | Step::RecoverMembers { .. } => format!("Back and in sync after {took}"),
+        Step::SaveMemberData { .. } => format!("Saved after {took}"),
         Step::ReplaceMember { .. } => format!("Replaced and in sync after {took}"),
         Step::ExpandClaims { .. } => format!("Expanded after {took}"),
         Step::RecreateStatefulSet { .. } => format!("Recreated after {took}"),

@@ -255,6 +255,7 @@ fn step(step: &Step) -> String {
         | Step::RestoreTemplate { .. }
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step(step),
+        Step::SaveMemberData { myid, pod } => replace::save_step(*myid, pod),
         Step::ReplaceMember { lost } => replace::step(lost),
         Step::ExpandClaims { claims, storage } => format!("Expand {} to {storage}", count(claims.len() as u64, "volume", "volumes")),
         Step::RecoverMembers { pods } => expand_volumes::recover_step(pods),
@@ -319,6 +320,7 @@ fn step_note(step: &Step) -> String {
         | Step::RestoreTemplate { .. }
         | Step::RestoreSettings { .. }
         | Step::ReplacePods { .. } => repair::step_note(step).into(),
+        Step::SaveMemberData { .. } => replace::SAVE_NOTE.into(),
         Step::ReplaceMember { .. } => replace::STEP_NOTE.into(),
         Step::ExpandClaims { .. } => expand_volumes::EXPAND_NOTE.into(),
         Step::RecoverMembers { .. } => expand_volumes::RECOVER_NOTE.into(),

@@ -1,11 +1,16 @@
 //! English messages about replacing a lost member.
 
 use menagerie_model::{
-    Member,
-    plan::{GuardFact, LostMember},
+    Member, MyId,
+    plan::{GuardFact, LostMember, replace::AgreementFact},
 };
 
-use super::{super::replace::ReplaceMessages, ensemble::ENSEMBLE, health::HEALTH};
+use super::{
+    super::replace::{ReplaceMessages, retain_command},
+    ensemble::ENSEMBLE,
+    health::HEALTH,
+    list,
+};
 
 pub const REPLACE: ReplaceMessages = ReplaceMessages {
     choose: "Which member",
@@ -47,13 +52,57 @@ pub const fn note(fact: &GuardFact) -> &'static str {
         }
         GuardFact::OthersServe { .. } => "The others hold all committed data and copy it to the new member.",
         GuardFact::DataReplaced { .. } => "The new member starts empty and copies everything from the others.",
-        GuardFact::SingleVoterDiverged { .. } => "Compare them first: what only this member has is deleted with it.",
+        GuardFact::SingleVoterDiverged { .. } => "A comparison has proven that. Clients of this member lose what only it has.",
         GuardFact::NodeLost { .. } => {
             "The pod is removed without waiting for the node. If the node only lost its network, switch it off first: the old server may still run."
         }
         _ => "",
     }
 }
+
+pub fn agreement(fact: &AgreementFact) -> String {
+    match fact {
+        AgreementFact::Unknown => "It is unknown whether the other members have the same data.".into(),
+        AgreementFact::Unproven => "Data differs, and the members that stay aren't proven to be a majority with the same data.".into(),
+        AgreementFact::Disputed { members } => dispute(members),
+        AgreementFact::VolumesRetained { volumes } => format!("The data that differs stays on {}.", list(volumes)),
+        AgreementFact::DataUnkept { myid, .. } => format!("The data of member {myid} differs, and no copy of it would remain."),
+        AgreementFact::SaveFailed { myid, reason } => format!("The data of member {myid} could not be saved: {reason}."),
+    }
+}
+
+pub fn agreement_note(fact: &AgreementFact) -> String {
+    match fact {
+        AgreementFact::Unknown => {
+            "No difference was seen, but they could not be compared in full. The new member copies the leader's data.".into()
+        }
+        AgreementFact::Unproven | AgreementFact::Disputed { .. } => {
+            "Menagerie keeps comparing them. For that, the voters must serve, and a ZooKeeper credential must be able to read every znode."
+                .into()
+        }
+        AgreementFact::VolumesRetained { .. } => "The reclaim policy is Retain. Delete the volume when you no longer need it.".into(),
+        AgreementFact::DataUnkept { volumes, .. } if volumes.is_empty() => {
+            "Turn on backups for this ensemble, so that Menagerie can export the member's znodes while it serves.".into()
+        }
+        AgreementFact::DataUnkept { volumes, .. } => {
+            format!("Turn on backups to have a serving member exported, or keep its volume: {}", retain_command(volumes))
+        }
+        AgreementFact::SaveFailed { .. } => "Nothing was deleted. Fix the cause, or set the reclaim policy of its volume to Retain.".into(),
+    }
+}
+
+pub fn dispute(members: &[MyId]) -> String {
+    match members {
+        [myid] => format!("The data of member {myid} differed from another member's, and has not been compared since."),
+        _ => format!("The data of members {} is not the same, and it is unknown which is right.", list(members)),
+    }
+}
+
+pub fn save_step(myid: MyId, pod: &str) -> String {
+    format!("Save the data of member {myid} · {pod}")
+}
+
+pub const SAVE_NOTE: &str = "Its znodes are exported to the backup storage, into the ensemble's folder “replaced”.";
 
 pub fn step(lost: &LostMember) -> String {
     format!("Replace member {} · {}", lost.myid, lost.pod)

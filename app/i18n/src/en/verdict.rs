@@ -5,7 +5,6 @@ use menagerie_model::{EnsembleStatus, Health, MyId, Timestamp};
 use super::{count, finding, health::HEALTH, list, stop, time::TIME};
 use crate::{
     health::Verdict,
-    number::thousands,
     to_strings,
     verdict::{Advice, Avoid, Detail, Headline},
 };
@@ -20,10 +19,6 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
     match Headline::choose(status) {
         Headline::Maintenance(maintenance) => maintenance_headline(status.health, (HEALTH.maintenance)(maintenance)),
         Headline::TwoLeaders(members) => format!("Two leaders since {since}: members {}", list(members)),
-        Headline::DigestDiffers(myid) => format!("Frozen: the data of member {myid} differs"),
-        Headline::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
-            format!("Frozen: member {myid} has {}, the leader {}", count(znodes, "znode", "znodes"), thousands(leader_znodes))
-        }
         Headline::NoQuorum => format!("No quorum since {since}; clients can't read or write"),
         Headline::LeaderUnreachable => "Has a quorum; its leader can't be reached".into(),
         Headline::Unknown => format!("Unknown since {since}; members unreachable"),

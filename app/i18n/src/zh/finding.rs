@@ -7,7 +7,7 @@ use super::{
     super::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
     count, list,
     owner::OWNER,
-    release, remedy, risk, server_fault, stop,
+    release, remedy, replace, risk, server_fault, stop,
     time::TIME,
 };
 use crate::{number::thousands, punctuation::Punctuation};
@@ -154,6 +154,8 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         Finding::TwoLeaders { members } => {
             format!("成员 {} 都声称自己是 Leader。", list(members))
         }
+        Finding::MemberDiverged { myid } => format!("成员 {myid} 的数据与多数成员不一致。"),
+        Finding::DataDisputed { members } => replace::dispute(members),
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
             let member_count = count(*znodes, "个 znode");
             let leader_count = thousands(*leader_znodes);
@@ -263,6 +265,10 @@ fn advice(finding: &Finding) -> &'static str {
         Finding::VotersScaledAway { .. } => "把副本数改回配置中的投票成员数。",
         Finding::NoLeader => "恢复失去的投票成员。若它们都在运行而问题持续，请查看日志。",
         Finding::TwoLeaders { .. } => "等待 20 秒；若仍如此，检查网络是否分裂。",
+        Finding::MemberDiverged { .. } => "不要重启任何成员，以免它的数据扩散。请替换该成员。",
+        Finding::DataDisputed { .. } => {
+            "不要重启任何成员。Menagerie 会对比各成员；若问题持续，请恢复宕机的成员，并添加能读取所有 znode 的凭据。"
+        }
         Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
             "不要重启任何成员。仅当其余成员的数据全部一致时才替换该成员；否则请 ZooKeeper 专家处理。"
         }

@@ -95,6 +95,7 @@ fn step_result(step: &Step, took: &str) -> String {
     match step {
         Step::Recheck => "所有检查均已通过".into(),
         Step::RestartMember { .. } | Step::RecoverMembers { .. } => format!("{took}后恢复服务并完成同步"),
+        Step::SaveMemberData { .. } => format!("{took}后完成保存"),
         Step::ReplaceMember { .. } => format!("{took}后完成替换和同步"),
         Step::ExpandClaims { .. } => format!("{took}后完成扩容"),
         Step::RecreateStatefulSet { .. } => format!("{took}后完成重建"),

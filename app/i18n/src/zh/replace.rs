@@ -1,11 +1,16 @@
 //! Chinese messages about replacing a lost member.
 
 use menagerie_model::{
-    Member,
-    plan::{GuardFact, LostMember},
+    Member, MyId,
+    plan::{GuardFact, LostMember, replace::AgreementFact},
 };
 
-use super::{super::replace::ReplaceMessages, ensemble::ENSEMBLE, health::HEALTH};
+use super::{
+    super::replace::{ReplaceMessages, retain_command},
+    ensemble::ENSEMBLE,
+    health::HEALTH,
+    list,
+};
 
 pub const REPLACE: ReplaceMessages = ReplaceMessages {
     choose: "替换哪个成员",
@@ -45,11 +50,52 @@ pub const fn note(fact: &GuardFact) -> &'static str {
         GuardFact::MemberScaledAway { .. } => "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。",
         GuardFact::OthersServe { .. } => "其他成员保存着所有已提交的数据，并会复制给新成员。",
         GuardFact::DataReplaced { .. } => "新成员从空数据启动，并从其他成员复制全部数据。",
-        GuardFact::SingleVoterDiverged { .. } => "请先对比：只有该成员保存的内容会随之删除。",
+        GuardFact::SingleVoterDiverged { .. } => "这已通过对比证实。该成员的客户端将无法再读到只有它才有的内容。",
         GuardFact::NodeLost { .. } => "将不等待该节点而直接移除 Pod。如果节点只是断网，请先关闭它：旧的服务可能仍在运行。",
         _ => "",
     }
 }
+
+pub fn agreement(fact: &AgreementFact) -> String {
+    match fact {
+        AgreementFact::Unknown => "尚不清楚其他成员的数据是否一致。".into(),
+        AgreementFact::Unproven => "数据不一致，且未能证实留下的成员是数据一致的多数。".into(),
+        AgreementFact::Disputed { members } => dispute(members),
+        AgreementFact::VolumesRetained { volumes } => format!("不一致的数据将保留在 {} 上。", list(volumes)),
+        AgreementFact::DataUnkept { myid, .. } => format!("成员 {myid} 的数据不同，替换后不会留下任何副本。"),
+        AgreementFact::SaveFailed { myid, reason } => format!("无法保存成员 {myid} 的数据：{reason}。"),
+    }
+}
+
+pub fn agreement_note(fact: &AgreementFact) -> String {
+    match fact {
+        AgreementFact::Unknown => "未发现差异，但无法完整对比。新成员将复制 Leader 的数据。".into(),
+        AgreementFact::Unproven | AgreementFact::Disputed { .. } => {
+            "Menagerie 会继续对比。为此，投票成员必须在服务，且需要能读取所有 znode 的 ZooKeeper 凭据。".into()
+        }
+        AgreementFact::VolumesRetained { .. } => "回收策略为 Retain。不再需要时请删除该存储卷。".into(),
+        AgreementFact::DataUnkept { volumes, .. } if volumes.is_empty() => {
+            "请为该集群启用备份，以便 Menagerie 在该成员服务期间导出它的 znode。".into()
+        }
+        AgreementFact::DataUnkept { volumes, .. } => {
+            format!("请启用备份以导出仍在服务的成员，或保留它的存储卷：{}", retain_command(volumes))
+        }
+        AgreementFact::SaveFailed { .. } => "未删除任何内容。请排除原因，或将其存储卷的回收策略设为 Retain。".into(),
+    }
+}
+
+pub fn dispute(members: &[MyId]) -> String {
+    match members {
+        [myid] => format!("成员 {myid} 的数据曾与另一成员不同，此后尚未对比。"),
+        _ => format!("成员 {} 的数据不一致，尚不清楚哪一份正确。", list(members)),
+    }
+}
+
+pub fn save_step(myid: MyId, pod: &str) -> String {
+    format!("保存成员 {myid} 的数据 · {pod}")
+}
+
+pub const SAVE_NOTE: &str = "将它的 znode 导出到备份存储中该集群的“replaced”目录。";
 
 pub fn step(lost: &LostMember) -> String {
     format!("替换成员 {} · {}", lost.myid, lost.pod)

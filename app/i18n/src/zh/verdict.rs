@@ -5,7 +5,6 @@ use menagerie_model::{EnsembleStatus, Health, MyId, Timestamp};
 use super::{count, finding, health::HEALTH, list, stop, time::TIME};
 use crate::{
     health::Verdict,
-    number::thousands,
     to_strings,
     verdict::{Advice, Avoid, Detail, Headline},
 };
@@ -19,10 +18,6 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
     match Headline::choose(status) {
         Headline::Maintenance(maintenance) => maintenance_headline(status.health, (HEALTH.maintenance)(maintenance)),
         Headline::TwoLeaders(members) => format!("自 {since} 起有两个 Leader：成员 {}", list(members)),
-        Headline::DigestDiffers(myid) => format!("已冻结：成员 {myid} 的数据不一致"),
-        Headline::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
-            format!("已冻结：成员 {myid} 有 {}，Leader 有 {} 个", count(znodes, "个 znode"), thousands(leader_znodes))
-        }
         Headline::NoQuorum => format!("失去法定人数；写入自 {since} 停止"),
         Headline::LeaderUnreachable => "法定人数仍在；无法联系 Leader".into(),
         Headline::Unknown => format!("自 {since} 起状态未知；无法联系成员"),

@@ -126,13 +126,22 @@ pub enum Finding {
     TwoLeaders {
         members: Vec<MyId>,
     },
-    /// Members at the same zxid have clearly different znode counts.
+    /// The member's data differs from that of a majority.
+    MemberDiverged {
+        myid: MyId,
+    },
+    /// The data of these members was seen to differ, and no majority has shown which is right.
+    DataDisputed {
+        members: Vec<MyId>,
+    },
+    /// Members at the same zxid have clearly different znode counts. Only occurs in what an earlier release stored.
     ZnodeCountDiffers {
         myid: MyId,
         znodes: u64,
         leader_znodes: u64,
     },
-    /// ZooKeeper's digest of the member's data didn't match the leader's, for this number of transactions.
+    /// ZooKeeper's digest of the member's data didn't match the leader's, for this number of transactions. Only occurs in what an
+    /// earlier release stored.
     DigestDiffers {
         myid: MyId,
         transactions: u64,
@@ -343,23 +352,17 @@ impl Finding {
         }
     }
 
-    /// Returns the member whose data differs from the leader's, if any. Nothing may then be automated until a user has investigated.
-    pub const fn diverged_member(&self) -> Option<MyId> {
+    /// Returns the members whose data may be wrong. Nothing may be automated while there are any, except their replacement.
+    pub fn differing_members(&self) -> &[MyId] {
         match self {
-            Finding::ZnodeCountDiffers { myid, .. } | Finding::DigestDiffers { myid, .. } => Some(*myid),
-            _ => None,
+            Finding::MemberDiverged { myid } => std::slice::from_ref(myid),
+            Finding::DataDisputed { members } => members,
+            _ => &[],
         }
     }
 
-    /// Returns whether two members differ from the leader in the same way, as far as is known.
-    pub const fn is_same_divergence(&self, other: &Finding) -> bool {
-        match (self, other) {
-            (Finding::ZnodeCountDiffers { znodes, .. }, Finding::ZnodeCountDiffers { znodes: other_znodes, .. }) => {
-                *znodes == *other_znodes
-            }
-            (Finding::DigestDiffers { .. }, Finding::DigestDiffers { .. }) => true,
-            _ => false,
-        }
+    pub const fn is_data_difference(&self) -> bool {
+        matches!(self, Finding::MemberDiverged { .. } | Finding::DataDisputed { .. })
     }
 
     /// Returns the nearest release without this finding, if an upgrade can fix it.
@@ -375,9 +378,12 @@ impl Finding {
     /// Returns the worst health that this finding alone justifies.
     pub const fn severity(&self) -> Health {
         match self {
-            Finding::NoLeader | Finding::TwoLeaders { .. } | Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
-                Health::NoQuorum
-            }
+            Finding::NoLeader
+            | Finding::TwoLeaders { .. }
+            | Finding::MemberDiverged { .. }
+            | Finding::DataDisputed { .. }
+            | Finding::ZnodeCountDiffers { .. }
+            | Finding::DigestDiffers { .. } => Health::NoQuorum,
             Finding::LeaderUnreachable
             | Finding::MemberUnreachable { .. }
             | Finding::TlsOnly { .. }

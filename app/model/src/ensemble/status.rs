@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, Health, Maintenance, Member, MemberState, Quorum, QuorumBar, Timestamp, VoterState, Votes,
+    EnsembleName, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, Timestamp, VoterState, Votes,
     ensemble::{
         deployer::Deployer,
         driver::{DriverKind, Layer, ScalingMethod},
@@ -53,6 +53,9 @@ pub struct EnsembleStatus {
     pub maintenance: Option<Maintenance>,
     /// Worst first.
     pub findings: Vec<Finding>,
+    /// The majority that a comparison has proven to have the same data, without those that have rejoined since. Empty if that is unknown.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub agreeing: Vec<MyId>,
     /// Majority arithmetic over the voting view.
     pub quorum: Quorum,
     /// The voters' weights and groups in the committed configuration. `None` if all voters are equal.
@@ -140,6 +143,7 @@ impl EnsembleStatus {
             since,
             maintenance: None,
             findings: Vec::new(),
+            agreeing: Vec::new(),
             quorum_bar: self.quorum_bar.into_unknown(),
             leader: None,
             members: self.members.into_iter().map(unknown).collect(),

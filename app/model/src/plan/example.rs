@@ -43,6 +43,7 @@ pub fn ensemble(voters: MyId) -> Example {
             since: NOW,
             maintenance: None,
             findings: vec![],
+            agreeing: vec![],
             quorum: Quorum { voters: u16::from(voters), serving: u16::from(voters) },
             weights: None,
             quorum_bar: QuorumBar::new(vec![], vec![]),
@@ -141,6 +142,11 @@ impl Example {
 
     pub fn with_finding(mut self, finding: Finding) -> Self {
         self.status.findings.push(finding);
+        self
+    }
+
+    pub fn agreeing(mut self, members: &[MyId]) -> Self {
+        self.status.agreeing = members.to_vec();
         self
     }
 

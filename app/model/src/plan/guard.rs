@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     TriggerBlocker, Unverified, configure::SettingRisk, data_loss::DataAtRisk, deployment::DeploymentFact, expand_volumes::ExpansionFact,
-    scale::StaticListRisk, upgrade::VersionChange,
+    replace::AgreementFact, scale::StaticListRisk, upgrade::VersionChange,
 };
 use crate::{
     MyId, OperationId, Permission, ServerFault,
@@ -218,11 +218,11 @@ pub enum GuardFact {
         namespace: String,
         watched: Vec<String>,
     },
-    /// A member at the leader's zxid holds a clearly different number of znodes: nothing may be automated on diverged data.
+    /// A member's data differs from that of the others: nothing may be automated on diverged data.
     DataDiffers {
         myid: MyId,
     },
-    /// This serving member has different data. The other voters agree, and form a quorum without it.
+    /// This member has different data. The other voters are proven to agree, and are a majority without it.
     #[serde(rename = "OneDiffers")]
     SingleVoterDiverged {
         myid: MyId,
@@ -538,6 +538,7 @@ pub enum GuardFact {
     CannotPause,
     /// A policy refuses the change.
     Policy(Box<PolicyCheck>),
+    Agreement(AgreementFact),
     Expansion(ExpansionFact),
     Adoption(AdoptionFact),
     Deployment(DeploymentFact),

@@ -4,7 +4,7 @@
 //!
 //! - A member that the quorum needs is removed only after the user has confirmed the outage.
 
-use super::{Guard, GuardFact, PlanContext, PlannedStep, configure, upgrade};
+use super::{Guard, GuardFact, PlanContext, PlannedStep, configure, replace::AgreementFact, upgrade};
 use crate::{
     EnsembleName, Health, MyId, Permission,
     action::ActionKind,
@@ -84,10 +84,19 @@ pub(super) fn one_leader(cx: &PlanContext<'_>) -> Option<Guard> {
     Some(if leader.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) })
 }
 
-/// Blocks if the data has diverged: the same zxid with a clearly different znode count, or a different digest. A user must investigate
-/// first.
+/// Blocks if the data of any members was seen to differ. A restart or an election could spread the wrong copy.
 pub(super) fn data_agrees(cx: &PlanContext<'_>) -> Option<Guard> {
-    cx.status.findings.iter().find_map(Finding::diverged_member).map(|myid| Guard::blocks(GuardFact::DataDiffers { myid }))
+    cx.status.findings.iter().find_map(difference_blocker)
+}
+
+pub(super) fn difference_blocker(finding: &Finding) -> Option<Guard> {
+    match finding {
+        Finding::MemberDiverged { myid } => Some(Guard::blocks(GuardFact::DataDiffers { myid: *myid })),
+        Finding::DataDisputed { members } => {
+            Some(Guard::blocks(GuardFact::Agreement(AgreementFact::Disputed { members: members.clone() })))
+        }
+        _ => None,
+    }
 }
 
 /// Warns if members restart on a release that is known to lose writes on restart. Single-member ensembles aren't affected.

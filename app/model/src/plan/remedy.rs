@@ -103,7 +103,7 @@ const fn can_follow_failed_change(finding: &Finding) -> bool {
 fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Vec<Remedy> {
     let action = |kind| vec![Remedy::Action(kind)];
     match finding {
-        Finding::MemberDown { myid, .. } | Finding::ZnodeCountDiffers { myid, .. } | Finding::DigestDiffers { myid, .. } => {
+        Finding::MemberDown { myid, .. } | Finding::MemberDiverged { myid } => {
             replace::candidate(cx).filter(|candidate| candidate == myid).map(Remedy::ReplaceMember).into_iter().collect()
         }
         Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } => {
@@ -179,9 +179,10 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         | Finding::MemberLags { myid, .. }
         | Finding::NotInVotingView { myid, .. }
         | Finding::ServerListTooLong { myid, .. }
+        | Finding::MemberDiverged { myid }
         | Finding::ZnodeCountDiffers { myid, .. }
         | Finding::DigestDiffers { myid, .. } => kubectl.read_logs(&[*myid]),
-        Finding::TwoLeaders { members } => kubectl.read_logs(members),
+        Finding::TwoLeaders { members } | Finding::DataDisputed { members } => kubectl.read_logs(members),
         Finding::NoLeader | Finding::LeaderUnreachable | Finding::ExternalMembers { .. } => kubectl.read_logs(&kubectl.all_members()),
         Finding::MemberDown { myid, .. } | Finding::MemberUnreachable { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
             kubectl.describe_pods(&[*myid])

@@ -1,7 +1,10 @@
-//! Plans the replacement of a permanently lost member, whose node is dead or whose volume is gone or corrupt.
+//! Plans the replacement of a member whose node is dead, whose volume is gone or corrupt, or whose data differs from the majority's.
 //!
 //! Its pod and claims are deleted. The new, empty member syncs from the others, which must form a quorum without it.
 
+mod agreement;
+
+pub use agreement::{AgreementFact, Safeguard};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -16,6 +19,8 @@ use crate::{
 
 /// The phase of a claim whose volume no longer exists.
 const PHASE_LOST: &str = "Lost";
+/// A typical time to export a small tree.
+const EXPORT_S: u16 = 5;
 /// The prefixes that Helm charts use for transaction log claims.
 const LOG_CLAIM_PREFIXES: [&str; 5] = ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
 
@@ -81,6 +86,12 @@ pub struct MemberResources {
     pub log_claim: Option<PlannedClaim>,
     /// Whether the node is gone or unreachable.
     pub node_is_lost: bool,
+    /// The PersistentVolumes of its claims. This field and the next are only read if its data differs.
+    pub volumes: Vec<String>,
+    /// Whether each of them is known to outlive its claim.
+    pub are_volumes_retained: bool,
+    /// Whether there is backup storage for an export of its znodes.
+    pub can_export: bool,
 }
 
 /// Plans the replacement of a member.
@@ -92,7 +103,9 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Pl
         guards.extend(lost.node.clone().map(|node| Guard::warns(GuardFact::NodeLost { node })));
         let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
         guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: claims }));
-        simulate(&mut sim, cx, lost);
+        let safeguard = Safeguard::choose(cx.status, member, resources);
+        guards.extend(safeguard.guard(myid, resources));
+        simulate(&mut sim, cx, lost, safeguard);
     }
     Plan::new(cx, Intent::Replace { myid }, guards, sim.finish())
 }
@@ -128,14 +141,14 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
         guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
         return guards;
     }
-    guards.extend([guards::one_leader(cx), data_agrees(cx, myid), guards::no_other_operation(cx)].into_iter().flatten());
+    guards.extend([guards::one_leader(cx), agreement::check_others(cx.status, myid), guards::no_other_operation(cx)].into_iter().flatten());
     match find_member(cx, myid) {
         None => guards.push(Guard::blocks(GuardFact::NoSuchMember { myid })),
         Some(member) => {
             guards.extend(
                 cx.status.is_scaled_away(member).then(|| Guard::blocks(GuardFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
             );
-            guards.extend(check_not_serving(member).filter(|_| cx.status.outlier() != Some(myid)));
+            guards.extend(check_not_serving(member).filter(|_| !cx.status.differs(myid)));
             // With an unverified template the data may be intact, and a replacement would fail the same way. Only block if a repair can
             // restore the template, or a lost member could never be replaced.
             let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();
@@ -145,13 +158,6 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
         }
     }
     guards
-}
-
-/// Allows replacing the one diverged member with a copy of the data that the others agree on.
-///
-/// Blocks if another member has diverged, because a user must then decide which data is correct.
-fn data_agrees(cx: &PlanContext<'_>, myid: MyId) -> Option<Guard> {
-    if cx.status.outlier() == Some(myid) { Some(Guard::warns(GuardFact::SingleVoterDiverged { myid })) } else { guards::data_agrees(cx) }
 }
 
 fn find_member<'a>(cx: &PlanContext<'a>, myid: MyId) -> Option<&'a Member> {
@@ -181,13 +187,16 @@ fn check_remaining_quorum(cx: &PlanContext<'_>, myid: MyId) -> Guard {
     if cx.status.has_quorum_without(myid) { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 
-fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: LostMember) {
+fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: LostMember, safeguard: Safeguard) {
     let namespace = &cx.status.name.namespace;
     let deletion =
         |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), vec![DiffLine::Removed(format!("uid: {uid}"))]);
     let claims = lost.claims().map(|claim| deletion("PersistentVolumeClaim", &claim.name, &claim.uid));
     let pod = lost.uid.as_ref().map(|uid| deletion("Pod", &lost.pod, uid));
     sim.push(Step::Recheck, 1);
+    if safeguard == Safeguard::Export {
+        sim.push(Step::SaveMemberData { myid: lost.myid, pod: lost.pod.clone() }, EXPORT_S);
+    }
     let vote_s = if cx.status.driver.members_promote_themselves() { REJOIN_S } else { 0 };
     sim.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, rejoin_s(cx) + REJOIN_S + vote_s + cx.pace.steady_s);
     for (object, lines) in claims.chain(pod) {

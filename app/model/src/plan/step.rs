@@ -99,6 +99,8 @@ pub enum Step {
     RestoreSettings { object: SettingsObject, changes: Vec<SettingChange> },
     /// Delete these non-serving pods, and wait until each has been recreated.
     ReplacePods { pods: Vec<PlannedPod> },
+    /// Export the znodes of a member whose data differs to the backup storage.
+    SaveMemberData { myid: MyId, pod: String },
     /// Delete a lost member's pod and claims, and wait until its replacement has synced.
     ReplaceMember { lost: LostMember },
     /// Trigger a restart by the owner, and wait until it has begun. The trigger is removed if nothing reacts to it.

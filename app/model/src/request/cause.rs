@@ -8,7 +8,7 @@ use crate::{
     capacity::CeilingResult,
     error::AppError,
     package::PackageBlocker,
-    plan::{Guard, GuardFact, GuardOutcome},
+    plan::{Guard, GuardFact, GuardOutcome, replace::AgreementFact},
     policy::PolicyFact,
 };
 
@@ -114,6 +114,7 @@ fn is_temporary_blocker(fact: &GuardFact) -> bool {
             | GuardFact::LeaseHeldByOther { .. }
             | GuardFact::OperatorProblem { .. }
             | GuardFact::DataDiffers { .. }
+            | GuardFact::Agreement(AgreementFact::Disputed { .. } | AgreementFact::Unproven)
             | GuardFact::DryRun { .. }
             | GuardFact::PodUnschedulable { .. }
             | GuardFact::LowerPodUnready { .. }

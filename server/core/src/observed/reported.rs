@@ -1,6 +1,9 @@
-//! The ensemble configuration as reported by its members.
+//! The ensemble configuration as reported by its members, and what is stored of their reports.
 
-use menagerie_model::{EnsembleName, MyId, Timestamp, Votes, ensemble::member::PeerType};
+use menagerie_model::{
+    EnsembleName, MyId, Timestamp, Votes,
+    ensemble::{agreement::Difference, member::PeerType},
+};
 use serde::{Deserialize, Serialize};
 
 /// Ensemble-wide facts reported by members. They outlive the pods that reported them.
@@ -49,6 +52,14 @@ pub struct StoredConfig {
     /// The UID of the object that the ensemble is named after.
     pub uid: String,
     pub config: CommittedConfig,
+}
+
+/// A difference between the members of the ensemble with this UID, as Postgres has it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoredDifference {
+    pub name: EnsembleName,
+    pub uid: String,
+    pub difference: Difference,
 }
 
 /// Returns a placeholder, because the real time is stored separately from the configuration.

@@ -51,7 +51,13 @@ impl Services {
     pub(super) async fn fetch_plan_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<PlanInputs> {
         match intent {
             Intent::Repair => Ok(PlanInputs { rollback: self.rollback_target(name).await?, ..PlanInputs::default() }),
-            Intent::Replace { myid } => Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() }),
+            Intent::Replace { myid } => {
+                let status = self.status_of(name)?;
+                if status.has_data_difference() || status.members.iter().any(|member| member.myid == *myid && !member.state.is_serving()) {
+                    self.compare_members_briefly(name).await;
+                }
+                Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() })
+            }
             Intent::ExpandVolumes { volume, storage } => {
                 Ok(PlanInputs { expansion: self.expansion_inputs(name, *volume, storage).await?, ..PlanInputs::default() })
             }
@@ -118,8 +124,8 @@ impl Services {
         })
     }
 
-    /// Returns the current UIDs of a member's claims, and whether its node is lost.
-    pub(super) async fn member_resources(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
+    /// Returns the current UIDs of a member's claims, whether its node is lost, and how its data could be kept.
+    pub async fn member_resources(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
         let status = self.status_of(name)?;
         let Some(member) = status.members.iter().find(|member| member.myid == myid) else { return Ok(MemberResources::default()) };
         let cluster = self.cluster(&name.cluster)?;
@@ -134,7 +140,23 @@ impl Services {
             None => None,
         };
         let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-        Ok(MemberResources { claim_uid, log_claim, node_is_lost: node.is_some_and(|node| cluster.is_node_lost(node) == Some(true)) })
+        let node_is_lost = node.is_some_and(|node| cluster.is_node_lost(node) == Some(true));
+        let mut resources = MemberResources { claim_uid, log_claim, node_is_lost, ..MemberResources::default() };
+        if status.differs(myid) {
+            resources.can_export = self.can_export_member(name);
+            resources.are_volumes_retained = true;
+            let data_claim = member.volume.as_ref().map(|volume| &volume.claim);
+            for claim in data_claim.into_iter().chain(replace::log_claim(member)) {
+                let volume = cluster.volume_name(&name.namespace, claim);
+                let is_retained = match &volume {
+                    Some(volume) => ignore_refusal(name, cluster.is_volume_retained(volume).await)?,
+                    None => None,
+                };
+                resources.are_volumes_retained &= is_retained == Some(true);
+                resources.volumes.extend(volume);
+            }
+        }
+        Ok(resources)
     }
 }
 

@@ -8,7 +8,7 @@ use menagerie_model::{
     access::Rights,
     znode::{Acl, ZnodePath},
 };
-use menagerie_zookeeper::znodes::Walk;
+use menagerie_zookeeper::{session::Session, znodes::Walk};
 use tokio::time::sleep;
 
 use super::{
@@ -27,6 +27,8 @@ const RETRY_DELAY: Duration = Duration::from_secs(3);
 pub struct Export {
     name: EnsembleName,
     root: ZnodePath,
+    /// Set if one particular member is exported.
+    member: Option<Session>,
     walk: Option<Walk>,
     last: Option<ZnodePath>,
     has_ended: bool,
@@ -52,7 +54,12 @@ impl Services {
 impl Export {
     /// Starts an export of the entire ensemble.
     pub(crate) fn new(name: EnsembleName) -> Self {
-        Self { name, root: ZnodePath::root(), walk: None, last: None, has_ended: false }
+        Self { name, root: ZnodePath::root(), member: None, walk: None, last: None, has_ended: false }
+    }
+
+    /// Starts an export of all that the member of this session has.
+    pub(crate) fn of_member(name: EnsembleName, session: Session) -> Self {
+        Self { member: Some(session), ..Self::new(name) }
     }
 
     /// Returns the next znodes, or `None` at the end.
@@ -87,7 +94,10 @@ impl Export {
 
     /// Reads one batch. After a failure the walk resumes after the last znode returned, so a partial batch is read again.
     async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Batch, ZnodeAccessError> {
-        let session = services.session_for(rights, &self.name, &self.root).await?;
+        let session = match &self.member {
+            Some(session) => session.clone(),
+            None => services.session_for(rights, &self.name, &self.root).await?,
+        };
         let mut walk = match self.walk.take() {
             Some(walk) => walk,
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,

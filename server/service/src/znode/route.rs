@@ -11,8 +11,8 @@ use menagerie_core::context::RequestContext;
 use menagerie_kubernetes::{MemberEndpoint, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
-    access::{Binding, Credential, Rights, Role, Scheme, Scope},
-    ensemble::{driver::DriverKind, release::parse_version},
+    access::{Binding, Credential, CredentialId, Rights, Role, Scheme, Scope},
+    ensemble::{driver::DriverKind, release::parse_version, security::SUPER_USER},
     znode::ZnodePath,
 };
 use menagerie_store::EncryptedCredential;
@@ -61,6 +61,36 @@ impl Services {
         extra: Option<&Login>,
     ) -> Result<Session, SessionError> {
         let usable = self.usable_credentials(name);
+        self.session_with(&self.znode_caches.sessions, name, self.select_credentials(&usable, rights, name, path), extra, None).await
+    }
+
+    /// Opens a session of its own with one member. It reads as much as Menagerie can, so what it reads must reach no user unchecked.
+    pub(crate) async fn member_session(&self, name: &EnsembleName, pod: &str) -> Result<Session, SessionError> {
+        let usable = self.usable_credentials(name);
+        let stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
+        let super_user = self.super_password(name).await.map(|password| {
+            let id = CredentialId(SUPER_USER.into());
+            (
+                Credential { id, scope: Scope::Ensemble(name.clone()), scheme: Scheme::Super, user: SUPER_USER.into(), verb: Verb::Admin },
+                password,
+            )
+        });
+        match self.session_with(&Sessions::default(), name, stored, super_user.as_ref(), Some(pod)).await {
+            // The stored credentials may be meant for other ensembles of their scope.
+            Err(error) if error.is_auth_failure() => {
+                Box::pin(self.session_with(&Sessions::default(), name, Vec::new(), super_user.as_ref(), Some(pod))).await
+            }
+            result => result,
+        }
+    }
+
+    fn select_credentials<'a>(
+        &self,
+        usable: &'a [EncryptedCredential],
+        rights: &Rights,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Vec<&'a EncryptedCredential> {
         let has_super = self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
         let is_known = |credential: &Credential| has_super || credential.scheme != Scheme::Super || self.is_platform_user(name, credential);
         let applies = |credential: &Credential| credential.applies_to(rights, name, path) && is_known(credential);
@@ -71,7 +101,7 @@ impl Services {
             let narrowest = selected.iter().copied().rfind(has_scheme).map(|encrypted| &encrypted.credential.id);
             selected.retain(|encrypted| !has_scheme(encrypted) || Some(&encrypted.credential.id) == narrowest);
         }
-        self.session_with(&self.znode_caches.sessions, name, selected, extra).await
+        selected
     }
 
     /// Opens another session with the same credentials, which lasts as long as `sessions`.
@@ -87,16 +117,19 @@ impl Services {
             name,
             usable.iter().filter(|encrypted| original.credential_ids.contains(&encrypted.credential.id)).collect(),
             None,
+            None,
         )
         .await
     }
 
+    /// Connects to the member in `pod`, or else to any.
     async fn session_with(
         &self,
         sessions: &Sessions,
         name: &EnsembleName,
         mut selected: Vec<&EncryptedCredential>,
         extra: Option<&Login>,
+        pod: Option<&str>,
     ) -> Result<Session, SessionError> {
         let tls_policy = self.tls_policy(name, &selected);
         if !tls_policy.is_used() {
@@ -111,7 +144,7 @@ impl Services {
         let open = async || {
             let mut logins = self.logins(name, &selected).await;
             logins.extend(extra.cloned());
-            let hosts = self.hosts(name, &tls_policy).await;
+            let hosts = self.hosts(name, &tls_policy, pod).await;
             let platform_user =
                 selected.iter().map(|encrypted| &encrypted.credential).find(|credential| self.is_platform_user(name, credential));
             if let Some(credential) = platform_user.filter(|_| logins.iter().all(|(other, _)| other.scheme != Scheme::Sasl)) {
@@ -189,13 +222,14 @@ impl Services {
 
     /// Returns the members to try, in order, with the handles that keep them reachable.
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
-        self.hosts(name, &TlsPolicy::default()).await
+        self.hosts(name, &TlsPolicy::default(), None).await
     }
 
-    async fn hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy) -> Hosts {
+    async fn hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy, pod: Option<&str>) -> Hosts {
         let mut hosts = Vec::new();
         let mut endpoints = Vec::new();
-        let members = self.connectable_members(name);
+        let mut members = self.connectable_members(name);
+        members.retain(|member| pod.is_none_or(|pod| member.pod == pod));
         let secured = self.secured_access(name, &members).await;
         // A stored certificate may be for other ensembles of its scope, with another CA.
         let own_tls = if tls_policy.is_used() { self.own_tls_transport(name).await } else { None };

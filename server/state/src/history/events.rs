@@ -84,6 +84,7 @@ fn identity(finding: &Finding) -> (&'static str, Vec<MyId>) {
         Finding::MemberLags { myid, .. } | Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
             (finding.kind(), vec![*myid])
         }
+        _ if finding.is_data_difference() => (finding.kind(), finding.differing_members().to_vec()),
         _ => (finding.kind(), finding.faulty_members()),
     }
 }

@@ -11,6 +11,7 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Maintenance, MyId, OperationId, Timestamp, Votes, Zxid,
     action::ActionKind,
     ensemble::{
+        agreement::Comparison,
         diagnostics::Diagnostics,
         driver::{DriverKind, ScalingMethod},
         member::{Mntr, Observation, PeerType, PodFacts, Source, Srvr, Volume},
@@ -20,7 +21,10 @@ use menagerie_model::{
 };
 
 use super::project;
-use crate::maintenance;
+use crate::{
+    agreement::{Baseline, DataEvidence, FinishedComparison},
+    maintenance,
+};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 const TIMEOUT_MS: i64 = 8_000;
@@ -75,6 +79,7 @@ pub fn ensemble(name: &str) -> EnsembleFixture {
         probes: Probes::new(),
         view: None,
         config: None,
+        evidence: DataEvidence::default(),
         previous: None,
         unreachable_since: None,
         now: NOON,
@@ -85,6 +90,7 @@ pub fn ensemble(name: &str) -> EnsembleFixture {
 pub struct EnsembleFixture {
     observed: ObservedEnsemble,
     probes: Probes,
+    evidence: DataEvidence,
     view: Option<Vec<MyId>>,
     config: Option<CommittedConfig>,
     previous: Option<EnsembleStatus>,
@@ -143,6 +149,10 @@ impl EnsembleFixture {
 
     pub fn leader(self, myid: MyId) -> Self {
         self.mode(myid, Mode::Leader)
+    }
+
+    pub fn follower(self, myid: MyId) -> Self {
+        self.mode(myid, Mode::Follower)
     }
 
     pub fn mode(self, myid: MyId, mode: Mode) -> Self {
@@ -213,6 +223,15 @@ impl EnsembleFixture {
 
     pub fn digest_mismatches(self, myid: MyId, transactions: u64) -> Self {
         self.mntr(myid, Mntr { digest_mismatches: Some(transactions), ..Mntr::default() }, Source::Mntr)
+    }
+
+    /// Records a comparison that has just found these groups of members.
+    pub fn compared(mut self, groups: &[&[MyId]], is_complete: bool) -> Self {
+        let status = self.status();
+        let comparison = Comparison { groups: groups.iter().map(|group| group.to_vec()).collect(), is_complete };
+        let finished = FinishedComparison { comparison, since: Baseline::of(&status, self.now).unwrap(), began_at: self.now };
+        self.evidence.record(&finished, &status.voter_ids(), false);
+        self
     }
 
     /// Records a member's `mntr` values and their source.
@@ -340,7 +359,7 @@ impl EnsembleFixture {
     }
 
     pub fn status(&self) -> EnsembleStatus {
-        project(&self.observed, &self.probes, &self.reported(), self.previous.as_ref(), self.unreachable_since, self.now)
+        project(&self.observed, &self.probes, &self.reported(), &self.evidence, self.previous.as_ref(), self.unreachable_since, self.now)
     }
 
     /// Returns the maintenance that explains the ensemble's health, given its open operation, if any.

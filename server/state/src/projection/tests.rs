@@ -175,15 +175,6 @@ fn two_leaders_finding_needs_repeated_claim() {
 }
 
 #[test]
-fn wiped_member_at_leader_zxid_is_detected() {
-    let wiped = three_voters().srvr(3, |srvr| srvr.znodes = 5);
-    assert_eq!(wiped.status().health, Health::Healthy, "a single response may be inconsistent");
-    let status = wiped.past_zxid(3, 2_000, ZXID).past_zxid(2, 2_000, ZXID).status();
-    assert_eq!(status.health, Health::AtRisk);
-    assert_eq!(status.findings[0], Finding::ZnodeCountDiffers { myid: 3, znodes: 5, leader_znodes: 400 });
-}
-
-#[test]
 fn non_serving_member_shows_as_electing_or_syncing() {
     let voter_states = |fixture: EnsembleFixture| fixture.status().members.iter().map(|m| m.voter_state).collect::<Vec<_>>();
     assert_eq!(voter_states(three_voters().not_serving(3)), [VoterState::Follower, VoterState::Leader, VoterState::Syncing]);
@@ -386,21 +377,6 @@ fn terminating_member_does_not_count_as_serving() {
     assert_eq!((one.quorum.serving, one.quorum_bar.quorum().serving, one.health), (2, 2, Health::AtRisk));
     let two = terminating(terminating(three_voters(), 3), 1).status();
     assert_eq!((two.quorum.serving, two.health, two.fault_tolerance()), (1, Health::AtRisk, Some(0)), "the quorum isn't lost yet");
-}
-
-#[test]
-fn rising_digest_mismatches_put_ensemble_at_risk() {
-    assert_eq!(three_voters().digest_mismatches(3, 12).status().findings, [], "it may have caught up long ago");
-    let status = three_voters().digest_mismatches(3, 11).digest_mismatches(3, 12).status();
-    assert_eq!((status.health, &status.findings[0]), (Health::AtRisk, &Finding::DigestDiffers { myid: 3, transactions: 12 }));
-    assert_eq!(three_voters().digest_mismatches(3, 0).status().findings, []);
-}
-
-#[test]
-fn verdict_on_diverged_data_does_not_advise_waiting() {
-    let status = three_voters().digest_mismatches(3, 11).digest_mismatches(3, 12).status();
-    let advice = (menagerie_i18n::ENGLISH.verdict)(&status, status.since).advice;
-    assert!(advice.contains("Replace the member only if all the others agree"), "{advice}");
 }
 
 #[test]

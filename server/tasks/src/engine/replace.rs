@@ -2,13 +2,24 @@
 //!
 //! Deletes its claim first, so that the new pod can't reuse it, and then its pod. The new, empty member syncs from the others and must pass
 //! the same checks as a restarted one.
+//!
+//! # Invariants
+//!
+//! - The members are compared again right before the deletion, and data that differs is deleted only if it is exported or retained.
+
+use std::time::Duration;
 
 use menagerie_model::{
     Member, MyId, Zxid,
     ensemble::driver::{DriverKind, ScalingMethod},
     operation::{Condition, FailureReason},
-    plan::LostMember,
+    plan::{
+        Guard, GuardFact, LostMember, Step,
+        replace::{AgreementFact, MemberResources, Safeguard},
+    },
 };
+use tokio::time::timeout;
+use tracing::{debug, info};
 
 use super::{
     conditions::{self, ExpectedVoters, check},
@@ -22,7 +33,9 @@ use super::{
 /// Deletes the planned claims and pod, but no newer ones, and waits until the replacement is serving like the others.
 pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Result<(), Halt> {
     if old_objects_exist(run, lost).await? {
+        compare_members(run).await?;
         guard::await_pass(run, Target::Member(lost.myid)).await?;
+        ensure_data_is_kept(run, lost.myid).await?;
         ensure_formed(run).await?;
         delete_old_objects(run, lost).await?;
     }
@@ -45,6 +58,66 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
         conditions::restart_checks(snapshot, lost.myid, uid, target_zxid, expected)
     })
     .await
+}
+
+/// Exports the member's znodes to the backup storage.
+pub(super) async fn save_member_data(run: &mut Run<'_>, myid: MyId, pod: &str) -> Result<(), Halt> {
+    let services = run.services;
+    let (name, id) = (run.name.clone(), run.id.clone());
+    run.save_checks(vec![check(Condition::DataSaved, false, "", services.clock.now())]).await?;
+    let after_s = u32::from(services.config.backup.max_minutes) * 60;
+    let export = timeout(Duration::from_secs(after_s.into()), services.export_member(&name, pod, &id));
+    let result = unless_interrupted(run, export).await?;
+    let key = result.map_err(|_| Halt::Failed(FailureReason::TimedOut { condition: Condition::DataSaved, after_s }))?.map_err(|error| {
+        Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Agreement(AgreementFact::SaveFailed { myid, reason: error.chain() }) })
+    })?;
+    info!(operation.id = %id, ensemble.name = %name, member.myid = myid, "saved the member's znodes as {key}");
+    run.save_checks(vec![check(Condition::DataSaved, true, key, services.clock.now())]).await
+}
+
+/// Renews the evidence that the guards go by. After a difference that is worth the time that a large tree takes.
+async fn compare_members(run: &mut Run<'_>) -> Result<(), Halt> {
+    let services = run.services;
+    let name = run.name.clone();
+    if !run.await_snapshot().await?.status.has_data_difference() {
+        return unless_interrupted(run, services.compare_members_briefly(&name)).await;
+    }
+    if let Err(error) = unless_interrupted(run, Box::pin(services.compare_members(&name))).await? {
+        debug!(operation.id = %run.id, "{}", error.chain());
+    }
+    run.renew_deadline();
+    Ok(())
+}
+
+/// Pauses if the member's data differs and wouldn't be kept: the difference is newer than the plan, or the reclaim policy has changed.
+async fn ensure_data_is_kept(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> {
+    let status = run.await_snapshot().await?.status;
+    let is_exported = run.plan.steps.iter().any(|planned| matches!(planned.step, Step::SaveMemberData { .. }));
+    let Some(member) = status.members.iter().find(|member| member.myid == myid && status.differs(myid) && !is_exported) else {
+        return Ok(());
+    };
+    let blocked = |fact| Halt::Blocked(FailureReason::GuardFailed { fact });
+    let resources = run.services.member_resources(&run.name, myid).await.map_err(|error| {
+        debug!(operation.id = %run.id, "{}", error.chain());
+        blocked(GuardFact::StateUnknown)
+    })?;
+    let resources = MemberResources { can_export: false, ..resources };
+    let guard = Safeguard::choose(&status, member, &resources).guard(myid, &resources);
+    Guard::first_blocker(guard).map_or(Ok(()), |fact| Err(blocked(fact)))
+}
+
+/// Drops `work` on an abort and on shutdown.
+async fn unless_interrupted<T>(run: &mut Run<'_>, work: impl Future<Output = T>) -> Result<T, Halt> {
+    let interrupted = async {
+        loop {
+            run.tick().await?;
+            run.check_abort().await?;
+        }
+    };
+    tokio::select! {
+        halted = interrupted => halted,
+        result = work => Ok(result),
+    }
 }
 
 /// Returns the number of voters to expect if an operator promotes the members.

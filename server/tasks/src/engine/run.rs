@@ -151,6 +151,7 @@ impl<'a> Run<'a> {
         let only_waits = matches!(
             record.step,
             Step::RestartMember { .. }
+                | Step::SaveMemberData { .. }
                 | Step::ReplaceMember { .. }
                 | Step::ExpandClaims { .. }
                 | Step::RecoverMembers { .. }
@@ -216,7 +217,8 @@ impl<'a> Run<'a> {
             Step::RestoreTemplate { revision, .. } => rollback::restore_template(self, &revision).await,
             Step::RestoreSettings { object, changes } => rollback::restore_settings(self, &object, &changes).await,
             Step::ReplacePods { pods } => rollback::replace_pods(self, &pods).await,
-            Step::ReplaceMember { lost } => replace::replace_member(self, &lost).await,
+            Step::SaveMemberData { myid, pod } => Box::pin(replace::save_member_data(self, myid, &pod)).await,
+            Step::ReplaceMember { lost } => Box::pin(replace::replace_member(self, &lost)).await,
             Step::ExpandClaims { claims, storage } => expand_volumes::expand_claims(self, &claims, &storage).await,
             Step::RecoverMembers { pods } => expand_volumes::recover_members(self, &pods).await,
             Step::RecreateStatefulSet { template, storage } => {

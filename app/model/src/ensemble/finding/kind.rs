@@ -25,7 +25,10 @@ impl Finding {
             Finding::LeaderUnreachable => "leader_unreachable",
             Finding::VotersScaledAway { .. } => "voters_scaled_away",
             Finding::TwoLeaders { .. } => "two_leaders",
-            Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => "data_differs",
+            Finding::MemberDiverged { .. }
+            | Finding::DataDisputed { .. }
+            | Finding::ZnodeCountDiffers { .. }
+            | Finding::DigestDiffers { .. } => "data_differs",
             Finding::SingleMember => "single_member",
             Finding::EvenVoters { .. } => "even_voters",
             Finding::MixedVersions { .. } => "mixed_versions",

@@ -3,7 +3,7 @@
 use super::EnsembleStatus;
 use crate::{
     Member, MyId,
-    ensemble::{driver::ScalingMethod, finding::Finding},
+    ensemble::{agreement::is_majority, driver::ScalingMethod, finding::Finding},
 };
 
 impl EnsembleStatus {
@@ -41,33 +41,33 @@ impl EnsembleStatus {
         first.map_or(1, |member| member.myid.into())
     }
 
-    /// Returns a member whose data differs from what the voters agree on, so that replacing it is safe.
+    pub fn voter_ids(&self) -> Vec<MyId> {
+        self.voters(|_| true)
+    }
+
+    /// Returns whether the data of any members was seen to differ.
+    pub fn has_data_difference(&self) -> bool {
+        self.findings.iter().any(Finding::is_data_difference)
+    }
+
+    /// Returns whether this member's data was seen to differ from another's.
+    pub fn differs(&self, myid: MyId) -> bool {
+        self.findings.iter().any(|finding| finding.differing_members().contains(&myid))
+    }
+
+    /// Returns a member whose data differs from what the other voters are proven to agree on, so that replacing it is safe.
     pub fn outlier(&self) -> Option<MyId> {
-        self.sole_diverged_voter().or_else(|| self.diverged_observer())
+        self.members.iter().map(|member| member.myid).find(|myid| self.differs(*myid) && self.others_agree(*myid))
     }
 
-    /// Needs a second member that agrees with the leader. Otherwise the observer may have the only good copy.
-    fn diverged_observer(&self) -> Option<MyId> {
-        let has_diverged = |member: &&Member| self.findings.iter().any(|finding| finding.diverged_member() == Some(member.myid));
-        let (diverged, others): (Vec<&Member>, Vec<&Member>) = self.members.iter().partition(has_diverged);
-        let is_confirmed = others.iter().filter(|member| member.state.is_serving()).count() > 1;
-        diverged.first().filter(|_| is_confirmed && diverged.iter().all(|member| !member.votes())).map(|member| member.myid)
-    }
-
-    /// Returns the only voter whose data differs, if the others form a quorum without it.
+    /// Returns whether the voters besides this member are proven to agree, and to be a majority.
     ///
-    /// Data is compared with the leader's, so the leader is the outlier if every other voter differs from it in the same way.
-    fn sole_diverged_voter(&self) -> Option<MyId> {
-        self.voters(|_| true).into_iter().find(|myid| self.is_only_diverged(*myid) && self.has_quorum_without(*myid))
-    }
-
-    fn is_only_diverged(&self, myid: MyId) -> bool {
-        let divergence = |voter: MyId| self.findings.iter().find(|finding| finding.diverged_member() == Some(voter));
-        let others: Vec<_> = self.voters(|voter| voter.myid != myid).into_iter().map(divergence).collect();
-        if self.single_leader() != Some(myid) {
-            return divergence(myid).is_some() && others.iter().all(Option::is_none);
-        }
-        let first = others.first().copied().flatten();
-        first.is_some_and(|first| others.iter().all(|finding| finding.is_some_and(|finding| finding.is_same_divergence(first))))
+    /// A voter that is down can't be compared. It is overlooked only if this member is down too, because otherwise neither could be replaced.
+    pub fn others_agree(&self, myid: MyId) -> bool {
+        let is_down = self.members.iter().any(|member| member.myid == myid && !member.state.is_serving());
+        let is_proven = |voter: &Member| self.agreeing.contains(&voter.myid) || is_down && !voter.state.is_serving();
+        let doubtful = self.voters(|voter| voter.myid != myid && (self.differs(voter.myid) || !is_proven(voter)));
+        let others: Vec<MyId> = self.agreeing.iter().copied().filter(|other| *other != myid).collect();
+        doubtful.is_empty() && is_majority(&others, &self.voter_ids())
     }
 }

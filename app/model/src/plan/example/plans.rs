@@ -34,7 +34,8 @@ impl Example {
 
     /// Plans the replacement of a member whose claim and pod still exist.
     pub fn replace(&self, myid: MyId) -> Plan {
-        replace::plan(&self.context(), myid, &MemberResources { claim_uid: Some("claim".into()), ..MemberResources::default() })
+        let resources = MemberResources { claim_uid: Some("claim".into()), can_export: true, ..MemberResources::default() };
+        replace::plan(&self.context(), myid, &resources)
     }
 
     pub fn scale(&self, to: u16) -> Plan {

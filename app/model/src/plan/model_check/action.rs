@@ -181,6 +181,7 @@ impl Action {
         Some(match step {
             Step::Recheck
             | Step::Watch { .. }
+            | Step::SaveMemberData { .. }
             | Step::ExpandClaims { .. }
             | Step::RecreateStatefulSet { .. }
             | Step::Security(SecurityStep::CleanUp { .. } | SecurityStep::WritePassword { .. } | SecurityStep::EndRotation) => return None,

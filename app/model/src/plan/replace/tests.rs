@@ -35,28 +35,85 @@ fn other_voters_must_form_quorum() {
     }
     let single = ensemble(1).down(1).replace(1);
     assert!(single.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "no other copy exists");
-    let differs = Finding::ZnodeCountDiffers { myid: 3, znodes: 1, leader_znodes: 900 };
+    let differs = Finding::MemberDiverged { myid: 3 };
     assert!(matches!(ensemble(3).down(2).with_finding(differs).replace(2).blocker(), Some(GuardFact::DataDiffers { .. })));
 }
 
+fn diverged(voters: MyId, myid: MyId) -> Example {
+    ensemble(voters).with_finding(Finding::MemberDiverged { myid })
+}
+
 #[test]
-fn diverged_member_is_replaceable_while_serving() {
-    let differs = |myid| Finding::DigestDiffers { myid, transactions: 7 };
-    let diverged = ensemble(3).led_by(1).with_finding(differs(3));
-    let plan = diverged.replace(3);
-    assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::SingleVoterDiverged { myid: 3 })));
-    assert_eq!(candidate(&diverged.context()), Some(3));
-    assert!(matches!(diverged.replace(2).blocker(), Some(GuardFact::DataDiffers { myid: 3 })), "a good copy is protected");
-    // The leader has diverged if all others differ from it in the same way.
-    let leader = ensemble(3).led_by(1).with_finding(differs(2)).with_finding(differs(3));
-    assert_eq!((leader.replace(1).blocker(), candidate(&leader.context())), (None, Some(1)));
-    assert!(matches!(leader.replace(3).blocker(), Some(GuardFact::DataDiffers { .. })));
-    let count = |myid, znodes| Finding::ZnodeCountDiffers { myid, znodes, leader_znodes: 900 };
-    let all_differ = ensemble(3).led_by(1).with_finding(count(2, 5)).with_finding(count(3, 6));
-    assert!((1..=3).all(|myid| all_differ.replace(myid).blocker().is_some()), "no two members agree");
-    // The remaining voter has no quorum on its own.
-    assert!(ensemble(2).led_by(1).with_finding(differs(2)).replace(2).blocker().is_some());
+fn diverged_member_is_saved_and_replaced_whoever_leads() {
+    for leader in 1..=3 {
+        let example = diverged(3, 3).led_by(leader).agreeing(&[1, 2]);
+        let plan = example.replace(3);
+        assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
+        assert_eq!(step_labels(&plan), ["check", "save 3", "replace 3", "watch"]);
+        assert!(plan.guards.contains(&Guard::warns(GuardFact::SingleVoterDiverged { myid: 3 })));
+        assert_eq!(candidate(&example.context()), Some(3));
+        assert_eq!(example.replace(2).blocker(), Some(&GuardFact::DataDiffers { myid: 3 }), "a good copy is protected");
+    }
+}
+
+#[test]
+fn difference_blocks_unless_those_that_stay_are_proven_to_be_an_agreeing_majority() {
+    let unproven = Some(GuardFact::Agreement(AgreementFact::Unproven));
+    let cases = [
+        (diverged(3, 3), unproven.clone()),
+        (diverged(3, 3).agreeing(&[1]), unproven.clone()),
+        (diverged(3, 3).down(3), unproven.clone()),
+        (diverged(5, 3).agreeing(&[1, 2, 4]), unproven.clone()),
+        (diverged(5, 3).agreeing(&[1, 2, 4]).down(5), unproven),
+        (diverged(5, 3).agreeing(&[1, 2, 4]).down(5).down(3), None),
+        (diverged(5, 3).agreeing(&[1, 2, 4, 5]), None),
+        (diverged(5, 3).agreeing(&[1, 2, 4]).with_finding(Finding::MemberDiverged { myid: 5 }), Some(GuardFact::DataDiffers { myid: 5 })),
+        (
+            ensemble(3).with_finding(Finding::DataDisputed { members: vec![1, 3] }),
+            Some(GuardFact::Agreement(AgreementFact::Disputed { members: vec![1, 3] })),
+        ),
+    ];
+    for (index, (example, fact)) in cases.into_iter().enumerate() {
+        assert_eq!(example.status.outlier().is_some(), fact.is_none(), "case {index}");
+        assert_eq!(blocker(&example.context(), 3), fact, "case {index}");
+    }
+}
+
+#[test]
+fn unknown_agreement_only_warns_if_no_difference_was_seen() {
+    let unknown = ensemble(3).down(2).replace(2);
+    assert_eq!(unknown.blocker(), None);
+    assert!(unknown.guards.contains(&Guard::warns(GuardFact::Agreement(AgreementFact::Unknown))));
+    let proven = ensemble(3).down(2).agreeing(&[1, 3]).replace(2);
+    assert!(proven.guards.iter().all(|guard| !matches!(guard.fact, GuardFact::Agreement(_))));
+}
+
+#[test]
+fn data_that_differs_is_exported_or_retained_unless_it_is_gone() {
+    let serving = diverged(3, 3).agreeing(&[1, 2]);
+    let down = diverged(3, 3).agreeing(&[1, 2]).down(3);
+    let resources = |are_volumes_retained, can_export| MemberResources {
+        claim_uid: Some("claim".into()),
+        volumes: vec!["pv-3".into()],
+        are_volumes_retained,
+        can_export,
+        ..MemberResources::default()
+    };
+    let cases = [
+        (&serving, resources(true, true), Safeguard::RetainedVolumes),
+        (&serving, resources(false, true), Safeguard::Export),
+        (&serving, resources(false, false), Safeguard::Missing),
+        (&serving, MemberResources::default(), Safeguard::Missing),
+        (&down, resources(true, false), Safeguard::RetainedVolumes),
+        (&down, resources(false, true), Safeguard::Missing),
+        (&down, MemberResources::default(), Safeguard::NotNeeded),
+    ];
+    for (example, resources, expected) in cases {
+        assert_eq!(Safeguard::choose(&example.status, &example.status.members[2], &resources), expected, "{resources:?}");
+        let plan = plan(&example.context(), 3, &resources);
+        assert_eq!(plan.blocker().is_some(), expected == Safeguard::Missing, "{resources:?}");
+        assert_eq!(step_labels(&plan).len() == 4, expected == Safeguard::Export, "{resources:?}");
+    }
 }
 
 #[test]
@@ -121,9 +178,8 @@ fn log_claim_is_found_by_use_or_name() {
 
 #[test]
 fn diverged_observer_is_replaceable_if_two_members_agree() {
-    let differs = |myid| Finding::DigestDiffers { myid, transactions: 7 };
-    let diverged = ensemble(4).led_by(1).with_observers(&[4]).with_finding(differs(4));
-    assert_eq!((diverged.replace(4).blocker(), candidate(&diverged.context())), (None, Some(4)));
-    assert!(diverged.with_finding(differs(2)).replace(4).blocker().is_some(), "the voters disagree");
-    assert!(ensemble(2).led_by(1).with_observers(&[2]).with_finding(differs(2)).replace(2).blocker().is_some(), "either may be right");
+    let observer = diverged(4, 4).with_observers(&[4]).agreeing(&[1, 2, 3]);
+    assert_eq!((observer.replace(4).blocker(), candidate(&observer.context())), (None, Some(4)));
+    assert!(observer.with_finding(Finding::MemberDiverged { myid: 2 }).replace(4).blocker().is_some(), "the voters disagree");
+    assert!(diverged(2, 2).with_observers(&[2]).agreeing(&[1]).replace(2).blocker().is_some(), "either may be right");
 }

@@ -42,7 +42,7 @@ fn two_non_serving_voters_block() {
 #[test]
 fn each_blocker_is_reported() {
     let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
-    let differs = Finding::ZnodeCountDiffers { myid: 2, znodes: 5, leader_znodes: 400 };
+    let differs = Finding::MemberDiverged { myid: 2 };
     let two_leaders = Finding::TwoLeaders { members: vec![1, 2] };
     let missing = Permission::new("delete", "", "pods");
     let forbidden = GuardFact::MissingPermissions { cluster: "alpha".into(), namespace: "prod".into(), missing: vec![missing.clone()] };

@@ -28,6 +28,7 @@ pub fn snapshot() -> Snapshot {
         since: NOW,
         maintenance: None,
         findings: vec![],
+        agreeing: vec![],
         quorum: Quorum { voters: 3, serving: 3 },
         weights: None,
         quorum_bar: QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Follower], vec![]),

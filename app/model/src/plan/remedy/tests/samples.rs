@@ -45,6 +45,8 @@ pub fn findings() -> Vec<Finding> {
         Finding::LeaderUnreachable,
         Finding::VotersScaledAway { voters: 3, desired: 3, object: text() },
         Finding::TwoLeaders { members: vec![3] },
+        Finding::MemberDiverged { myid: 3 },
+        Finding::DataDisputed { members: vec![2, 3] },
         Finding::ZnodeCountDiffers { myid: 3, znodes: 3, leader_znodes: 3 },
         Finding::DigestDiffers { myid: 3, transactions: 3 },
         Finding::SingleMember,

@@ -1,0 +1,80 @@
+//! The guards that keep a replacement from discarding the good copy, or the only copy of data that differs.
+
+use serde::{Deserialize, Serialize};
+
+use super::MemberResources;
+use crate::{
+    EnsembleStatus, Member, MyId,
+    ensemble::finding::Finding,
+    plan::{Guard, GuardFact, guards},
+};
+
+/// What is known about the data of the members that stay, and what becomes of the data of the one that is replaced.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AgreementFact {
+    /// No difference was seen, but nothing proves that the members that stay agree.
+    Unknown,
+    /// A difference was seen, and the members that stay aren't proven to agree and to be a majority.
+    Unproven,
+    /// The data of these members differs, and no majority has shown which is right.
+    Disputed { members: Vec<MyId> },
+    /// These PersistentVolumes outlive their claims.
+    VolumesRetained { volumes: Vec<String> },
+    /// The member's data differs, and would be neither saved nor retained. `volumes` are its PersistentVolumes.
+    DataUnkept { myid: MyId, volumes: Vec<String> },
+    /// The member's data couldn't be saved.
+    SaveFailed { myid: MyId, reason: String },
+}
+
+/// Checks that the new member gets data that the voters agree on.
+pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard> {
+    let others = || status.members.iter().filter(|member| member.myid != myid);
+    if !status.has_data_difference() {
+        let has_copies_to_compare = others().filter(|member| member.state.is_serving()).count() > 1;
+        let is_unknown = has_copies_to_compare && !status.others_agree(myid);
+        return is_unknown.then_some(Guard::warns(GuardFact::Agreement(AgreementFact::Unknown)));
+    }
+    if status.others_agree(myid) {
+        return status.differs(myid).then_some(Guard::warns(GuardFact::SingleVoterDiverged { myid }));
+    }
+    let concerns_other_voter =
+        |finding: &&Finding| others().any(|other| other.votes() && finding.differing_members().contains(&other.myid));
+    let blocker = status.findings.iter().filter(concerns_other_voter).find_map(guards::difference_blocker);
+    blocker.or(Some(Guard::blocks(GuardFact::Agreement(AgreementFact::Unproven))))
+}
+
+/// How the data of the member that is replaced is kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Safeguard {
+    /// Its data wasn't seen to differ, or is gone already.
+    NotNeeded,
+    RetainedVolumes,
+    Export,
+    Missing,
+}
+
+impl Safeguard {
+    /// Prefers the volumes, which also hold what an export lacks: versions, ephemeral znodes, and what ACLs hide.
+    pub fn choose(status: &EnsembleStatus, member: &Member, resources: &MemberResources) -> Self {
+        let is_serving = member.state.is_serving();
+        let has_volume = resources.claim_uid.is_some() && member.volume.as_ref().is_some_and(|volume| volume.phase == "Bound");
+        if !status.differs(member.myid) || !is_serving && !has_volume {
+            Self::NotNeeded
+        } else if has_volume && resources.are_volumes_retained {
+            Self::RetainedVolumes
+        } else if is_serving && resources.can_export {
+            Self::Export
+        } else {
+            Self::Missing
+        }
+    }
+
+    pub fn guard(self, myid: MyId, resources: &MemberResources) -> Option<Guard> {
+        let volumes = resources.volumes.clone();
+        match self {
+            Self::NotNeeded | Self::Export => None,
+            Self::RetainedVolumes => Some(Guard::passes(GuardFact::Agreement(AgreementFact::VolumesRetained { volumes }))),
+            Self::Missing => Some(Guard::blocks(GuardFact::Agreement(AgreementFact::DataUnkept { myid, volumes }))),
+        }
+    }
+}

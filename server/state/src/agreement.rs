@@ -1,0 +1,163 @@
+//! What is known about whether an ensemble's members have the same data, and what of it still holds.
+//!
+//! # Invariants
+//!
+//! - Only a complete comparison proves agreement. A member that doesn't complain may have digests off, or may be the leader.
+//! - A proof ends with an election, and for each member when it stops serving: members diverge when they load or sync.
+//! - Counters that hint at a difference name both sides, until a comparison shows which is right.
+
+use menagerie_core::observed::{MismatchTrend, ProbeState};
+use menagerie_model::{
+    EnsembleStatus, Member, MyId, Timestamp, Zxid,
+    ensemble::{
+        agreement::{Comparison, Difference, is_majority},
+        finding::Finding,
+    },
+};
+
+use crate::projection::MemberView;
+
+/// A moment, and a zxid that was committed by then. A comparison tells how the members' data stood at that zxid or later.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Baseline {
+    pub at: Timestamp,
+    pub zxid: Zxid,
+}
+
+impl Baseline {
+    /// Returns the present one, or `None` without a leader.
+    pub fn of(status: &EnsembleStatus, now: Timestamp) -> Option<Self> {
+        let leader = status.single_leader()?;
+        let srvr = status.members.iter().find(|member| member.myid == leader)?.current_srvr()?;
+        Some(Self { at: now, zxid: srvr.value.zxid })
+    }
+
+    /// Returns whether the member has served without a break since, under the leader that is now at `leader_zxid`.
+    pub fn holds_for(self, member: &Member, leader_zxid: Zxid) -> bool {
+        self.zxid.epoch() == leader_zxid.epoch() && member.state.is_serving() && member.since.is_some_and(|since| since <= self.at)
+    }
+}
+
+/// A complete comparison.
+#[derive(Clone, Debug)]
+struct Proof {
+    since: Baseline,
+    groups: Vec<Vec<MyId>>,
+}
+
+/// The results of an ensemble's comparisons.
+#[derive(Clone, Debug, Default)]
+pub struct DataEvidence {
+    pub difference: Difference,
+    proof: Option<Proof>,
+    /// The baseline of the first of the latest incomplete comparisons. Digests from after it may still settle the question.
+    pub unsettled_since: Option<Baseline>,
+    /// When the latest comparison began.
+    pub compared_at: Option<Timestamp>,
+}
+
+impl DataEvidence {
+    pub(crate) fn with_difference(difference: Difference) -> Self {
+        Self { difference, ..Self::default() }
+    }
+
+    /// Takes a comparison into account, unless a later one has overtaken it.
+    ///
+    /// `are_counters_steady` says that each member has applied transactions without a digest mismatch.
+    pub(crate) fn record(&mut self, finished: &FinishedComparison, voters: &[MyId], are_counters_steady: bool) {
+        let FinishedComparison { comparison, since, began_at } = finished;
+        if self.compared_at > Some(*began_at) {
+            return;
+        }
+        self.compared_at = Some(*began_at);
+        self.difference.update(comparison, voters);
+        if comparison.is_complete {
+            self.proof = Some(Proof { since: *since, groups: comparison.groups.clone() });
+            self.unsettled_since = None;
+            return;
+        }
+        self.unsettled_since = Some(*since);
+        let is_split = |group: &Vec<MyId>| comparison.groups.iter().filter(|now| now.iter().any(|myid| group.contains(myid))).count() > 1;
+        self.proof.take_if(|proof| proof.groups.iter().any(is_split));
+        // Only counters hinted at it, and they no longer do. Agreement is then unknown again, not proven.
+        let covers_all = self.difference.members().all(|myid| comparison.members().any(|compared| compared == myid));
+        if !self.difference.is_confirmed && covers_all && are_counters_steady {
+            self.difference = Difference::default();
+        }
+    }
+
+    /// Returns the majority that is still proven to agree.
+    pub(crate) fn agreeing(&self, views: &[MemberView<'_>], leader: Option<usize>) -> Vec<MyId> {
+        let Some((proof, leader)) = self.proof.as_ref().zip(leader.and_then(|leader| views[leader].fresh())) else { return Vec::new() };
+        let ids = |filter: &dyn Fn(&Member) -> bool| -> Vec<MyId> {
+            views.iter().map(|view| &view.member).filter(|member| filter(member)).map(|member| member.myid).collect()
+        };
+        let voters = ids(&Member::votes);
+        let remaining = |group: &Vec<MyId>| ids(&|member| group.contains(&member.myid) && proof.since.holds_for(member, leader.zxid));
+        proof.groups.iter().map(remaining).find(|group| is_majority(group, &voters)).unwrap_or_default()
+    }
+
+    /// Reports the recorded difference, and those that the counters hint at.
+    pub(crate) fn findings(&self, views: &[MemberView<'_>], leader: Option<usize>) -> Vec<Finding> {
+        if views.len() < 2 {
+            return Vec::new();
+        }
+        let mut difference = self.difference.clone();
+        if let Some(leader) = leader.map(|leader| &views[leader]) {
+            for view in views {
+                let pair = [view.member.myid, leader.member.myid];
+                if hint_since(view, leader).is_some_and(|since| !self.accounts_for(pair, since)) {
+                    difference.disputed.extend(pair);
+                }
+            }
+        }
+        if difference.is_empty() {
+            return Vec::new();
+        }
+        difference.findings(&views.iter().map(|view| view.member.myid).collect::<Vec<_>>())
+    }
+
+    /// Returns whether a named member explains a hint, or a later comparison has overruled it. Digests also depend on the server's charset.
+    fn accounts_for(&self, pair: [MyId; 2], hinted_since: Timestamp) -> bool {
+        let has_both = |group: &Vec<MyId>| pair.iter().all(|myid| group.contains(myid));
+        pair.iter().any(|myid| self.difference.diverged.contains(myid))
+            || self.proof.as_ref().is_some_and(|proof| proof.since.at >= hinted_since && proof.groups.iter().any(has_both))
+    }
+}
+
+/// A comparison, and the time that it speaks for.
+#[derive(Clone, Debug)]
+pub struct FinishedComparison {
+    pub comparison: Comparison,
+    pub since: Baseline,
+    pub began_at: Timestamp,
+}
+
+/// Returns since when counters have hinted that a member's data differs from the leader's. Ignores what they counted before either of the
+/// two took its role.
+fn hint_since(view: &MemberView<'_>, leader: &MemberView<'_>) -> Option<Timestamp> {
+    let (srvr, leader_srvr) = view.fresh().zip(leader.fresh())?;
+    if view.member.myid == leader.member.myid || !view.member.state.is_serving() {
+        return None;
+    }
+    let joined_at = view.member.since.max(leader.member.since)?;
+    let by_digest = match view.probe.mismatches.map(|mismatches| mismatches.trend) {
+        Some(MismatchTrend::Rising { first_seen_at, last_after }) if last_after >= joined_at => Some(first_seen_at),
+        _ => None,
+    };
+    // Releases differ in the znodes that ZooKeeper keeps for itself.
+    let counts = view.probe.settled_count.zip(leader.probe.settled_count).filter(|_| srvr.version == leader_srvr.version);
+    let by_count = counts.and_then(|(own, leaders)| {
+        let is_current = own.first_seen_at.min(leaders.first_seen_at) >= joined_at;
+        (is_current && own.zxid == leaders.zxid && own.znodes != leaders.znodes).then(|| own.first_seen_at.max(leaders.first_seen_at))
+    });
+    by_digest.max(by_count)
+}
+
+/// Returns whether the member has applied transactions without a digest mismatch, or has no such counter.
+pub(crate) fn is_steady(probe: &ProbeState) -> bool {
+    probe.mismatches.is_none_or(|mismatches| mismatches.trend == MismatchTrend::Steady)
+}
+
+#[cfg(test)]
+mod tests;

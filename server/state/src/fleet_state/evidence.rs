@@ -1,0 +1,88 @@
+//! Keeps the results of each ensemble's comparisons, and tracks which differences Postgres has.
+
+use menagerie_core::observed::StoredDifference;
+use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::agreement::Difference};
+
+use super::FleetState;
+use crate::agreement::{DataEvidence, FinishedComparison, is_steady};
+
+#[derive(Debug, Default)]
+pub struct EvidenceEntry {
+    /// A later ensemble of the same name inherits nothing.
+    uid: String,
+    evidence: DataEvidence,
+    saved: Difference,
+}
+
+impl FleetState {
+    /// Returns what comparisons have shown about the ensemble with this UID.
+    pub fn evidence_of(&self, name: &EnsembleName, uid: &str) -> DataEvidence {
+        self.evidence.read().get(name).filter(|entry| entry.uid == uid).map(|entry| entry.evidence.clone()).unwrap_or_default()
+    }
+
+    /// Records a comparison of the members in `status`, and refreshes that.
+    pub fn record_comparison(&self, status: &EnsembleStatus, finished: &FinishedComparison, now: Timestamp) {
+        let are_counters_steady =
+            self.read(|ensembles| ensembles.get(&status.name).is_some_and(|entry| entry.probes.values().all(|probe| is_steady(probe))));
+        let guard = self.refresh_lock.lock();
+        self.update_evidence(&status.name, &status.uid, |entry| entry.evidence.record(finished, &status.voter_ids(), are_counters_steady));
+        self.refresh_locked(&guard, &status.name, now);
+    }
+
+    /// Records the difference that the counters hint at, so that it outlives them: they start anew with each server.
+    pub fn keep_hinted_difference(&self, name: &EnsembleName) {
+        // Without the lock, a status from before a comparison could bring back what that has cleared.
+        let _guard = self.refresh_lock.lock();
+        let Some(status) = self.statuses.find(name).map(|row| row.status) else { return };
+        self.update_evidence(name, &status.uid, |entry| {
+            let difference = &mut entry.evidence.difference;
+            let reported = status.findings.iter().flat_map(|finding| finding.differing_members());
+            difference.disputed.extend(reported.filter(|myid| !difference.diverged.contains(myid)));
+        });
+    }
+
+    /// Restores the differences that were seen before this replica started. What it has found itself since takes precedence.
+    pub fn restore_differences(&self, stored: Vec<StoredDifference>, now: Timestamp) {
+        for StoredDifference { name, uid, difference } in stored {
+            let restored = || EvidenceEntry { uid, evidence: DataEvidence::with_difference(difference.clone()), saved: difference };
+            self.evidence.write().entry(name.clone()).or_insert_with(restored);
+            self.refresh(&name, now);
+        }
+    }
+
+    /// Returns the differences that have changed since they were saved. An empty one has ended.
+    pub fn unsaved_differences(&self) -> Vec<StoredDifference> {
+        let entries = self.evidence.read();
+        let unsaved = entries.iter().filter(|(_, entry)| entry.saved != entry.evidence.difference);
+        unsaved
+            .map(|(name, entry)| StoredDifference {
+                name: name.clone(),
+                uid: entry.uid.clone(),
+                difference: entry.evidence.difference.clone(),
+            })
+            .collect()
+    }
+
+    pub fn on_difference_saved(&self, saved: StoredDifference) {
+        if let Some(entry) = self.evidence.write().get_mut(&saved.name).filter(|entry| entry.uid == saved.uid) {
+            entry.saved = saved.difference;
+        }
+    }
+
+    /// Drops the entry of an ensemble that is no longer listed, unless it has a difference: its cluster may be added again.
+    pub(super) fn forget_proof(&self, name: &EnsembleName) {
+        let mut entries = self.evidence.write();
+        if entries.get(name).is_some_and(|entry| entry.evidence.difference.is_empty() && entry.saved.is_empty()) {
+            entries.remove(name);
+        }
+    }
+
+    fn update_evidence(&self, name: &EnsembleName, uid: &str, update: impl FnOnce(&mut EvidenceEntry)) {
+        let mut entries = self.evidence.write();
+        let entry = entries.entry(name.clone()).or_default();
+        if entry.uid != uid {
+            *entry = EvidenceEntry { uid: uid.to_owned(), ..EvidenceEntry::default() };
+        }
+        update(entry);
+    }
+}
