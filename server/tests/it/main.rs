@@ -8,6 +8,7 @@ mod support;
 mod access;
 mod access_matrix;
 mod admin_commands;
+mod agreement;
 mod alerts;
 mod architecture;
 mod archive;

@@ -120,7 +120,8 @@ impl PodRunner {
         let ordinal = name.rsplit('-').next().and_then(|ordinal| ordinal.parse().ok()).expect("a pod of a StatefulSet");
         let binding = json!({"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": {"kind": "Node", "name": NODE}});
         self.pods().create_subresource::<_, Value>("binding", &name, &PostParams::default(), &binding).await?;
-        self.bind_claim(&format!("data-{name}")).await?;
+        let claim = self.bind_claim(&format!("data-{name}")).await?;
+        self.ensemble.mount_claim(ordinal, &claim.uid().unwrap_or_default());
         let server = self.ensemble.start(ordinal, &self.server_config(pod).await?);
         let probe = report_status(self.pods(), pod.clone(), self.ensemble.address(ordinal));
         Ok(RunningPod { _server: server, _readiness_probe: AbortOnDropHandle::new(tokio::spawn(probe)) })
@@ -140,12 +141,12 @@ impl PodRunner {
         Ok(ServerConfig { version: version.into(), files, jvm_flags: flags.map(str::to_owned).collect() })
     }
 
-    async fn bind_claim(&self, name: &str) -> kube::Result<()> {
+    async fn bind_claim(&self, name: &str) -> kube::Result<PersistentVolumeClaim> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), &self.namespace);
         let spec = claims.get(name).await?.spec.unwrap_or_default();
         let capacity = spec.resources.and_then(|resources| resources.requests);
         let status = json!({"status": {"phase": "Bound", "accessModes": spec.access_modes, "capacity": capacity}});
-        claims.patch_status(name, &PatchParams::default(), &Patch::Merge(status)).await.map(drop)
+        claims.patch_status(name, &PatchParams::default(), &Patch::Merge(status)).await
     }
 
     /// Records the event that a kubelet records when it stops a container.

@@ -50,9 +50,19 @@ impl LoopbackEnsemble {
         Ipv4Addr::from_bits(self.first_address.to_bits() + u32::from(ordinal))
     }
 
+    /// Empties a server's data folder if its claim isn't the one that it last had.
+    pub fn mount_claim(&self, ordinal: u8, claim_uid: &str) {
+        let folder = server_folder(&self.namespace, ordinal);
+        if fs::read_to_string(folder.join("claim")).is_ok_and(|previous| previous != claim_uid) {
+            fs::remove_dir_all(folder.join("data")).unwrap();
+        }
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(folder.join("claim"), claim_uid).unwrap();
+    }
+
     /// Starts a server, reusing the data of any earlier server with this ordinal.
     pub fn start(&self, ordinal: u8, config: &ServerConfig) -> Server {
-        let folder = folder(&self.namespace).join(format!("zk-{ordinal}"));
+        let folder = server_folder(&self.namespace, ordinal);
         self.write_files(&folder, ordinal, config);
         let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
         let child = Command::new(repository("end2end/services/zookeeper.sh"))
@@ -125,6 +135,11 @@ pub fn log_tails(namespace: &str) -> String {
         tails += &format!("{}:\n{}\n", server.file_name().display(), lines[lines.len().saturating_sub(30)..].join("\n"));
     }
     tails
+}
+
+/// Returns the folder with a server's `data`, `conf`, `log` and `pid`.
+pub fn server_folder(namespace: &str, ordinal: u8) -> PathBuf {
+    folder(namespace).join(format!("zk-{ordinal}"))
 }
 
 fn folder(namespace: &str) -> PathBuf {
