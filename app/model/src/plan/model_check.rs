@@ -8,9 +8,10 @@
 //! - Every state of one and of three members is visited, including members whose pods an owner creates and whose votes have weights.
 //! - With a guard disabled, the checker finds the fault that the guard prevents.
 //! - A new action or guard must be added to the `action` module. Restores and recoveries replace the data itself, so `restore` has a world
-//!   of its own for them.
+//!   of its own for them. So has `divergence`, for members whose data differs.
 
 mod action;
+mod divergence;
 mod effect;
 mod engine;
 mod faults;
