@@ -2,6 +2,7 @@
 
 mod action;
 mod deploy;
+mod diverge;
 mod follow;
 mod kind;
 mod recovery;
@@ -103,13 +104,16 @@ impl Runner {
         let action = self.next_action(&mut rng);
         self.set_activity(action.name(), false);
         let restore = self.prepare_restore(action).await?;
+        let divergence = self.prepare_divergence(action).await?;
         self.awaits_recovery = action == Action::Recover;
+        let mut has_succeeded = false;
         match self.submit(&action).await {
             Submission::Started(id) => {
                 self.last_action = Some(action);
                 // No member faults during create, delete, stop or start: either no member is running yet, or all are being stopped.
                 self.set_activity(action.name(), !matches!(action, Action::Create | Action::Delete { .. } | Action::Stop | Action::Start));
                 let state = self.follow(&id, &action, follow::random_interruption(&mut rng)).await?;
+                has_succeeded = state == "succeeded";
                 self.apply_result(&action, &state).await?;
             }
             Submission::Blocked(reason) => {
@@ -121,6 +125,9 @@ impl Runner {
             }
         }
         self.set_activity("", false);
+        if let Some(divergence) = divergence {
+            self.finish_divergence(&divergence, has_succeeded).await?;
+        }
         let undone = match restore {
             Some(restore) => self.finish_restore(&restore).await,
             None => 0..0,

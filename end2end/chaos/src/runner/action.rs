@@ -32,7 +32,7 @@ pub enum Action {
     RotatePassword,
     /// Ends the super-user's older password.
     RetirePassword,
-    /// Replaces the lost member with this `myid`.
+    /// Replaces the member with this `myid`: a lost one as a remedy, and otherwise one whose data the test has made to differ.
     Replace(usize),
     /// Restores the ensemble in place, to a second shortly before.
     Restore,

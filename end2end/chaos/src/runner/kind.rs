@@ -87,6 +87,7 @@ impl Kind {
             (if is_own { 5 } else { 1 }, Action::Restore),
             (weight_if(is_own, 3), Action::Recover),
             (2, Action::Delete { volumes: rng.percent(60) }),
+            (weight_if(is_own, 3), Action::Replace(1 + rng.below(usize::from(runner.size)))),
         ];
         let selected = &runner.harness.args.actions;
         let is_selected = |action: Action| selected.is_empty() || selected.iter().any(|label| label == action.label());
