@@ -22,7 +22,7 @@ use menagerie_model::{
     form_field::{Field, FieldError, InvalidField},
     plan,
     plan::{
-        Guard, GuardOutcome, Plan, PlanVerdict,
+        Guard, GuardOutcome, Intent, Plan, PlanVerdict,
         configure::{check_risk, check_timing},
         create::CreateContext,
     },
@@ -45,7 +45,7 @@ impl Services {
         };
         let (errors, plan) = if form.review == "yes" {
             match self.validate_create_within(&form, &options, &scopes).await {
-                Ok((name, spec)) => (Vec::new(), Some(self.plan_create(name, spec).await?)),
+                Ok((name, spec)) => (Vec::new(), Some(self.plan_create(cx, name, spec).await?)),
                 Err(errors) => (errors, None),
             }
         } else {
@@ -79,16 +79,8 @@ impl Services {
     /// Plans the creation from a complete form. Fails with the first validation error.
     pub async fn plan_creation(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
         cx.authorize(Verb::Create, &requested_name(form))?;
-        // Such users get whatever the ACLs in the kept data grant to their names.
-        if form.reuses_volumes() && !form.add_users.trim().is_empty() {
-            cx.authorize(ActionKind::Security.descriptor().verb, &requested_name(form))?;
-        }
-        self.validate_and_plan(form).await
-    }
-
-    async fn validate_and_plan(&self, form: &CreateForm) -> Result<Plan> {
         match self.validate_create(form, &self.create_options()).await {
-            Ok((name, spec)) => self.plan_create(name, spec).await,
+            Ok((name, spec)) => self.plan_create(cx, name, spec).await,
             Err(errors) => {
                 let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });
                 Err(Error::new(first.unwrap_or(AppError::BadRequest), "could not accept the create form"))
@@ -191,7 +183,8 @@ impl Services {
         errors
     }
 
-    pub(crate) async fn plan_create(&self, name: EnsembleName, spec: CreateSpec) -> Result<Plan> {
+    pub(crate) async fn plan_create(&self, cx: &RequestContext, name: EnsembleName, spec: CreateSpec) -> Result<Plan> {
+        self.authorize_intent(cx, &name, &Intent::Create(Box::new(spec.clone())))?;
         let cluster = self.cluster(&name.cluster)?;
         let mut options = cluster.offer();
         if spec.package.is_some() {

@@ -2,6 +2,7 @@
 
 mod abilities;
 mod adopt;
+mod authorize;
 mod deployed;
 mod dry_run;
 mod expand_volumes;
@@ -42,7 +43,7 @@ const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 impl Services {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
     pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
-        cx.authorize(intent.action().descriptor().verb, name)?;
+        self.authorize_intent(cx, name, intent)?;
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;

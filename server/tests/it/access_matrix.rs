@@ -1,9 +1,10 @@
 //! The access matrix: what each route requires of the caller's role and scope, and whether a policy or a request's state decides too.
 //!
 //! The routes are compared with the router's, so a route that is missing here fails a test. `walk` calls all of them. `policies` and
-//! `requests` call those with that dependency, and fail if they lack one.
+//! `requests` call those with that dependency, and fail if they lack one. `intents` covers the parameters that take a further role.
 
 mod fixture;
+mod intents;
 mod objects;
 mod policies;
 mod requests;

@@ -70,6 +70,22 @@ impl SecurityChange {
         }
     }
 
+    /// Returns whether a client or a peer that `current` refuses could connect afterwards, or could do so under a new identity.
+    pub fn widens_access(&self, current: &Security) -> bool {
+        // A new password goes to those who could read the old one.
+        let Self { tls, allows_plaintext, member_sasl, requires_sasl, add_users, remove_users: _, rotate: _, retire: _ } = self;
+        let changes_trust = match (tls, current.certificate_source()) {
+            (None, _) | (Some(TlsChoice::Off | TlsChoice::On(CertificateSource::Menagerie)), None) => false,
+            (Some(TlsChoice::Off), Some(_)) => true,
+            (Some(TlsChoice::On(source)), trusted) => Some(source) != trusted,
+        };
+        changes_trust
+            || (*allows_plaintext == Some(true) && !current.allows_plaintext())
+            || (*member_sasl == Some(false) && current.member_sasl != Enforcement::Off)
+            || (*requires_sasl == Some(false) && current.requires_sasl)
+            || add_users.iter().any(|user| !current.users.contains_key(user))
+    }
+
     fn change_users(&self, current: &Security, target: &mut Security) -> Result<(), SecurityFact> {
         target.users.retain(|user, _| !self.remove_users.contains(user));
         for user in &self.add_users {

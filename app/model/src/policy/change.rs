@@ -3,14 +3,12 @@
 use super::{PolicyAction, TimeLimits};
 use crate::{
     Verb,
-    action::setting::SettingKey,
     action::{
         adoption::AdoptionFact,
         create::{CreateSpec, Preset},
         pod_template::{PodChange, PodKey},
     },
     direct_change::Effect,
-    ensemble::security::CertificateSource,
     kubernetes::quantity::Quantity,
     plan::{GuardFact, Intent, Plan, Step},
 };
@@ -65,14 +63,17 @@ impl<'a> ProposedChange<'a> {
 
     /// Describes an intent for an ensemble of the `current` size.
     pub fn from_intent(intent: &'a Intent, current: EnsembleSize) -> Self {
-        let change = Self::new(&[intent.action().into()], None);
+        let change = Self::new(&intent.requirements().rules, None);
         let growth = |after: EnsembleSize| after.exceeds(current).then_some(SizeChange::GrowsTo(after));
         match intent {
-            Intent::Create(spec) => {
-                let mut change = Self { time_limits: Some(PolicyAction::Create.time_limits()), ..change };
-                change.actions.extend(is_configured(spec).then_some(PolicyAction::Configure));
-                Self { version: Some(&spec.version), size: Some(SizeChange::New(preset_of(spec))), pods: &spec.pods, ..change }
-            }
+            Intent::Create(spec) => Self {
+                version: Some(&spec.version),
+                size: Some(SizeChange::New(preset_of(spec))),
+                pods: &spec.pods,
+                restarts_members: false,
+                time_limits: Some(PolicyAction::Create.time_limits()),
+                ..change
+            },
             Intent::Scale { to } if *to < current.members => Self { size: Some(SizeChange::ShrinksTo(*to)), ..change },
             Intent::Scale { to } => Self { size: growth(EnsembleSize { members: *to, ..current }), ..change },
             Intent::ScaleWithObservers { to, observers } => {
@@ -85,21 +86,16 @@ impl<'a> ProposedChange<'a> {
             Intent::ExpandVolumes { storage, .. } => {
                 Self { size: Quantity::parse(storage).map(SizeChange::VolumesGrowTo), time_limits: Some(TimeLimits::Freezes), ..change }
             }
-            Intent::Adopt => Self::new(&[PolicyAction::Upgrade, PolicyAction::Configure, PolicyAction::PodTemplate], None),
-            // The rule `restore` alone is for filling an empty ensemble that keeps running.
-            Intent::Restore { .. } => {
-                Self::new(&[PolicyAction::Restore, PolicyAction::Stop, PolicyAction::ZnodeWrite, PolicyAction::ZnodeDelete], None)
-            }
-            Intent::Recover { .. } => {
-                Self { time_limits: Some(TimeLimits::None), ..Self::new(&[PolicyAction::Restore, PolicyAction::Replace], None) }
-            }
+            Intent::Recover { .. } => Self { time_limits: Some(TimeLimits::None), ..change },
             Intent::Restart { .. }
             | Intent::RestartMember { .. }
             | Intent::Delete { .. }
             | Intent::Stop
             | Intent::Start
             | Intent::Repair
+            | Intent::Adopt
             | Intent::UndoAdoption
+            | Intent::Restore { .. }
             | Intent::Security(_)
             | Intent::Replace { .. } => change,
         }
@@ -173,13 +169,6 @@ impl From<Preset> for EnsembleSize {
         let [members, cpu, memory, ..] = preset.sizes();
         Self::new(members.parse().unwrap_or_default(), Some(cpu), Some(memory))
     }
-}
-
-/// Returns whether a new ensemble has settings, users or certificates that no preset gives it.
-fn is_configured(spec: &CreateSpec) -> bool {
-    spec.settings.iter().any(|change| change.key != SettingKey::MetricsProvider)
-        || spec.security.has_client_sasl()
-        || spec.security.trusted_sources().any(|source| *source != CertificateSource::Menagerie)
 }
 
 /// Returns the preset with the same amounts, however they are written. The heap is part of the memory, so it may differ.

@@ -106,7 +106,9 @@ impl Subject {
     /// Returns the verb that a requester with these rights lacks. Any account can ask for a role.
     pub fn missing_verb(&self, rights: &Rights) -> Option<Verb> {
         match self {
-            Self::Operation { ensemble, intent, .. } => Some(intent.action().descriptor().verb).filter(|verb| !rights.may(*verb, ensemble)),
+            Self::Operation { ensemble, intent, .. } => {
+                intent.requirements().verbs(ensemble).find(|(verb, name)| !rights.may(*verb, name)).map(|(verb, _)| verb)
+            }
             Self::Direct(change) => (!change.is_permitted(rights)).then(|| change.verb()),
             Self::Role(_) => None,
             Self::Bulk(bulk) => Some(bulk.action.descriptor().verb).filter(|verb| !bulk.is_granted(rights, *verb)),

@@ -8,7 +8,7 @@ use menagerie_model::{
     capacity::{Allocation, Allocations},
     ensemble::member::Volume,
     kubernetes::quantity::Quantity,
-    plan::{Intent, Plan, Step},
+    plan::{Growth, Plan, Step},
 };
 
 use crate::Services;
@@ -33,25 +33,12 @@ impl Services {
 
     /// Returns the ensemble's size after the plan, or `None` if nothing grows.
     pub(super) fn grown_allocation(&self, plan: &Plan) -> Option<Allocation> {
-        let (members, changes) = match &plan.intent {
-            Intent::Create(spec) => return Some(self.new_allocation(&plan.ensemble, spec)),
-            Intent::ExpandVolumes { .. } => return self.expanded_allocation(plan),
-            Intent::Scale { to } => (Some(*to), [].as_slice()),
-            Intent::ScaleWithObservers { to, observers } => (Some(to.saturating_add(*observers)), [].as_slice()),
-            Intent::PodTemplate { changes } => (None, changes.as_slice()),
-            // A stopped ensemble counts in full, and no ceiling may stand in the way of a recovery.
-            Intent::Start | Intent::Repair | Intent::Replace { .. } | Intent::Restore { .. } | Intent::Recover { .. } => return None,
-            Intent::Restart { .. }
-            | Intent::RestartMember { .. }
-            | Intent::Delete { .. }
-            | Intent::Upgrade { .. }
-            | Intent::Configure { .. }
-            | Intent::Adopt
-            | Intent::UndoAdoption
-            | Intent::Security(_)
-            | Intent::Stop => {
-                return None;
-            }
+        let (members, changes) = match plan.intent.requirements().growth {
+            Growth::None => return None,
+            Growth::NewEnsemble(spec) => return Some(self.new_allocation(&plan.ensemble, spec)),
+            Growth::Volumes => return self.expanded_allocation(plan),
+            Growth::Members(members) => (Some(members), [].as_slice()),
+            Growth::Pods(changes) => (None, changes),
         };
         let observed = self.state.observed(&plan.ensemble)?;
         let current = self.current_allocation(&observed);

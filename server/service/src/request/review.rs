@@ -44,6 +44,10 @@ impl Services {
         }
         match subject {
             Subject::Operation { ensemble, intent, .. } => {
+                // Whether a role must be permanent depends on the ensemble, so this waits until the cluster is listed.
+                if !self.is_intent_permitted(&requester, ensemble, intent) {
+                    return Err(Cause::RequesterLostRights);
+                }
                 let plan = Box::pin(self.plan_again(&requester, ensemble, intent)).await.map_err(to_cause)?;
                 match subject.mismatch(&plan) {
                     Some(cause) => Err(cause),
@@ -86,14 +90,14 @@ impl Services {
     /// Settings and pod fields go through their forms, so that they are compared with the current values and validated against them.
     pub(super) async fn plan_again(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         match intent {
-            Intent::Create(spec) => self.plan_creation_again(name, spec).await,
+            Intent::Create(spec) => self.plan_creation_again(cx, name, spec).await,
             Intent::Configure { changes, later } => self.plan_configure(cx, name, &ConfigureForm::from_changes(changes, *later)).await,
             Intent::PodTemplate { changes } => self.plan_pod_template(cx, name, &PodForm::from_changes(changes)).await,
             intent => self.plan(cx, name, intent).await,
         }
     }
 
-    async fn plan_creation_again(&self, name: &EnsembleName, spec: &CreateSpec) -> Result<Plan> {
+    async fn plan_creation_again(&self, cx: &RequestContext, name: &EnsembleName, spec: &CreateSpec) -> Result<Plan> {
         let refused = |kind| Error::new(kind, format!("could not plan the creation of ensemble `{name}` again"));
         let Some(offer) = self.config.versions.iter().find(|offer| offer.version == spec.version && offer.driver == spec.driver) else {
             let fact = GuardFact::VersionOffered { version: spec.version.clone(), offered: false };
@@ -105,7 +109,7 @@ impl Services {
         if let Some(InvalidField { field, error }) = self.check_retained_volumes(name, &mut spec.clone()).await {
             return Err(refused(AppError::Invalid { field, error }));
         }
-        self.plan_create(name.clone(), spec.clone()).await
+        self.plan_create(cx, name.clone(), spec.clone()).await
     }
 }
 

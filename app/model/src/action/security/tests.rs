@@ -79,3 +79,26 @@ fn change_that_leaves_clients_no_way_in_is_refused() {
 fn another_certificate_leaves_the_plaintext_port_closed() {
     assert!(!apply(&["tls=menagerie&plaintext=no", "tls=secret/corp"]).unwrap().allows_plaintext());
 }
+
+#[test]
+fn only_changes_that_let_more_in_widen_access() {
+    let open = Security::default();
+    let closed = apply(&["tls=secret/corp&plaintext=no&memberSasl=yes&requireSasl=yes&addUsers=app"]).unwrap();
+    for (query, expected) in [
+        ("", [false, false]),
+        ("addUsers=app", [true, false]),
+        ("addUsers=app,other", [true, true]),
+        ("removeUsers=app&rotate=super&retire=super", [false, false]),
+        ("plaintext=no&memberSasl=yes&requireSasl=yes", [false, false]),
+        ("plaintext=yes", [false, true]),
+        ("memberSasl=no", [false, true]),
+        ("requireSasl=no", [false, true]),
+        ("tls=off", [false, true]),
+        ("tls=menagerie", [false, true]),
+        ("tls=secret/corp", [true, false]),
+        ("tls=issuer/corp", [true, true]),
+    ] {
+        let change = form(query).to_change().unwrap();
+        assert_eq!([&open, &closed].map(|current| change.widens_access(current)), expected, "{query}");
+    }
+}
