@@ -15,6 +15,13 @@ impl Cluster {
         [requested(&claim), capacity(&claim)].into_iter().flatten().filter_map(Quantity::parse).max().map(Quantity::units)
     }
 
+    /// Returns what the claims of one new pod of a StatefulSet would request together, or `None` if it has no claim template.
+    pub fn template_bytes(&self, namespace: &str, stateful_set: &str) -> Option<u64> {
+        let set = self.stateful_set(namespace, stateful_set)?;
+        let templates = set.spec.as_ref()?.volume_claim_templates.as_ref()?;
+        templates.iter().filter_map(requested).filter_map(Quantity::parse).map(Quantity::units).reduce(u64::saturating_add)
+    }
+
     pub fn claim_state(&self, namespace: &str, name: &str, purpose: VolumePurpose) -> Option<ClaimState> {
         let claim = self.objects.claims.find(namespace, name)?;
         let storage_class = claim.spec.as_ref()?.storage_class_name.clone().filter(|class| !class.is_empty());

@@ -8,7 +8,8 @@ use k8s_openapi::{
     api::{
         apps::v1::{StatefulSet, StatefulSetSpec, StatefulSetStatus},
         core::v1::{
-            Affinity, Container, EnvVar, PersistentVolumeClaim, PodAntiAffinity, PodSpec, PodTemplateSpec, Probe, ResourceRequirements,
+            Affinity, Container, EnvVar, PersistentVolumeClaim, PersistentVolumeClaimSpec, PodAntiAffinity, PodSpec, PodTemplateSpec,
+            Probe, ResourceRequirements,
         },
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
@@ -114,7 +115,8 @@ fn prune_operator_template(mut full: PodTemplateSpec) -> PodTemplateSpec {
 }
 
 fn prune_claim_template(claim: PersistentVolumeClaim) -> PersistentVolumeClaim {
-    PersistentVolumeClaim { metadata: prune_metadata(claim.metadata), ..PersistentVolumeClaim::default() }
+    let spec = claim.spec.map(|spec| PersistentVolumeClaimSpec { resources: spec.resources, ..PersistentVolumeClaimSpec::default() });
+    PersistentVolumeClaim { metadata: prune_metadata(claim.metadata), spec, status: None }
 }
 
 fn prune_container(container: Container) -> Container {

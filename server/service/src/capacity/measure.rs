@@ -51,17 +51,29 @@ impl Services {
         let Step::ExpandClaims { claims, storage } = &plan.steps.first()?.step else { return None };
         let name = &plan.ensemble;
         let wanted = Quantity::parse(storage)?.units();
-        let added = claims.iter().map(|claim| wanted.saturating_sub(self.claimed_bytes(name, &claim.name))).fold(0, u64::saturating_add);
-        let current = self.current_allocation(&*self.state.observed(name)?);
+        let observed = self.state.observed(name)?;
+        let template = self.template_bytes(&observed).unwrap_or(0);
+        let added_to = |claim: &str| {
+            // What a member lacks of its templates' size is counted already.
+            let owner = observed.members.iter().find(|member| has_claim(member, claim));
+            let counted = owner.map_or(0, |member| template.saturating_sub(self.member_storage(name, member)));
+            wanted.saturating_sub(self.claimed_bytes(name, claim)).saturating_sub(counted)
+        };
+        let added = claims.iter().map(|claim| added_to(&claim.name)).fold(0, u64::saturating_add);
+        let current = self.current_allocation(&observed);
         (added > 0).then(|| Allocation { storage_bytes: current.storage_bytes.saturating_add(added), ..current })
     }
 
-    /// Reused volumes keep their size, whatever the spec asks for.
+    /// A reused volume keeps its size, but one that replaces it gets the spec's. The larger counts.
     fn new_allocation(&self, name: &EnsembleName, spec: &CreateSpec) -> Allocation {
         let allocation = Allocation::of_spec(spec);
         let reused =
             self.clusters.find(&name.cluster).filter(|_| spec.reuses_volumes).and_then(|cluster| cluster.retained_volumes_for(name));
-        reused.map_or(allocation, |reused| Allocation { storage_bytes: total_bytes(&reused.volumes), ..allocation })
+        let Some(reused) = reused else { return allocation };
+        let template = allocation.storage_bytes / u64::from(spec.replicas().max(1));
+        let mounted = reused.volumes.iter().take(spec.replicas().into());
+        let added = mounted.map(|volume| template.saturating_sub(total_bytes([volume])));
+        Allocation { storage_bytes: added.fold(total_bytes(&reused.volumes), u64::saturating_add), ..allocation }
     }
 
     fn current_allocation(&self, observed: &ObservedEnsemble) -> Allocation {
@@ -69,16 +81,30 @@ impl Services {
         Allocation::new(members, &observed.requirements, self.storage_at(observed, members))
     }
 
-    /// Returns the storage of the ensemble with this many members. A member that finds no volume gets as much as the largest one has.
+    /// Returns the storage of the ensemble with this many members.
+    ///
+    /// Each member counts at least as much as the claim templates, which decide the size of a new or a replaced volume. Without
+    /// templates, a member that finds no volume counts as much as the largest one.
     fn storage_at(&self, observed: &ObservedEnsemble, members: u16) -> u64 {
         let spare = &observed.spare_volumes;
         // The volumes of a pod that is being scaled away are already among the spare ones.
         let staying = observed.members.iter().filter(|member| spare.iter().all(|spare| spare.pod != member.pod));
         let sizes: Vec<u64> = staying.map(|member| self.member_storage(&observed.name, member)).filter(|bytes| *bytes > 0).collect();
-        let reused = (1..=members).filter(|size| spare.iter().any(|spare| spare.members == Some(*size) && !spare.volume.deleting)).count();
-        let missing = usize::from(members).saturating_sub(sizes.len() + reused);
-        let added = sizes.iter().max().map_or(0, |largest| largest.saturating_mul(missing as u64));
-        sizes.into_iter().chain([added, total_bytes(spare.iter().map(|spare| &spare.volume))]).fold(0, u64::saturating_add)
+        let spare_at = |size: u16| {
+            total_bytes(spare.iter().filter(|spare| spare.members == Some(size) && !spare.volume.deleting).map(|spare| &spare.volume))
+        };
+        let reused: Vec<u64> = (1..=members).map(spare_at).filter(|bytes| *bytes > 0).collect();
+        let missing = usize::from(members).saturating_sub(sizes.len() + reused.len());
+        let template = self.template_bytes(observed);
+        let added = template.or(sizes.iter().max().copied()).unwrap_or(0).saturating_mul(missing as u64);
+        let below_template = sizes.iter().chain(&reused).map(|bytes| template.unwrap_or(0).saturating_sub(*bytes));
+        let in_spare = total_bytes(spare.iter().map(|spare| &spare.volume));
+        sizes.iter().copied().chain(below_template).chain([added, in_spare]).fold(0, u64::saturating_add)
+    }
+
+    fn template_bytes(&self, observed: &ObservedEnsemble) -> Option<u64> {
+        let name = &observed.name;
+        self.clusters.find(&name.cluster)?.template_bytes(&name.namespace, observed.stateful_set.as_deref()?)
     }
 
     fn member_storage(&self, name: &EnsembleName, member: &ObservedMember) -> u64 {
@@ -96,6 +122,10 @@ fn member_count(observed: &ObservedEnsemble) -> u16 {
     let declared = observed.size.as_ref().and_then(|size| size.declared);
     let stopped = observed.stopped.as_ref().map(|stopped| stopped.members);
     declared.max(stopped).unwrap_or_default().max(observed.replicas)
+}
+
+fn has_claim(member: &ObservedMember, claim: &str) -> bool {
+    member.volume.iter().map(|volume| &volume.claim).chain(&member.mounts.other_claims).any(|own| own == claim)
 }
 
 fn total_bytes<'a>(volumes: impl IntoIterator<Item = &'a Volume>) -> u64 {

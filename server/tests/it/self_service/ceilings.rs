@@ -6,7 +6,7 @@ use menagerie_model::{
     access::{Binding, Role, Scope},
     action::create::{CreateForm, Preset},
     capacity::{CeilingResult, Ceilings, Resource},
-    plan::Intent,
+    plan::{Intent, Plan},
     policy::{Policy, PolicyFact},
 };
 use serde_json::{Value, from_value, json};
@@ -130,12 +130,13 @@ async fn approved_request_holds_capacity_until_withdrawn() {
     assert!(!is_blocked().await);
 }
 
-/// Adds `zk`, stopped at one member with a data and a log volume, its spare volumes, and one that `old` left. Each volume has 1 GiB.
-async fn add_idle_objects(team: &TestEnsemble) {
+/// Adds `zk`, stopped at one member with a data and a log volume, its spare volumes, and one that `old` left. Each volume has 1 GiB, and
+/// each of the two claim templates asks for `template_size`.
+async fn add_idle_objects(team: &TestEnsemble, template_size: &str) {
     let labels = |instance| json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": instance});
-    let volume = json!({"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}});
+    let volume = |size: &str| json!({"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}});
     for (name, instance) in [("data-zk-0", "zk"), ("log-zk-0", "zk"), ("data-zk-2", "zk"), ("log-zk-2", "zk"), ("data-old-0", "old")] {
-        let claim = json!({"metadata": {"name": name, "labels": labels(instance)}, "spec": volume});
+        let claim = json!({"metadata": {"name": name, "labels": labels(instance)}, "spec": volume("1Gi")});
         team.claims().create(&PostParams::default(), &from_value(claim).unwrap()).await.unwrap();
     }
     let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.4", "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}},
@@ -143,15 +144,52 @@ async fn add_idle_objects(team: &TestEnsemble) {
     let set = json!({"metadata": {"name": "zk", "labels": labels("zk")}, "spec": {
         "replicas": 0, "serviceName": "zk", "selector": {"matchLabels": labels("zk")},
         "template": {"metadata": {"labels": labels("zk")}, "spec": {"containers": [container]}},
-        "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": volume}, {"metadata": {"name": "log"}, "spec": volume}],
+        "volumeClaimTemplates": [
+            {"metadata": {"name": "data"}, "spec": volume(template_size)}, {"metadata": {"name": "log"}, "spec": volume(template_size)},
+        ],
     }});
     team.stateful_sets().create(&PostParams::default(), &from_value(set).unwrap()).await.unwrap();
+}
+
+fn find_ceiling_check(plan: Plan) -> Option<(Resource, CeilingResult)> {
+    plan.policy.unwrap().checks.into_iter().find_map(|check| match check.fact {
+        PolicyFact::Ceiling(check) => Some((check.resource, check.result)),
+        _ => None,
+    })
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn takeover_counts_the_size_that_a_replaced_volume_would_get() {
+    let team = TestEnsemble::empty_namespace(&test_cluster()).await;
+    add_idle_objects(&team, "1Gi").await;
+    let (server, _database) = signed_in_to(team.cluster()).await;
+    save(&server, policy(&team.namespace, Ceilings { storage_bytes: Some(6 * GI), ..Ceilings::default() })).await;
+    let too_large = CeilingResult::Exceeded { needed: 499 * GI, available: GI };
+    for (storage, expected) in [("100Mi", None), ("2Gi", Some(CeilingResult::Fits)), ("500Gi", Some(too_large))] {
+        let form = json!({"cluster": "test", "namespace": team.namespace, "name": "old", "members": "1", "version": "3.9.4",
+            "storage": storage, "kept": "yes"});
+        let plan = server.app.services.plan_creation(&admin(), &from_value(form).unwrap()).await.unwrap();
+        assert_eq!(find_ceiling_check(plan).map(|(_, result)| result), expected, "{storage}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn members_count_at_least_as_much_as_their_claim_templates() {
+    let team = TestEnsemble::empty_namespace(&test_cluster()).await;
+    add_idle_objects(&team, "10Gi").await;
+    let (server, _database) = signed_in_to(team.cluster()).await;
+    save(&server, policy(&team.namespace, Ceilings { storage_bytes: Some(30 * GI), ..Ceilings::default() })).await;
+    let plan = async |intent| server.app.services.plan(&admin(), &team.name(), &intent).await.unwrap();
+    // In use are 20 GiB for the member, and 3 GiB of spare and kept volumes. The third member would reuse 2 GiB of those.
+    let exceeded = CeilingResult::Exceeded { needed: 38 * GI, available: 7 * GI };
+    assert_eq!(find_ceiling_check(plan(Intent::Scale { to: 3 }).await), Some((Resource::Storage, exceeded)));
+    assert_eq!(find_ceiling_check(plan(Intent::Replace { myid: 1 }).await), None, "its new volumes are counted already");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stopped_ensemble_and_kept_volumes_count_for_those_who_see_them() {
     let team = TestEnsemble::empty_namespace(&test_cluster()).await;
-    add_idle_objects(&team).await;
+    add_idle_objects(&team, "1Gi").await;
     let (server, _database) = signed_in_to(team.cluster()).await;
     let ceilings = Ceilings { storage_bytes: Some(4 * GI), ..Ceilings::default() };
     save(&server, Policy { team: "=Orders, EU".into(), ..policy(&team.namespace, ceilings) }).await;
@@ -163,13 +201,7 @@ async fn stopped_ensemble_and_kept_volumes_count_for_those_who_see_them() {
     assert!(shell.run(&["teams", "list"]).await.1.contains("5Gi/4Gi"));
     assert!(shell.run(&["teams", "ensembles", &scope]).await.1.contains("kept_volumes"));
 
-    let ceiling_check = async |intent| {
-        let decision = server.app.services.plan(&admin(), &team.name(), &intent).await.unwrap().policy.unwrap();
-        decision.checks.into_iter().find_map(|check| match check.fact {
-            PolicyFact::Ceiling(check) => Some((check.resource, check.result)),
-            _ => None,
-        })
-    };
+    let ceiling_check = async |intent| find_ceiling_check(server.app.services.plan(&admin(), &team.name(), &intent).await.unwrap());
     let one_member = CeilingResult::Exceeded { needed: 2 * GI, available: 0 };
     assert_eq!(ceiling_check(Intent::Scale { to: 3 }).await, Some((Resource::Storage, one_member)), "the third reuses the spare volumes");
     assert_eq!(ceiling_check(Intent::Start).await, None);
