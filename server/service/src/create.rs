@@ -16,6 +16,7 @@ use menagerie_model::{
         forms::CreatePage,
         setting::{SettingChange, SettingsSource},
     },
+    backup::rehearsal,
     ensemble::driver::DriverKind,
     ensemble::member::Volume,
     error::AppError,
@@ -79,6 +80,12 @@ impl Services {
     /// Plans the creation from a complete form. Fails with the first validation error.
     pub async fn plan_creation(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
         cx.authorize(Verb::Create, &requested_name(form))?;
+        check_not_reserved(&requested_name(form))?;
+        self.plan_creation_with_any_name(cx, form).await
+    }
+
+    /// Like [`Self::plan_creation`], but accepts the names that are reserved for rehearsals.
+    pub(crate) async fn plan_creation_with_any_name(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
         match self.validate_create(form, &self.create_options()).await {
             Ok((name, spec)) => self.plan_create(cx, name, spec).await,
             Err(errors) => {
@@ -119,6 +126,7 @@ impl Services {
         if is_complete && !scopes.iter().any(|scope| scope.covers(&name)) {
             return Err(vec![InvalidField { field: Field::Namespace, error: FieldError::NotGranted }]);
         }
+        check_not_reserved(&name).map_err(|error| vec![error])?;
         self.validate_create(form, options).await
     }
 
@@ -246,6 +254,14 @@ impl Services {
     pub(super) fn is_image_in_use(&self, cluster: &str, image: &str) -> bool {
         self.state.all_observed().iter().any(|observed| observed.name.cluster == cluster && observed.image.as_deref() == Some(image))
     }
+}
+
+/// Refuses the name of a rehearsal's ensemble, which is neither backed up nor open to any role.
+pub(crate) fn check_not_reserved(name: &EnsembleName) -> Result<(), InvalidField> {
+    if rehearsal::is_temporary(name) {
+        return Err(InvalidField { field: Field::Name, error: FieldError::Reserved { value: name.name.clone() } });
+    }
+    Ok(())
 }
 
 /// Blocks settings with which no member would start, or that would cost retained volumes their TTL znodes.

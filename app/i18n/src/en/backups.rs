@@ -132,7 +132,7 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         }
         BackupBlocker::RehearsalRunning => ("The last rehearsal hasn't ended.", "The backups page shows what it waits for."),
         BackupBlocker::RehearsalRestricted => (
-            "A policy of that namespace restricts creating, restoring or deleting an ensemble.",
+            "A policy of that namespace restricts creating, restarting, restoring or deleting an ensemble.",
             "A rehearsal can't wait for approvals. Choose a namespace where those actions and custom sizes are free.",
         ),
         BackupBlocker::ReadTooSlow => (

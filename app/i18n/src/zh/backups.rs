@@ -99,7 +99,7 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::UnknownKey => ("此备份的加密密钥不在 Menagerie 的配置中。", "请把该密钥作为新的一行加入 backup.exact.key_file。"),
         BackupBlocker::RehearsalRunning => ("上一次演练尚未结束。", "备份页面会显示它在等待什么。"),
         BackupBlocker::RehearsalRestricted => {
-            ("该命名空间的策略限制了集群的创建、恢复或删除。", "演练无法等待审批。请选择不限制这些操作和自定义规格的命名空间。")
+            ("该命名空间的策略限制了集群的创建、重启、恢复或删除。", "演练无法等待审批。请选择不限制这些操作和自定义规格的命名空间。")
         }
         BackupBlocker::ReadTooSlow => ("读取备份及其日志耗时过长。", "请选择更小的子树或更接近某个备份的时间，或恢复到新集群后再查看。"),
         BackupBlocker::TooManyChanges => ("备份之后发生变化的 znode 太多。", "请选择更小的子树，或更接近某个备份的时间。"),

@@ -39,7 +39,7 @@ impl Services {
     }
 
     /// Runs the checks that every confirmed plan must pass, most informative first, then stores the operation or files a request.
-    pub(super) async fn begin_operation(
+    pub(crate) async fn begin_operation(
         &self,
         cx: &RequestContext,
         plan: Plan,

@@ -19,7 +19,7 @@ use sha2::{Digest, Sha256};
 use tracing::warn;
 use uuid::Uuid;
 
-use crate::Services;
+use crate::{Services, create::check_not_reserved};
 
 /// A requested change as things stand now.
 pub(super) struct Review {
@@ -98,6 +98,7 @@ impl Services {
     }
 
     async fn plan_creation_again(&self, cx: &RequestContext, name: &EnsembleName, spec: &CreateSpec) -> Result<Plan> {
+        check_not_reserved(name)?;
         let refused = |kind| Error::new(kind, format!("could not plan the creation of ensemble `{name}` again"));
         let Some(offer) = self.config.versions.iter().find(|offer| offer.version == spec.version && offer.driver == spec.driver) else {
             let fact = GuardFact::VersionOffered { version: spec.version.clone(), offered: false };

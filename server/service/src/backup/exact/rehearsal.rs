@@ -3,7 +3,8 @@
 //! # Invariants
 //!
 //! - A rehearsal has the permissions of the administrator who started or scheduled it, as they are at each of its operations.
-//! - No role reads the znodes of its ensemble, no stored credential applies to it, and it is never backed up.
+//! - No role reads the znodes of its ensemble, no stored credential applies to it, and it is never backed up. Menagerie creates no
+//!   other ensemble with such a name.
 
 mod run;
 
@@ -14,7 +15,6 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
-    action::create::CreateForm,
     audit::AuditAction,
     backup::{
         BackupBlocker,
@@ -23,7 +23,8 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     name::check_label,
-    policy::{PolicyAction, Rule},
+    plan::{Intent, Plan},
+    policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
     timestamp::{DAY, MINUTE},
 };
 use menagerie_store::{AuditIntent, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
@@ -33,11 +34,7 @@ use uuid::Uuid;
 use crate::{Services, access::validate, backup::blocked, operation::invalid};
 
 const MAX_NAMESPACE_LEN: u8 = 63;
-/// All that policies see in the three operations.
-const ACTIONS: [PolicyAction; 8] = {
-    use PolicyAction::{Configure, Create, CustomSize, Delete, Restore, Stop, ZnodeDelete, ZnodeWrite};
-    [Create, CustomSize, Configure, Restore, Stop, ZnodeWrite, ZnodeDelete, Delete]
-};
+const REMOVAL: Intent = Intent::Delete { volumes: true };
 
 impl Services {
     /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who can't view the temporary ensemble.
@@ -148,31 +145,40 @@ impl Services {
         let namespace = Some(namespace.trim()).filter(|namespace| !namespace.is_empty()).unwrap_or(&name.namespace);
         check_label(namespace, MAX_NAMESPACE_LEN).map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
         let target = temporary_ensemble(name, namespace);
-        let plan = self.plan_creation(cx, &self.rehearsal_form(cx, name, &target).await?).await?;
+        let plan = Box::pin(self.plan_temporary(cx, name, &target)).await?;
         match plan.blocker() {
             Some(fact) => Err(Error::new(AppError::Blocked { fact: Box::new(fact.clone()) }, "could not plan a rehearsal")),
             None => Ok(target),
         }
     }
 
-    /// Returns the form of the temporary ensemble, if the caller could also restore into it and remove it.
-    async fn rehearsal_form(&self, cx: &RequestContext, name: &EnsembleName, target: &EnsembleName) -> Result<CreateForm> {
+    /// Plans the temporary ensemble, if the caller could also restore into it and remove it.
+    async fn plan_temporary(&self, cx: &RequestContext, name: &EnsembleName, target: &EnsembleName) -> Result<Plan> {
         cx.authorize(Verb::Admin, name)?;
         if !cx.rights().may_within(Verb::Admin, &Scope::Namespace(target.cluster.clone(), target.namespace.clone())) {
             return Err(invalid(Field::Namespace, FieldError::NotGranted));
         }
         let policies = self.covering_policies(target).await?;
-        if policies.iter().any(|policy| ACTIONS.iter().any(|action| policy.rule(*action) != Rule::Free)) {
-            return Err(blocked(BackupBlocker::RehearsalRestricted));
-        }
         let backups = self.current_exact_backups(name).await?;
         let backup = backups.iter().find(|backup| backup.is_committed());
         let (status, observed) = self.ensemble_state(name)?;
         let cluster = self.cluster(&name.cluster)?.offer();
         let mut versions = self.config.versions.clone();
         versions.retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
-        Ok(rehearsal::create_form(target, &status, observed.requirements.cpu.as_deref(), backup, &cluster, &versions))
+        let form = rehearsal::create_form(target, &status, observed.requirements.cpu.as_deref(), backup, &cluster, &versions);
+        let plan = self.plan_creation_with_any_name(cx, &form).await?;
+        let restore = Intent::Restore { source: name.clone(), at: plan.planned_at };
+        if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies)) {
+            return Err(blocked(BackupBlocker::RehearsalRestricted));
+        }
+        Ok(plan)
     }
+}
+
+/// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't wait for.
+fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
+    let change = ProposedChange::from_intent(intent, EnsembleSize::default());
+    policies.iter().flat_map(|policy| policy.evaluate(&change)).all(|check| check.result == CheckResult::Passes)
 }
 
 fn temporary_ensemble(source: &EnsembleName, namespace: &str) -> EnsembleName {

@@ -22,7 +22,7 @@ use menagerie_store::StoredRehearsal;
 use tokio::time::timeout;
 use tracing::{info, warn};
 
-use super::super::backup_key;
+use super::{super::backup_key, REMOVAL};
 use crate::{Services, request::to_cause};
 
 const CLAIM_MS: i64 = MINUTE;
@@ -94,9 +94,10 @@ impl Services {
         }
         let cx = self.rehearsal_context(stored).await?;
         if stored.rehearsal.stage == RehearsalStage::Create {
-            let form = self.rehearsal_form(&cx, source, target).await.map_err(to_cause)?;
-            self.check_start(&cx, &Box::pin(self.plan_creation(&cx, &form)).await.map_err(to_cause)?)?;
-            return Box::pin(self.request_create(&cx, &form, &reason, None)).await.map(drop).map_err(to_cause);
+            let plan = Box::pin(self.plan_temporary(&cx, source, target)).await.map_err(to_cause)?;
+            self.check_start(&cx, &plan)?;
+            let begun = Box::pin(self.begin_operation(&cx, plan, &reason, None)).await;
+            return self.audit_refused_request(&cx, ActionKind::Create, target, &reason, begun).await.map(drop).map_err(to_cause);
         }
         let backups = self.current_exact_backups(source).await.map_err(to_cause)?;
         let at = self.latest_time(source, &backups).await.map_err(to_cause)?;
@@ -125,7 +126,7 @@ impl Services {
         if stored.rehearsal.has_leftovers && age_ms < DELETION_RETRY_MS {
             return Ok(());
         }
-        self.start_operation(&self.rehearsal_context(stored).await?, &target, Intent::Delete { volumes: true }, reason).await
+        self.start_operation(&self.rehearsal_context(stored).await?, &target, REMOVAL, reason).await
     }
 
     /// Removes the backup that the restore has made of the empty ensemble.
