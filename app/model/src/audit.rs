@@ -130,7 +130,7 @@ pub enum AuditAction {
     RestoreBackup,
     /// Request a member's native snapshot.
     TakeSnapshot,
-    /// Download an exact backup, or a subtree of one.
+    /// Download an exact backup or a subtree of one, or read in it what ACLs may hide.
     DownloadBackup,
     /// Set or reset an ensemble's backup schedule.
     SetBackupSchedule,

@@ -119,7 +119,9 @@ fn version(version: &PastVersion) -> AnyView {
         PastData::Text { start: shown, .. } | PastData::Binary { hex: shown, .. } => Some(shown.clone()).filter(|shown| !shown.is_empty()),
         PastData::Null | PastData::Hidden => None,
     };
-    let summary = [(messages().exact_backups.data)(&version.data)].into_iter().chain(version.acl.iter().cloned()).collect::<Vec<_>>();
+    let more = (version.more_acl > 0).then(|| (messages().znode_change.subtree_more)(version.more_acl));
+    let acl = version.acl.iter().cloned().chain(more);
+    let summary = [(messages().exact_backups.data)(&version.data)].into_iter().chain(acl).collect::<Vec<_>>();
     erased(view! { {shown.map(|shown| view! { <div class="code">{shown}</div> })}<p class="soft">{summary.join(" · ")}</p> })
 }
 

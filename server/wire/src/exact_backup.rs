@@ -175,7 +175,7 @@ impl From<past::PastWrite> for PastWrite {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"hidden": false, "bytes": 9, "text": "timeout=5", "hex": null, "acl": ["world:anyone:cdrwa"]}))]
 pub struct PastVersion {
-    /// Whether an ACL or `znodes.secret` keeps the data from the caller.
+    /// Whether an ACL or `znodes.secret` keeps the data from the caller. Only administrators see that of a deleted znode.
     pub hidden: bool,
     /// The data's size. Null if the data is null or hidden.
     pub bytes: Option<u64>,
@@ -183,13 +183,16 @@ pub struct PastVersion {
     pub text: Option<String>,
     /// Otherwise the first 64 bytes.
     pub hex: Option<String>,
-    /// With masked digests.
+    /// The first 20 entries, with masked digests. IDs are cut after 200 characters.
     pub acl: Vec<String>,
+    /// The number of entries that are not listed.
+    #[serde(default, rename = "moreAcl")]
+    pub more_acl: u64,
 }
 
 impl From<past::PastVersion> for PastVersion {
-    fn from(past::PastVersion { data, acl }: past::PastVersion) -> Self {
-        let empty = Self { hidden: data == past::PastData::Hidden, bytes: None, text: None, hex: None, acl };
+    fn from(past::PastVersion { data, acl, more_acl }: past::PastVersion) -> Self {
+        let empty = Self { hidden: data == past::PastData::Hidden, bytes: None, text: None, hex: None, acl, more_acl };
         match data {
             past::PastData::Text { start, bytes } => Self { bytes: Some(bytes), text: Some(start), ..empty },
             past::PastData::Binary { hex, bytes } => Self { bytes: Some(bytes), hex: Some(hex), ..empty },

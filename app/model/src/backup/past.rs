@@ -84,8 +84,11 @@ pub struct PastWrite {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PastVersion {
     pub data: PastData,
-    /// With masked digests. Empty if the data is hidden by it.
+    /// The first entries, with masked digests and shortened IDs. Empty if the data is hidden by it.
     pub acl: Vec<String>,
+    /// The number of entries that aren't listed.
+    #[serde(default)]
+    pub more_acl: u64,
 }
 
 /// The start of a znode's data, and its whole size.
@@ -101,6 +104,6 @@ pub enum PastData {
         hex: String,
         bytes: u64,
     },
-    /// It is below `znodes.secret`, or an ACL keeps it from the viewer.
+    /// It is below `znodes.secret`, an ACL keeps it from the viewer, or its znode has been deleted since.
     Hidden,
 }

@@ -16,6 +16,7 @@ use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, ReadOutcome, Step, Walk},
 };
+use serde_json::json;
 use tokio::sync::mpsc;
 
 use super::{blocking, past::in_time, point::read_error};
@@ -32,7 +33,7 @@ const BATCH_BYTES: usize = 1 << 20;
 type Batch = Vec<(ZnodePath, Option<Vec<u8>>)>;
 
 impl Services {
-    /// Compares a subtree as it was with the live one. It shows names regardless of their past ACLs, so it is for administrators.
+    /// Compares a subtree as it was with the live one. That ignores past ACLs, so it is audited and for administrators.
     pub async fn compare_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
         in_time(Box::pin(self.compare_past(cx, name, query))).await
     }
@@ -41,11 +42,12 @@ impl Services {
         cx.authorize(Verb::Admin, name)?;
         let root = parse_path(&query.path)?;
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
-        let (stored, _) = self.find_requested_point(name, &backups, &query.at).await?;
+        let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         self.status_of(name)?;
         let session = self.require_session(cx, name, &root).await?;
         let open = self.opener(&stored)?;
         let permit = self.acquire_read(cx).await?;
+        self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root, "comparison": true })).await?;
         let (sender, receiver) = mpsc::channel(1);
         let subtree = root.clone();
         let read_past = blocking::run(move |runtime| {

@@ -1,6 +1,9 @@
 //! Reads znodes from exact backups and shipped logs: one znode with its history, or a subtree as an export.
 //!
-//! ZooKeeper's ACLs don't protect its files, so this module applies them. Only the ensemble's administrators see past them.
+//! ZooKeeper's ACLs don't protect its files, so this module applies them. Only the ensemble's administrators see past them,
+//! which is audited.
+
+mod visibility;
 
 use std::{io, sync::Arc, time::Duration};
 
@@ -12,7 +15,7 @@ use menagerie_core::{
 };
 use menagerie_datadir::{Lifetime, Znode};
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, Timestamp, Verb, Zxid,
     backup::{
         BackupBlocker,
         exact::ExactBackup,
@@ -29,6 +32,7 @@ use tokio::{
 };
 use tracing::warn;
 
+use self::visibility::Visibility;
 use super::{
     blocking::{self, Size},
     point::{StoredPoint, find_start, read_error},
@@ -42,6 +46,10 @@ use crate::{
 
 /// Binary data is shown as hex, which is of little use at length.
 const MAX_HEX_BYTES: usize = 64;
+/// A history has up to 101 versions, and each of their ACLs can be as large as a request.
+const MAX_ACL_ENTRIES: usize = 20;
+const MAX_ACL_ID_CHARS: usize = 200;
+const LIVE_READ_TIMEOUT: Duration = Duration::from_secs(3);
 const READ_WAIT_S: u32 = 20;
 /// Just below the limit of any GET request, whose error would tell nothing.
 const READ_TIMEOUT: Duration = Duration::from_secs(55);
@@ -58,9 +66,15 @@ impl Services {
         let is_admin = cx.rights().may(Verb::Admin, name);
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
-        if !is_admin {
-            self.check_readable_now(cx, name, &path).await?;
-        }
+        let live_czxid = if is_admin {
+            // An administrator reads also while the ensemble is down or refuses. What can't be shown to be open is audited.
+            match timeout(LIVE_READ_TIMEOUT, self.live_czxid(cx, name, &path)).await {
+                Ok(Ok(czxid)) => czxid,
+                Ok(Err(_)) | Err(_) => None,
+            }
+        } else {
+            self.live_czxid(cx, name, &path).await?
+        };
         let open = self.opener(&stored)?;
         let permit = self.acquire_read(cx).await?;
         let wanted = path.clone();
@@ -75,34 +89,34 @@ impl Services {
             false => Some(Box::pin(self.compare_past_znodes(cx, name, &PastQuery::new(&path, at))).await?),
         };
 
+        let is_live = znode.as_ref().is_some_and(|znode| Some(znode.stat.czxid) == live_czxid);
         let version = znode.map(|znode| Version { data: znode.data, acl: znode.acl.unwrap_or_default() });
-        // An ACL may have been added because the earlier data shouldn't have been open.
-        let can_read = is_admin || {
-            let mut versions = writes.iter().flat_map(|write| write.before.iter().chain(&write.after)).chain(&version);
-            versions.all(|version| is_readable_by_anyone(&version.acl))
-        };
-        let shows_data = can_read && !self.is_secret(&path);
-        let convert = |version: Version| PastVersion {
-            data: if shows_data { to_data(&version.data) } else { PastData::Hidden },
-            acl: version.acl.iter().filter(|_| can_read).map(|entry| entry.clone().masked().to_string()).collect(),
-        };
+        let visibility = Visibility::new(version.as_ref(), &writes, is_live);
+        if is_admin && visibility.hides_anything {
+            self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": path, "history": true })).await?;
+        }
+        let can_read = is_admin || visibility.is_open;
+        let is_secret = self.is_secret(&path);
         let writes_since = writes.first().filter(|_| has_earlier_writes).map_or(stored.backup.cut_at, |oldest| oldest.at);
         // The oldest millisecond is listed again, because it may have more writes.
         let earlier = if has_earlier_writes { writes_since.plus_ms(1).min(at.plus_ms(-1)) } else { writes_since.plus_ms(-1) };
         let chains = self.store.log_chains(name).await?;
-        let writes = writes.into_iter().rev().map(|write| PastWrite {
-            zxid: write.zxid,
-            at: write.at,
-            session: (write.session.0 != 0).then(|| format!("{:#x}", write.session.0)),
-            before: write.before.map(convert),
-            after: write.after.map(convert),
+        let writes = writes.into_iter().enumerate().rev().map(|(index, write)| {
+            let convert = |version| to_version(&version, is_admin || visibility.shows_write(index), is_secret);
+            PastWrite {
+                zxid: write.zxid,
+                at: write.at,
+                session: (write.session.0 != 0).then(|| format!("{:#x}", write.session.0)),
+                before: write.before.map(convert),
+                after: write.after.map(convert),
+            }
         });
         Ok(PastPage {
             ensemble: name.clone(),
             at,
             zxid,
             writes: writes.collect(),
-            version: version.map(convert),
+            version: version.map(|version| to_version(&version, can_read, is_secret)),
             children: if can_read { children } else { Vec::new() },
             child_count: if can_read { child_count } else { 0 },
             writes_since,
@@ -160,10 +174,11 @@ impl Services {
         Ok((self.find_point(name, backups, at).await?, at))
     }
 
-    /// Fails if the ensemble or the znode's present ACL refuses the caller.
-    async fn check_readable_now(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
-        match self.require_session(cx, name, path).await?.data(path).await {
-            Ok(_) | Err(ReadError::NoNode) => Ok(()),
+    /// Returns the transaction that created the live znode, if there is one. Fails if the ensemble or the znode's ACL refuses the caller.
+    async fn live_czxid(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Option<Zxid>> {
+        match self.require_session(cx, name, path).await?.data_and_stat(path).await {
+            Ok((_, stat)) => Ok(Some(stat.czxid)),
+            Err(ReadError::NoNode) => Ok(None),
             Err(error) => Err(ZnodeAccessError::from(error).into_error(name, path)),
         }
     }
@@ -185,8 +200,21 @@ pub(super) async fn in_time<T>(read: impl Future<Output = Result<T>>) -> Result<
     timeout(READ_TIMEOUT, read).await.map_err(|_| blocked(BackupBlocker::ReadTooSlow))?
 }
 
-fn is_readable_by_anyone(acl: &[Acl]) -> bool {
-    acl.iter().any(|entry| entry.read && entry.scheme == "world" && entry.id == "anyone")
+fn to_version(version: &Version, can_read: bool, is_secret: bool) -> PastVersion {
+    let acl: &[Acl] = if can_read { &version.acl } else { &[] };
+    PastVersion {
+        data: if can_read && !is_secret { to_data(&version.data) } else { PastData::Hidden },
+        acl: acl.iter().take(MAX_ACL_ENTRIES).map(format_entry).collect(),
+        more_acl: acl.len().saturating_sub(MAX_ACL_ENTRIES) as u64,
+    }
+}
+
+fn format_entry(entry: &Acl) -> String {
+    let mut entry = entry.clone().masked();
+    if let Some((end, _)) = entry.id.char_indices().nth(MAX_ACL_ID_CHARS) {
+        entry.id.replace_range(end.., "…");
+    }
+    entry.to_string()
 }
 
 fn to_data(excerpt: &Excerpt) -> PastData {
