@@ -10,6 +10,7 @@ mod replaced;
 mod restore;
 mod retention;
 mod schedule;
+mod slots;
 mod snapshot;
 
 use std::{collections::HashMap, sync::Arc};
@@ -52,6 +53,7 @@ pub struct BackupCache {
     latest: watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>,
     schedules: watch::Sender<schedule::Schedules>,
     exact: exact::ExactCache,
+    exports: slots::ExportSlots,
 }
 
 #[derive(Clone, Default)]

@@ -44,6 +44,7 @@ mod notes;
 mod notify;
 mod package_access;
 mod page_routes;
+mod past_znodes;
 mod released;
 mod rest;
 mod rest_access;

@@ -142,7 +142,8 @@ pub fn server_folder(namespace: &str, ordinal: u8) -> PathBuf {
     folder(namespace).join(format!("zk-{ordinal}"))
 }
 
-fn folder(namespace: &str) -> PathBuf {
+/// Returns the folder that has one for each server of a namespace.
+pub fn folder(namespace: &str) -> PathBuf {
     kubeconfig().with_file_name("pods").join(namespace)
 }
 

@@ -5,7 +5,7 @@
 
 mod visibility;
 
-use std::{io, sync::Arc, time::Duration};
+use std::{io, time::Duration};
 
 use futures::{StreamExt, TryStreamExt, stream};
 use menagerie_backup::{Excerpt, Past, Version};
@@ -26,10 +26,7 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
-use tokio::{
-    sync::{OwnedSemaphorePermit, Semaphore},
-    time::timeout,
-};
+use tokio::{sync::OwnedSemaphorePermit, time::timeout};
 use tracing::warn;
 
 use self::visibility::Visibility;
@@ -39,7 +36,7 @@ use super::{
 };
 use crate::{
     Services,
-    backup::{Download, blocked},
+    backup::{Download, blocked, slots},
     time_param::parse_time,
     znode::{Record, ZnodeAccessError, parse_path},
 };
@@ -50,7 +47,6 @@ const MAX_HEX_BYTES: usize = 64;
 const MAX_ACL_ENTRIES: usize = 20;
 const MAX_ACL_ID_CHARS: usize = 200;
 const LIVE_READ_TIMEOUT: Duration = Duration::from_secs(3);
-const READ_WAIT_S: u32 = 20;
 /// Just below the limit of any GET request, whose error would tell nothing.
 const READ_TIMEOUT: Duration = Duration::from_secs(55);
 
@@ -130,13 +126,15 @@ impl Services {
     }
 
     /// Streams a subtree as it was, in the format of an export. Leaves out ephemeral znodes and ZooKeeper's own.
+    ///
+    /// The stream ends with an error if the client hasn't read it within `backup.max_minutes`.
     pub async fn export_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
         let root = parse_path(&query.path)?;
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         let open = self.opener(&stored)?;
-        let permit = self.acquire_read(cx).await?;
+        let permit = self.backups.exports.acquire(cx.account()).await?;
         self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root })).await?;
         let subtree = root.clone();
         let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
@@ -148,8 +146,11 @@ impl Services {
             })
         });
         let ensemble = name.clone();
-        let task =
-            tokio::spawn(async move { work.await.inspect_err(|error| warn!(%ensemble, %error, "could not export from an exact backup")) });
+        let deadline = Duration::from_secs(u64::from(self.config.backup.max_minutes) * 60);
+        let task = tokio::spawn(async move {
+            let result = timeout(deadline, work).await.unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
+            result.inspect_err(|error| warn!(%ensemble, %error, "could not export from an exact backup"))
+        });
         // Until something is sent, a failure can still become an error response.
         let first = match in_time(async { Ok(content.try_next().await) }).await? {
             Ok(Some(first)) => first,
@@ -185,14 +186,7 @@ impl Services {
 
     pub(super) async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
         let cache = &self.backups.exact;
-        let own = {
-            let mut readers = cache.readers.lock();
-            readers.retain(|_, semaphore| Arc::strong_count(semaphore) > 1);
-            readers.entry(cx.account()).or_insert_with(|| Arc::new(Semaphore::new(1))).clone()
-        };
-        let acquire = async { Some([own.acquire_owned().await.ok()?, cache.reads.clone().acquire_owned().await.ok()?]) };
-        let busy = || Error::new(AppError::RateLimited { wait_s: READ_WAIT_S }, "could not read a backup while others are being read");
-        timeout(Duration::from_secs(READ_WAIT_S.into()), acquire).await.ok().flatten().ok_or_else(busy)
+        slots::acquire(&cache.reads, &cache.readers, cx.account()).await
     }
 }
 

@@ -1,0 +1,219 @@
+//! What an exact backup shows to whom, and when it may be rehearsed. The tests pack it from the member's folder, because they have no `exec`.
+
+use std::{fs, io, path::PathBuf};
+
+use menagerie_backup::{BLOCK_BYTES, Files, Keys, Manifest, RemoteFile, Volume, write_backup};
+use menagerie_core::{config::BackupConfig, context::RequestContext};
+use menagerie_model::{
+    EnsembleName, Zxid,
+    access::Scope,
+    backup::{
+        BackupBlocker, BackupState,
+        exact::{BackupCause, ExactBackup, file_name},
+        past::PastQuery,
+    },
+    error::AppError,
+    policy::{Policy, PolicyAction, Rule},
+};
+use serde_json::Value;
+use tempfile::TempDir;
+use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
+
+use crate::support::{
+    loopback,
+    members::{Members, connector},
+    operations::{admin, wait_until_healthy},
+    postgres::TestDatabase,
+    test_server::{TestServer, config},
+    users::{ApiClient, api_client, signed_in_user},
+};
+
+struct Fixture {
+    server: TestServer,
+    database: TestDatabase,
+    name: EnsembleName,
+    /// Has an identity that Menagerie lacks.
+    owner: Client,
+    folder: TempDir,
+    _members: Members,
+}
+
+/// The data folder of a server on loopback.
+struct LocalVolume(PathBuf);
+
+impl Volume for LocalVolume {
+    fn list(&mut self) -> io::Result<Vec<RemoteFile>> {
+        let entries = fs::read_dir(self.0.join("version-2"))?.chain(fs::read_dir(self.0.join("log/version-2"))?);
+        let describe = |entry: fs::DirEntry| Ok(RemoteFile { path: entry.path().display().to_string(), bytes: entry.metadata()?.len() });
+        entries.map(|entry| describe(entry?)).collect()
+    }
+
+    fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
+        use io::{Read, Seek};
+        let mut file = fs::File::open(path)?;
+        file.seek(io::SeekFrom::Start(first_block * BLOCK_BYTES))?;
+        let mut range = Vec::new();
+        file.take(blocks * BLOCK_BYTES).read_to_end(&mut range)?;
+        Ok(range)
+    }
+
+    fn wait(&mut self) -> bool {
+        false
+    }
+}
+
+impl Fixture {
+    /// Starts an ensemble. Only those in `scheduled` get exact backups by themselves, which fail.
+    async fn start(scheduled: Vec<Scope>) -> Self {
+        let members = Members::start("past", 1, "3.9.4").await;
+        let database = TestDatabase::new().await;
+        let folder = tempfile::tempdir().unwrap();
+        let mut config = config(&database.url(), vec![members.cluster()]);
+        config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles: Vec::new(), ..BackupConfig::default() };
+        config.backup.exact.ensembles = scheduled;
+        let server = TestServer::start(config).await;
+        server.sign_in().await;
+        let name = EnsembleName::new("test", members.namespace.clone(), "zk");
+        wait_until_healthy(&server.app.services, &name).await;
+        let owner = connector().with_auth("digest", b"app:open-sesame").connect(&members.addresses[0].to_string()).await.unwrap();
+        Self { server, database, name, owner, folder, _members: members }
+    }
+
+    async fn create(&self, path: &str, data: &[u8], acl: Acls<'_>) {
+        self.owner.create(path, data, &CreateMode::Persistent.with_acls(acl)).await.unwrap();
+    }
+
+    async fn back_up(&self) {
+        let services = &self.server.app.services;
+        let last = self.owner.set_data("/", b"", None).await.unwrap().mzxid;
+        let zxid = Zxid(last.cast_unsigned());
+        let uid = services.state.observed(&self.name).unwrap().uid.clone();
+        let started = ExactBackup::started(services.clock.now().floor_to_second(), BackupCause::Request, uid.clone());
+        let folder = self.folder.path().join(format!("{}/exact", self.name));
+        fs::create_dir_all(&folder).unwrap();
+        let file = fs::File::create(folder.join(file_name(started.at, false))).unwrap();
+        let mut volume = LocalVolume(loopback::folder(&self.name.namespace).join("zk-0/data"));
+        let files = Files::from(volume.list().unwrap());
+        let manifest = Manifest::new(self.name.to_string(), uid, "zk-0".into(), started.at);
+        write_backup(&mut volume, &files, &files.snapshots[0], Some(zxid), (manifest, &Keys::default()), file).unwrap();
+        assert!(services.store.begin_exact_backup(&self.name, &started, None).await.unwrap());
+        let done = ExactBackup { state: BackupState::Done, zxid, ..started };
+        assert!(services.store.update_exact_backup(&self.name, &done, services.clock.now()).await.unwrap());
+    }
+
+    async fn history(&self, client: &ApiClient, path: &str) -> (u16, Value) {
+        client.get(&format!("/ensembles/{}/exact-backup/znode?path={path}", self.name)).await
+    }
+
+    /// Returns the paths of the audited reads, oldest first.
+    async fn audited_paths(&self) -> Vec<String> {
+        let query = "select after_state::jsonb ->> 'path' from audit_event
+            where action = 'download_backup' and after_state is not null order by number";
+        sqlx::query_scalar(query).fetch_all(&self.database.pool).await.unwrap()
+    }
+
+    async fn new_admin(&self, name: &str) -> RequestContext {
+        let account = signed_in_user(&self.server, name, "admin", "*").await.id;
+        self.server.app.services.context_for(account.0.parse().unwrap(), None).await.unwrap().unwrap()
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn viewer_gets_no_data_of_a_znode_that_was_deleted_or_recreated() {
+    let fixture = Fixture::start(Vec::new()).await;
+    for path in ["/kept", "/closed", "/deleted", "/recreated"] {
+        fixture.create(path, b"hunter2", Acls::anyone_all()).await;
+    }
+    fixture.back_up().await;
+    for path in ["/closed", "/deleted", "/recreated"] {
+        fixture.owner.set_acl(path, &Acls::creator_all(), None).await.unwrap();
+    }
+    for path in ["/deleted", "/recreated"] {
+        fixture.owner.delete(path, None).await.unwrap();
+    }
+    fixture.create("/recreated", b"", Acls::anyone_all()).await;
+
+    let viewer = api_client(&fixture.server, "viewer", "*").await;
+    assert_eq!(fixture.history(&viewer, "/kept").await.1["version"]["text"], "hunter2");
+    assert_eq!(fixture.history(&viewer, "/closed").await.0, 403);
+    for path in ["/deleted", "/recreated"] {
+        let (_, history) = fixture.history(&viewer, path).await;
+        assert!(history["version"]["hidden"] == true && !history.to_string().contains("hunter2"), "{history}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn read_is_audited_if_only_an_administrator_could_make_it() {
+    let fixture = Fixture::start(Vec::new()).await;
+    for path in ["/open", "/closed-later", "/deleted"] {
+        fixture.create(path, b"hunter2", Acls::anyone_all()).await;
+    }
+    fixture.create("/closed", b"hunter2", Acls::creator_all()).await;
+    fixture.back_up().await;
+    fixture.owner.set_acl("/closed-later", &Acls::creator_all(), None).await.unwrap();
+    fixture.owner.delete("/deleted", None).await.unwrap();
+
+    let admin = api_client(&fixture.server, "admin", "*").await;
+    for path in ["/open", "/closed", "/closed-later", "/deleted"] {
+        assert_eq!(fixture.history(&admin, path).await.1["version"]["text"], "hunter2", "{path}");
+    }
+    assert_eq!(fixture.history(&admin, "/never").await.0, 200);
+    assert_eq!(admin.get(&format!("/ensembles/{}/exact-backup/compare?path=/", fixture.name)).await.0, 200);
+    assert_eq!(fixture.audited_paths().await, ["/closed", "/closed-later", "/deleted", "/"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn history_lists_only_the_start_of_a_large_acl() {
+    let fixture = Fixture::start(Vec::new()).await;
+    let reader = |name: String| Acl::new(Permission::READ, AuthId::new("digest", &format!("{name}:xQJmxLMiHGwaqBvst5y6rkB6HQs=")));
+    let readers = (0..2_000).map(|number| format!("user{number}")).chain(["é".repeat(100_000)]).rev().map(reader);
+    let acl: Vec<Acl> = [Acl::new(Permission::ALL, AuthId::anyone())].into_iter().chain(readers).collect();
+    fixture.create("/shared", b"", Acls::new(&acl)).await;
+    fixture.back_up().await;
+
+    let (_, history) = fixture.history(&api_client(&fixture.server, "viewer", "*").await, "/shared").await;
+    assert!(history.to_string().len() < 4_000, "{} bytes", history.to_string().len());
+    let version = &history["version"];
+    assert_eq!(version["acl"][0], "world:anyone:cdrwa");
+    assert_eq!(version["acl"].as_array().unwrap().len() as u64 + version["moreAcl"].as_u64().unwrap(), 2_002);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stalled_exports_delay_no_history() {
+    let fixture = Fixture::start(Vec::new()).await;
+    for number in 0..8 {
+        fixture.create(&format!("/large{number}"), &vec![b'x'; 500_000], Acls::anyone_all()).await;
+    }
+    fixture.back_up().await;
+    let services = &fixture.server.app.services;
+    let query = PastQuery::default();
+    let [mei, ann] = [fixture.new_admin("mei").await, fixture.new_admin("ann").await];
+    let _unread = [
+        services.export_past_znodes(&mei, &fixture.name, &query).await.unwrap(),
+        services.export_past_znodes(&ann, &fixture.name, &query).await.unwrap(),
+    ];
+    for reader in [admin(), mei] {
+        assert_eq!(services.get_past_znode(&reader, &fixture.name, &query).await.unwrap().child_count, 9);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets() {
+    let fixture = Fixture::start(vec![Scope::Everything]).await;
+    let services = &fixture.server.app.services;
+    for action in PolicyAction::ALL {
+        let policy = Policy { rules: [(action, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Everything) };
+        services.save_policy(&admin(), policy, None, "production").await.unwrap();
+        let blocker = match action {
+            PolicyAction::Scale
+            | PolicyAction::PodTemplate
+            | PolicyAction::Upgrade
+            | PolicyAction::Start
+            | PolicyAction::Repair
+            | PolicyAction::Replace => BackupBlocker::NoBackup,
+            _ => BackupBlocker::RehearsalRestricted,
+        };
+        let error = services.rehearse(&admin(), &fixture.name, "").await.unwrap_err();
+        assert_eq!(error.kind, AppError::BackupBlocked { blocker }, "{action:?}");
+    }
+}
