@@ -12,7 +12,7 @@ use menagerie_model::{
 };
 use menagerie_service::access::{secret, validate};
 use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome, Store};
-use serde_json::json;
+use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::Report;
@@ -42,7 +42,8 @@ pub(super) async fn create(store: &Store, args: &NewToken) -> Result<Report> {
     let limit = validate::binding(&args.role, &args.scope)?;
     let days = validate::days(&args.days)?;
     store.migrate().await?;
-    let account = ensure_service_account(store, &name, &limit).await?;
+    let grant = json!({ "account": name, "kind": AccountKind::Service, "binding": limit });
+    let account = ensure_service_account(store, &name, &limit, &grant).await?;
     let generated = secret::generate_token();
     let expires_at = Clock.now().plus_ms(i64::from(days) * DAY_MS);
     let after = json!({ "account": name, "token": name, "hint": generated.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
@@ -56,16 +57,16 @@ pub(super) async fn create(store: &Store, args: &NewToken) -> Result<Report> {
         expires_at,
         issued_by: None,
     };
-    match apply_change(store, AuditAction::CreateToken, &AccessChange::CreateToken(token), after).await? {
+    let created = audit_intent(AuditAction::CreateToken, &after);
+    match store.create_token_with_role(token, &created, &audit_intent(AuditAction::BindRole, &grant)).await? {
         ChangeOutcome::Done => Ok(Report::success(generated.secret)),
         _ => Err(token_error("the account already has a token of that name; revoke it on the Access page or with the REST API")),
     }
 }
 
-/// Finds or creates the service account, and binds the role that its token needs.
-async fn ensure_service_account(store: &Store, name: &str, binding: &Binding) -> Result<Uuid> {
+/// Finds the service account, or creates it with the role that its token needs.
+async fn ensure_service_account(store: &Store, name: &str, binding: &Binding, grant: &Value) -> Result<Uuid> {
     let id = Uuid::now_v7();
-    let after = json!({ "account": name, "kind": AccountKind::Service, "binding": binding });
     let add = AccessChange::AddAccount {
         id,
         name: name.to_owned(),
@@ -74,22 +75,17 @@ async fn ensure_service_account(store: &Store, name: &str, binding: &Binding) ->
         binding: Some(binding.clone()),
         created_by: None,
     };
-    if apply_change(store, AuditAction::AddAccount, &add, after.clone()).await? == ChangeOutcome::Done {
+    let intent = audit_intent(AuditAction::AddAccount, grant);
+    if store.change_access(&add, &intent, intent.at).await? == ChangeOutcome::Done {
         return Ok(id);
     }
     let service_accounts = store.service_accounts().await?;
     let existing = service_accounts.iter().find(|(_, existing)| existing.eq_ignore_ascii_case(name));
-    let account = existing
-        .and_then(|(id, _)| Uuid::parse_str(&id.0).ok())
-        .ok_or_else(|| token_error("that is a user's name, or the account is disabled"))?;
-    let bind = AccessChange::Bind { id: Uuid::now_v7(), account, binding: binding.clone() };
-    // This has no effect if the binding already exists.
-    apply_change(store, AuditAction::BindRole, &bind, after).await?;
-    Ok(account)
+    existing.and_then(|(id, _)| Uuid::parse_str(&id.0).ok()).ok_or_else(|| token_error("that is a user's name, or the account is disabled"))
 }
 
-async fn apply_change(store: &Store, action: AuditAction, change: &AccessChange, after: serde_json::Value) -> Result<ChangeOutcome> {
-    let intent = AuditIntent {
+fn audit_intent(action: AuditAction, after: &Value) -> AuditIntent {
+    AuditIntent {
         at: Clock.now(),
         actor: TERMINAL.into(),
         action,
@@ -101,8 +97,7 @@ async fn apply_change(store: &Store, action: AuditAction, change: &AccessChange,
         before: None,
         after: Some(after.to_string()),
         token: None,
-    };
-    Ok(store.change_access(change, &intent, intent.at).await?)
+    }
 }
 
 fn token_error(reason: &str) -> Error {

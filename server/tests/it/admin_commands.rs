@@ -43,6 +43,20 @@ async fn migrate_and_token_create_bootstrap_empty_database() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn token_create_grants_a_role_only_with_its_token() {
+    let database = TestDatabase::new().await;
+    let create = |role| run(&database.url(), &["token", "create", "ci", "--role", role]).0;
+    let roles =
+        async || sqlx::query_scalar::<_, String>("select role from access_binding order by role").fetch_all(&database.pool).await.unwrap();
+    assert_eq!([create("admin"), create("editor")], [0, 2]);
+    assert_eq!(roles().await, ["admin"]);
+
+    sqlx::query("update access_token set revoked_at = created_at").execute(&database.pool).await.unwrap();
+    assert_eq!(create("editor"), 0);
+    assert_eq!(roles().await, ["admin", "editor"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn check_reports_database_and_cluster_status() {
     let database = TestDatabase::without_schema().await;
     let kubeconfig = kube::server_kubeconfig().display().to_string();

@@ -8,7 +8,7 @@
 use menagerie_model::Timestamp;
 use sqlx::{PgConnection, types::Uuid};
 
-use super::{AccessChange, ChangeOutcome, control, temporary};
+use super::{AccessChange, ChangeOutcome, NewToken, control, temporary};
 use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query};
 
 impl Store {
@@ -21,6 +21,25 @@ impl Store {
                 append_done(&mut tx, intent).await?;
                 tx.commit().await?;
             }
+            Ok(outcome)
+        })
+        .await
+    }
+
+    /// Creates a token, and binds its role to its account unless that has it already. A refused token binds nothing.
+    pub async fn create_token_with_role(&self, token: NewToken, created: &AuditIntent, bound: &AuditIntent) -> Result<ChangeOutcome> {
+        let bind = AccessChange::Bind { id: Uuid::now_v7(), account: token.account, binding: token.limit.clone() };
+        run_query("create a token", async {
+            let mut tx = self.begin().await?;
+            let outcome = apply_change(&mut tx, &AccessChange::CreateToken(token), created.at).await?;
+            if outcome != ChangeOutcome::Done {
+                return Ok(outcome);
+            }
+            if apply_change(&mut tx, &bind, bound.at).await? == ChangeOutcome::Done {
+                append_done(&mut tx, bound).await?;
+            }
+            append_done(&mut tx, created).await?;
+            tx.commit().await?;
             Ok(outcome)
         })
         .await
