@@ -189,7 +189,8 @@ pub struct NewEnsemble {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "retain")]
     pub volumes: Option<String>,
-    /// Whether a NetworkPolicy restricts all non-client ports to the members and Menagerie. Defaults to true. For `stateful_set` only.
+    /// Whether a NetworkPolicy restricts all non-client ports to the members and Menagerie. Defaults to true for `stateful_set`.
+    /// The other drivers get none, and their plan warns if this is true.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = true)]
     pub network_policy: Option<bool>,

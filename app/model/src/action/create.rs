@@ -222,7 +222,8 @@ pub struct CreateSpec {
     /// The package to use, if the driver is OpenSaola.
     #[serde(default)]
     pub package: Option<platform::Package>,
-    /// Whether a NetworkPolicy restricts the internal ports to the members. Only for ensembles that Menagerie manages itself.
+    /// Whether a NetworkPolicy restricts the internal ports to the members. An operator's ensemble gets none, and its plan warns if
+    /// this is set.
     #[serde(default)]
     pub network_policy: bool,
     /// Whether to reuse the volumes left by an earlier ensemble of the same name.

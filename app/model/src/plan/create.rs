@@ -108,8 +108,11 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
     if !cx.namespace_exists {
         guards.push(Guard::warns(GuardFact::NamespaceCreated { namespace: name.namespace.clone() }));
     }
-    let refused = spec.network_policy && cx.policy_refused;
-    if spec.driver == DriverKind::StatefulSet && (refused || !spec.network_policy) {
+    let is_own = spec.driver == DriverKind::StatefulSet;
+    let refused = is_own && spec.network_policy && cx.policy_refused;
+    // An operator's ensemble never gets a NetworkPolicy, which is news only to a user who asked for one.
+    let lacks_policy = if is_own { refused || !spec.network_policy } else { spec.network_policy };
+    if lacks_policy {
         guards.push(Guard::warns(GuardFact::PortsOpen { refused }));
     }
     if KnownIssue::for_version(&spec.version).is_some() {
@@ -246,6 +249,9 @@ mod tests {
         assert_eq!(warnings(spec(3), false), []);
         assert_eq!(warnings(spec(3), true), [GuardFact::PortsOpen { refused: true }]);
         assert_eq!(warnings(CreateSpec { network_policy: false, ..spec(3) }, true), [GuardFact::PortsOpen { refused: false }]);
+        let by_operator = |network_policy| CreateSpec { driver: DriverKind::Pravega, network_policy, ..spec(3) };
+        assert_eq!(warnings(by_operator(true), true), [GuardFact::PortsOpen { refused: false }]);
+        assert_eq!(warnings(by_operator(false), false), []);
         let old = CreateSpec { version: "3.8.4".into(), ..spec(3) };
         assert_eq!(warnings(old, false), [GuardFact::ReleaseFlawed { version: "3.8.4".into() }]);
     }

@@ -79,7 +79,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
                 "cpu": spec.cpu, "memory": spec.memory, "heapMb": spec.heap_mb, "storage": spec.storage, "storageClass": spec.storage_class,
                 "volumes": spec.volumes.key(),
             }));
-            if spec.driver == DriverKind::StatefulSet {
+            if spec.driver == DriverKind::StatefulSet || spec.network_policy {
                 body.insert("networkPolicy".into(), spec.network_policy.into());
             }
             if spec.observers > 0 {

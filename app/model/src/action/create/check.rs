@@ -67,11 +67,8 @@ pub fn check(
     let storage_class = errors.record(Field::StorageClass, check_storage_class(form, cluster, driver));
     let volumes = errors.record(Field::Volumes, check_volumes(&form.volumes, driver));
     let network_policy = match form.network_policy.as_str() {
-        super::REQUIRED if driver.is_some_and(|driver| driver != DriverKind::StatefulSet) => {
-            Err(FieldError::NotOffered { value: "true".into() })
-        }
         super::REQUIRED => Ok(true),
-        input => parse_yes_no(input),
+        input => parse_yes_no(input).map(|is_wanted| is_wanted && driver == Some(DriverKind::StatefulSet)),
     };
     let network_policy = errors.record(Field::NetworkPolicy, network_policy);
     let pods = errors.check_pods(form, driver);
@@ -96,7 +93,7 @@ pub fn check(
             volumes: volumes?,
             pods: pods?,
             package: select_package(&name, driver, cluster?),
-            network_policy: network_policy? && driver? == DriverKind::StatefulSet,
+            network_policy: network_policy?,
             reuses_volumes: form.reuses_volumes(),
             settings: settings?,
             security: security?,

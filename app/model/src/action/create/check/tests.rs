@@ -81,6 +81,14 @@ fn defaults_need_only_name_and_version() {
 }
 
 #[test]
+fn network_policy_is_accepted_for_an_operator_but_is_not_its_default() {
+    for (input, expected) in [(crate::action::create::REQUIRED, true), ("yes", false), ("no", false)] {
+        let form = CreateForm { driver: "pravega".into(), version: "3.8.4".into(), network_policy: input.into(), ..form() };
+        assert_eq!(validate(&form).unwrap().1.network_policy, expected, "{input}");
+    }
+}
+
+#[test]
 fn values_are_trimmed() {
     let form = CreateForm { name: " orders ".into(), memory: " 1Gi ".into(), members: " 5 ".into(), ..form() };
     let (name, spec) = validate(&form).unwrap();
