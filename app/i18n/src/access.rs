@@ -96,6 +96,8 @@ pub struct TokenMessages {
     pub last_used: &'static str,
     pub expires: &'static str,
     pub expires_in: fn(&str) -> String,
+    /// Takes the time that is left.
+    pub group_roles_end: fn(&str) -> String,
     pub expired: &'static str,
     pub revoked: &'static str,
     pub revoke: &'static str,

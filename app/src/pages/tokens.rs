@@ -132,10 +132,14 @@ fn Row(token: TokenRow, now: Timestamp) -> impl IntoView {
     };
     let (shape, expiry) = describe_expiry(&token, now);
     let permissions = describe_binding(&token.limit);
+    let group_roles_end = token.group_roles_end_at.map(|at| {
+        let left = (text.time.span)(Span::between(now, at.max(now)));
+        view! { <span class="why" title=at.format_utc()>{(page_text.group_roles_end)(&left)}</span> }
+    });
     view! {
         <tr>
             <th scope="row">{token.name.clone()} <span class="why mono">{format!("{}…", token.hint)} " · " {token.account_name.clone()}</span></th>
-            <td>{permissions}</td>
+            <td>{permissions}{group_roles_end}</td>
             <td class="soft opt">{last_used}</td>
             <td title=token.expires_at.format_utc()><Badge shape label=expiry/></td>
             <td class="n">{revoke}</td>

@@ -4,6 +4,7 @@
 
 mod activity;
 mod authenticate;
+mod group_expiry;
 mod oidc;
 mod password;
 mod web_session;

@@ -18,6 +18,7 @@ use menagerie_model::{
 };
 use sqlx::types::Uuid;
 pub(crate) use temporary::grant_requested_role;
+pub use tokens::GroupMember;
 
 use super::{Error, Result, Store};
 

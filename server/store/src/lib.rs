@@ -44,7 +44,7 @@ mod znode_usage;
 
 use std::{str::FromStr, time::Duration};
 
-pub use access::{AccessChange, ChangeOutcome, NewToken};
+pub use access::{AccessChange, ChangeOutcome, GroupMember, NewToken};
 pub use account::Account;
 pub use alert::AlertChange;
 pub use attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};

@@ -124,10 +124,11 @@ impl Store {
         run_query("expire group roles", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Expires the group roles of all users whom the provider last confirmed before `since`.
+    /// Expires the group roles of all users whom the provider last confirmed before `since`. The upgrade that introduced this counts as a
+    /// confirmation.
     pub async fn expire_unseen_identities(&self, since: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "update identity set lapsed_at = seen_at where seen_at < $1 and lapsed_at is distinct from seen_at",
+            "update identity set lapsed_at = seen_at where greatest(seen_at, upgraded_at) < $1 and lapsed_at is distinct from seen_at",
             since.to_datetime(),
         );
         run_query("expire stale group roles", query.execute(&self.pool)).await.map(drop)

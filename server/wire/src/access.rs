@@ -86,6 +86,10 @@ pub struct Token {
     pub revoked_at: Option<String>,
     #[schema(format = DateTime)]
     pub last_used_at: Option<String>,
+    /// When the token loses the roles that its owner has from groups, unless the owner signs in again. Absent if it needs none of them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
+    pub group_roles_end_at: Option<String>,
 }
 
 impl From<TokenRow> for Token {
@@ -100,6 +104,7 @@ impl From<TokenRow> for Token {
             expires_at: row.expires_at.rfc3339(),
             revoked_at: row.revoked_at.map(|at| at.rfc3339()),
             last_used_at: row.last_used_at.map(|at| at.rfc3339()),
+            group_roles_end_at: row.group_roles_end_at.map(|at| at.rfc3339()),
         }
     }
 }

@@ -120,6 +120,7 @@ const TOKENS: TokenMessages = TokenMessages {
     last_used: "Last used",
     expires: "Expires",
     expires_in: |span| format!("in {span}"),
+    group_roles_end: |span| format!("Loses its roles from groups in {span}, unless its owner signs in."),
     expired: "expired",
     revoked: "revoked",
     revoke: "Revoke",

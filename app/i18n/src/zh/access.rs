@@ -120,6 +120,7 @@ const TOKENS: TokenMessages = TokenMessages {
     last_used: "最近使用",
     expires: "到期",
     expires_in: |span| format!("{span}后"),
+    group_roles_end: |span| format!("若所有者未再登录，{span}后将失去来自组的角色。"),
     expired: "已到期",
     revoked: "已吊销",
     revoke: "吊销",

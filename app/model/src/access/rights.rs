@@ -99,6 +99,11 @@ impl Rights {
         Verb::ALL.into_iter().all(|verb| binding.scope_for(verb).is_none_or(|scope| self.may_within(verb, &scope)))
     }
 
+    /// Returns whether these permissions allow something that `other` doesn't.
+    pub fn exceeds(&self, other: &Self) -> bool {
+        Verb::ALL.into_iter().any(|verb| self.scopes(verb).iter().any(|scope| !other.may_within(verb, scope)))
+    }
+
     /// Returns the bindings, for display.
     pub fn bindings(&self) -> &[Binding] {
         &self.bindings

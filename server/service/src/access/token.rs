@@ -26,7 +26,7 @@ impl Services {
         let rights = cx.rights();
         let now = self.clock.now();
         let is_admin = rights.may_everywhere(Verb::Admin);
-        let mut rows = self.store.list_tokens((!is_admin).then(|| cx.account()), now).await?;
+        let mut rows = self.accounts.list_tokens((!is_admin).then(|| cx.account())).await?;
         rows.retain(|row| is_admin || may_access_token(cx, &row.id.0));
         let services = if is_admin { self.store.service_accounts().await? } else { Vec::new() };
         let can_admin = rights.may_somewhere(Verb::Admin);

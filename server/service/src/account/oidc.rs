@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use menagerie_core::error::{Error, Result};
 use menagerie_integrations::oidc::{CallbackParams, OidcError, OidcIdentity, OidcProvider};
-use menagerie_model::{error::AppError, timestamp::HOUR};
+use menagerie_model::error::AppError;
 use menagerie_store::{Identity, OidcSession};
 use serde_json::{Value, json};
 use tower_sessions::session::Id;
@@ -84,11 +84,11 @@ impl Accounts {
 
     /// Renews every session that is due. Ends those whose user the provider no longer knows. An unreachable provider ends no session.
     pub async fn renew_oidc_sessions(&self) -> Result<()> {
-        let Some(oidc) = self.oidc() else { return Ok(()) };
+        let Some((oidc, groups_valid_ms)) = self.oidc().zip(self.groups_valid_ms()) else { return Ok(()) };
         let now = self.clock.now();
         let config = oidc.config();
         let renew_ms = i64::from(config.renew_s) * 1_000;
-        self.store.expire_unseen_identities(now.plus_ms(-(i64::from(config.groups_valid_hours) * HOUR).max(2 * renew_ms))).await?;
+        self.store.expire_unseen_identities(now.plus_ms(-groups_valid_ms)).await?;
         for session in self.store.claim_oidc_renewals(&oidc.config().issuer, now, now.plus_ms(RENEWAL_CLAIM_MS)).await? {
             match oidc.renew(&session.encrypted_tokens).await {
                 Ok(verified) => self.save_renewal(&session, verified).await?,

@@ -1,18 +1,32 @@
 //! Lists tokens for the access page, and records their last use.
 
+use std::collections::BTreeMap;
+
 use menagerie_model::{
     Timestamp,
-    access::{AccountId, Role, TokenId, TokenRow},
+    access::{AccountId, Binding, Role, TokenId, TokenRow},
 };
 use sqlx::types::Uuid;
 
-use super::parse_binding;
+use super::{parse_binding, role_table};
 use crate::{Result, Store, error::run_query, sanitize_text};
 
 /// The maximum number of tokens to list. A longer list wouldn't be useful.
 const MAX_LISTED: i64 = 200;
 /// How long an expired or revoked token stays listed.
 const LIST_ENDED_FOR_MS: i64 = 30 * 86_400_000;
+
+/// The permanent roles of a user who signs in through OIDC and has a valid token.
+#[derive(Clone, Debug)]
+pub struct GroupMember {
+    pub account: Uuid,
+    /// The time from which the validity of the groups counts.
+    pub confirmed_at: Timestamp,
+    /// Whether that is the time of the upgrade that made groups expire, because the user hasn't signed in since.
+    pub is_absent_since_upgrade: bool,
+    pub own_roles: Vec<Binding>,
+    pub group_roles: Vec<Binding>,
+}
 
 impl Store {
     /// Lists the tokens of one account or of all accounts, newest first.
@@ -42,9 +56,39 @@ impl Store {
                 revoked_at: row.revoked_at.map(Timestamp::from),
                 last_used_at: row.last_used_at.map(Timestamp::from),
                 last_used_origin: row.last_used_origin,
+                group_roles_end_at: None,
             })
         });
         tokens.collect()
+    }
+
+    /// Lists one or all of the OIDC users who have a valid token. Leaves out roles that can't be read, which grant nothing.
+    pub async fn group_members_with_tokens(&self, account: Option<Uuid>, now: Timestamp) -> Result<Vec<GroupMember>> {
+        let rows = sqlx::query!(
+            r#"select i.account, i.seen_at, i.upgraded_at, g.id as "id!", g.group_name, g.role as "role!", g.cluster, g.namespace, g.ensemble,
+                      g.path
+               from identity i join account_grant g on g.account = i.account and g.expires_at is null
+               where ($1::uuid is null or i.account = $1)
+                 and exists (select from access_token t where t.account = i.account and t.revoked_at is null and t.expires_at > $2)"#,
+            account,
+            now.to_datetime(),
+        );
+        let mut members = BTreeMap::new();
+        for row in run_query("read the roles of token owners", rows.fetch_all(&self.pool)).await? {
+            let upgraded_at = row.upgraded_at.filter(|upgraded_at| *upgraded_at > row.seen_at);
+            let member = members.entry(row.account).or_insert_with(|| GroupMember {
+                account: row.account,
+                confirmed_at: upgraded_at.unwrap_or(row.seen_at).into(),
+                is_absent_since_upgrade: upgraded_at.is_some(),
+                own_roles: Vec::new(),
+                group_roles: Vec::new(),
+            });
+            let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            let Ok(binding) = self.unreadable.check(role_table(row.group_name.as_deref(), false), row.id, binding) else { continue };
+            let roles = if row.group_name.is_some() { &mut member.group_roles } else { &mut member.own_roles };
+            roles.push(binding);
+        }
+        Ok(members.into_values().collect())
     }
 
     /// Returns a token's account and name.
