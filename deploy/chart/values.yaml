@@ -29,6 +29,9 @@ cluster:
 # Menagerie's Kubernetes permissions; see docs/permissions.md. Each user is also limited by their own roles.
 access:
   change: true # create, scale, restart, upgrade … ensembles; if false, Menagerie only shows them
+  # Two roles of `change` can be left out, or limited to a list of namespaces. An empty list means all that Menagerie watches.
+  secrets: {enabled: true, namespaces: []} # get, create and delete Secrets; needed to create, scale, secure and delete ensembles
+  platformActions: {enabled: true, namespaces: []} # create MiddlewareActions, for OpenSaola's own restart
   portForward: false # connect to members through the API server, if network policies block access to their pods
   files: false # run commands in pods, for exact backups and their restores
   operators: false # manage OpenSaola's MiddlewareOperators

@@ -6,15 +6,21 @@ metadata:
   {{- with .Values.serviceAccount.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
-{{- /* Creates and binds the roles of each enabled file in roles/, cluster-wide or in one namespace. */}}
+{{- /* Creates and binds the roles of each enabled file in roles/, cluster-wide (the empty namespace) or in namespaces. */}}
 {{- $access := .Values.access }}
 {{- $wished := dict "read" true "act" $access.change "reach" $access.portForward "files" $access.files "operators" $access.operators "packages" $access.packages }}
+{{- $separate := dict "menagerie-secrets" $access.secrets "menagerie-platform-actions" $access.platformActions }}
 {{- range $file, $is := $wished }}
 {{- if $is }}
-{{- $namespace := ternary $access.packagesNamespace $.Values.cluster.namespace (eq $file "packages") }}
-{{- if eq $file "operators" }}{{ $namespace = "" }}{{ end }}
+{{- $everywhere := ternary $access.packagesNamespace $.Values.cluster.namespace (eq $file "packages") }}
+{{- if eq $file "operators" }}{{ $everywhere = "" }}{{ end }}
 {{- range $document := splitList "\n---\n" ($.Files.Get (printf "roles/%s.yaml" $file)) }}
 {{- $role := fromYaml $document }}
+{{- /* `helm upgrade --reuse-values` leaves out values that the earlier chart lacked. */}}
+{{- $choice := get $separate $role.metadata.name | default dict }}
+{{- $namespaces := $choice.namespaces | default (list $everywhere) | uniq }}
+{{- if not (dig "enabled" true $choice) }}{{ $namespaces = list }}{{ end }}
+{{- range $namespace := $namespaces }}
 {{- $name := printf "%s%s" (include "menagerie.name" $) (trimPrefix "menagerie" $role.metadata.name) }}
 {{- if not $namespace }}{{ $name = printf "%s-%s" $.Release.Namespace $name }}{{ end }}
 ---
@@ -44,6 +50,7 @@ subjects:
   - kind: ServiceAccount
     name: {{ include "menagerie.name" $ }}
     namespace: {{ $.Release.Namespace }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -5,7 +5,10 @@ use std::sync::Arc;
 use axum::{Extension, Json, extract::State, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::cluster_connection as model;
-use menagerie_service::{Services, cluster_connection::access_manifest};
+use menagerie_service::{
+    Services,
+    cluster_connection::{ManifestForm, access_manifest},
+};
 use menagerie_wire::{ClusterConnection, Page, SaveClusterConnection};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -74,6 +77,12 @@ pub(super) async fn remove(
 pub struct ManifestParams {
     /// Leave out the roles that change ensembles.
     read_only: bool,
+    /// Where to bind the role for Secrets: `*`, which is the default, namespaces separated by commas, or empty for nowhere.
+    secrets_in: Option<String>,
+    /// The same for the role that creates OpenSaola's MiddlewareActions.
+    platform_actions_in: Option<String>,
+    /// The same for the role that runs commands in pods, for exact backups. By default it is bound nowhere.
+    files_in: Option<String>,
 }
 
 /// Returns the YAML to apply in a cluster before adding it: a service account, its roles and a token.
@@ -83,5 +92,6 @@ pub(super) async fn get_manifest(
     Extension(cx): Extension<RequestContext>,
     ApiQuery(params): ApiQuery<ManifestParams>,
 ) -> Result<String, ApiError> {
-    Ok(access_manifest(&cx, params.read_only)?)
+    let ManifestParams { read_only: is_read_only, secrets_in, platform_actions_in, files_in } = params;
+    Ok(access_manifest(&cx, &ManifestForm { is_read_only, secrets_in, platform_actions_in, files_in })?)
 }

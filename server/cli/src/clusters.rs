@@ -30,6 +30,15 @@ pub enum Clusters {
         /// Leave out the roles that change ensembles.
         #[arg(long)]
         read_only: bool,
+        /// Where to bind the role for Secrets: `*`, which is the default, namespaces separated by commas, or `''` for nowhere.
+        #[arg(long, value_name = "NAMESPACES", conflicts_with = "read_only")]
+        secrets_in: Option<String>,
+        /// The same for the role that creates OpenSaola's MiddlewareActions.
+        #[arg(long, value_name = "NAMESPACES", conflicts_with = "read_only")]
+        platform_actions_in: Option<String>,
+        /// The same for the role that runs commands in pods, for exact backups. By default it is bound nowhere.
+        #[arg(long, value_name = "NAMESPACES", conflicts_with = "read_only")]
+        files_in: Option<String>,
     },
     /// Check access to a cluster, then add it or replace its settings.
     Set {
@@ -57,8 +66,12 @@ pub enum Clusters {
 pub(super) async fn run(client: &ApiClient, output: Output, command: &Clusters) -> Result<(), Failure> {
     match command {
         Clusters::List => show_list(output, fetch_all(client, &["cluster-connections"], &[]).await?, clusters_table),
-        Clusters::Manifest { read_only } => {
-            let mut lines = client.get_lines(&["cluster-access.yaml"], &[("readOnly", read_only.to_string().as_str())]).await?;
+        Clusters::Manifest { read_only, secrets_in, platform_actions_in, files_in } => {
+            let read_only = read_only.to_string();
+            let places = [("secretsIn", secrets_in), ("platformActionsIn", platform_actions_in), ("filesIn", files_in)];
+            let mut query = vec![("readOnly", read_only.as_str())];
+            query.extend(places.into_iter().filter_map(|(name, place)| Some((name, place.as_deref()?))));
+            let mut lines = client.get_lines(&["cluster-access.yaml"], &query).await?;
             while let Some(line) = lines.next().await? {
                 print(&line)?;
             }

@@ -3,12 +3,14 @@
 //! The client is configured from these values directly. No kubeconfig is involved, so no input can name a program or a local file.
 
 mod input;
+mod manifest;
 
 use std::{error::Error, time::Duration};
 
 pub use input::{normalize_authority, normalize_server, normalize_token};
 use k8s_openapi::api::authorization::v1::SelfSubjectAccessReview;
 use kube::{Api, Client, Config, api::PostParams};
+pub use manifest::{BoundIn, ManifestRoles, access_manifest};
 use menagerie_model::{
     Permission,
     cluster_connection::{ClusterConnection, ConnectionError},
@@ -20,23 +22,6 @@ use crate::{access::apply_client_defaults, permissions::access_review};
 const CHECK_TIMEOUT: Duration = Duration::from_secs(8);
 /// Without these no ensemble can be shown. Other missing permissions are reported once the cluster is watched.
 const REQUIRED: [Permission; 2] = [Permission::new("watch", "apps", "statefulsets"), Permission::new("watch", "", "pods")];
-
-const READ_OBJECTS: [&str; 6] = [
-    include_str!("../../../deploy/kubernetes/service-account.yaml"),
-    include_str!("../../../deploy/kubernetes/token.yaml"),
-    include_str!("../../../deploy/chart/roles/read.yaml"),
-    include_str!("../../../deploy/kubernetes/bind-read.yaml"),
-    include_str!("../../../deploy/chart/roles/reach.yaml"),
-    include_str!("../../../deploy/kubernetes/bind-reach.yaml"),
-];
-const ACT_OBJECTS: [&str; 2] =
-    [include_str!("../../../deploy/chart/roles/act.yaml"), include_str!("../../../deploy/kubernetes/bind-act.yaml")];
-
-/// Returns the YAML that gives Menagerie a service account, its roles and a token in another cluster.
-pub fn access_manifest(is_read_only: bool) -> String {
-    let act: &[&str] = if is_read_only { &[] } else { &ACT_OBJECTS };
-    [READ_OBJECTS.as_slice(), act].concat().join("---\n")
-}
 
 /// A connection with its token.
 #[derive(Clone, Debug)]

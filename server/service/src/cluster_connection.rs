@@ -23,7 +23,7 @@ use menagerie_store::{AuditIntent, ConnectionConflict, StoredConnection};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
-use crate::{Services, operation::invalid};
+use crate::{Services, operation::invalid, time_param::bad_parameter};
 
 const MAX_LABEL_LEN: u8 = 63;
 /// The most of an authority that goes into a URL. Proxies allow about 4 kB of response headers.
@@ -141,10 +141,28 @@ impl Services {
     }
 }
 
+/// The roles of a manifest, as typed. Each place is `*` or a list of namespaces, and `None` for the default.
+pub struct ManifestForm {
+    pub is_read_only: bool,
+    pub secrets_in: Option<String>,
+    pub platform_actions_in: Option<String>,
+    pub files_in: Option<String>,
+}
+
 /// Returns the YAML to apply in a cluster before it is added.
-pub fn access_manifest(cx: &RequestContext, is_read_only: bool) -> Result<String> {
+pub fn access_manifest(cx: &RequestContext, form: &ManifestForm) -> Result<String> {
     authorize(cx)?;
-    Ok(added::access_manifest(is_read_only))
+    let defaults = added::ManifestRoles::default();
+    Ok(added::access_manifest(&added::ManifestRoles {
+        is_read_only: form.is_read_only,
+        secrets: parse_place("secretsIn", form.secrets_in.as_deref())?.unwrap_or(defaults.secrets),
+        platform_actions: parse_place("platformActionsIn", form.platform_actions_in.as_deref())?.unwrap_or(defaults.platform_actions),
+        files: parse_place("filesIn", form.files_in.as_deref())?.unwrap_or(defaults.files),
+    }))
+}
+
+fn parse_place(parameter: &str, text: Option<&str>) -> Result<Option<added::BoundIn>> {
+    text.map(str::parse).transpose().map_err(|_| bad_parameter(parameter, "Expected `*`, namespaces separated by commas, or nothing."))
 }
 
 /// Returns the input that a rejected form may carry in its URL. It leaves out what may be a secret in the wrong field.

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use kube::config::Kubeconfig;
+use menagerie_kubernetes::added::{ManifestRoles, access_manifest};
 use menagerie_model::EnsembleName;
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
@@ -85,8 +86,12 @@ async fn every_replica_follows_an_added_and_removed_cluster() {
 async fn command_prints_manifest_and_adds_cluster() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
-    let manifest = menagerie_kubernetes::added::access_manifest(true);
+    let manifest = access_manifest(&ManifestRoles { is_read_only: true, ..ManifestRoles::default() });
     assert_eq!(shell.run(&["clusters", "manifest", "--read-only"]).await, (0, manifest));
+    let limited = ["clusters", "manifest", "--secrets-in", "default", "--platform-actions-in", "", "--files-in", "*"];
+    assert_eq!(shell.run(&limited).await, (0, access_manifest(&limited_roles(false))));
+    let (code, message) = shell.run(&["clusters", "manifest", "--secrets-in", "Orders"]).await;
+    assert!(code != 0 && message.contains("secretsIn"), "{message}");
 
     let body = connection(&server_kubeconfig(), "default");
     let address = body["server"].as_str().unwrap();
@@ -153,11 +158,16 @@ async fn undecryptable_token_is_reported_until_it_is_entered_again() {
     server.wait_until("the same watches use the new token", async || held.state().ready).await;
 }
 
+fn limited_roles(is_read_only: bool) -> ManifestRoles {
+    let [secrets, platform_actions, files] = ["default", "", "*"].map(|text| text.parse().unwrap());
+    ManifestRoles { is_read_only, secrets, platform_actions, files }
+}
+
 #[test]
 fn api_server_accepts_the_manifests() {
     for is_read_only in [true, false] {
         let file = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(&file, menagerie_kubernetes::added::access_manifest(is_read_only)).unwrap();
+        std::fs::write(&file, access_manifest(&limited_roles(is_read_only))).unwrap();
         let output = cluster_client("kubectl").args(["apply", "--dry-run=server", "-f"]).arg(file.path()).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         assert_eq!(String::from_utf8_lossy(&output.stdout).contains("menagerie-act"), !is_read_only);
