@@ -25,6 +25,7 @@ mod cluster_writes;
 mod command;
 mod command_znodes;
 mod configuration;
+mod create_checks;
 mod credentials;
 mod credentials_tls;
 mod endpoints;

@@ -128,7 +128,7 @@ pub fn guard(fact: &SecurityFact) -> String {
         SecurityFact::ConfiguredElsewhere { setting } => format!("The ensemble has TLS or SASL settings of its own: {setting}."),
         SecurityFact::NoCertManager => "cert-manager isn't installed in this cluster.".into(),
         SecurityFact::Certificate { secret, problem } => match problem {
-            CertificateProblem::NoSecret => format!("The Secret {secret} doesn't exist."),
+            CertificateProblem::NoSecret => format!("There is no Secret {secret} with a tls.crt."),
             CertificateProblem::Missing(key) => format!("The Secret {secret} has no usable {key}."),
             CertificateProblem::WrongKey => format!("The key in the Secret {secret} doesn't fit its certificate."),
             CertificateProblem::NotValidNow => format!("The certificate in the Secret {secret} has expired, or isn't valid yet."),

@@ -123,7 +123,7 @@ pub fn guard(fact: &SecurityFact) -> String {
         SecurityFact::ConfiguredElsewhere { setting } => format!("集群已有自己的 TLS 或 SASL 配置：{setting}。"),
         SecurityFact::NoCertManager => "此 Kubernetes 集群未安装 cert-manager。".into(),
         SecurityFact::Certificate { secret, problem } => match problem {
-            CertificateProblem::NoSecret => format!("Secret {secret} 不存在。"),
+            CertificateProblem::NoSecret => format!("不存在包含 tls.crt 的 Secret {secret}。"),
             CertificateProblem::Missing(key) => format!("Secret {secret} 中没有可用的 {key}。"),
             CertificateProblem::WrongKey => format!("Secret {secret} 中的私钥与证书不匹配。"),
             CertificateProblem::NotValidNow => format!("Secret {secret} 中的证书已过期或尚未生效。"),

@@ -197,6 +197,7 @@ pub enum SecurityFact {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CertificateProblem {
+    /// It doesn't exist, or has no `tls.crt`.
     NoSecret,
     /// This key of the Secret is missing, or isn't PEM.
     Missing(String),

@@ -89,7 +89,9 @@ impl Cluster {
         }
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
         let secret = with_timeout(format!("Secret {object}"), secrets.get_opt(&object)).await?;
-        Ok(secret.map(|secret| secret.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0)).collect()))
+        // Any other Secret counts as missing, or a plan would tell a user without access to Secrets which ones exist.
+        let data = secret.and_then(|secret| secret.data).filter(|data| data.contains_key("tls.crt"));
+        Ok(data.map(|data| data.into_iter().map(|(key, bytes)| (key, bytes.0)).collect()))
     }
 }
 
