@@ -11,7 +11,7 @@ use crate::{
     package::{PackageBlocker, PackageError, operator::OperatorBlocker},
     plan::GuardFact,
     request::{ApprovalRefusal, RequestState},
-    znode::{PathError, ZnodePath, change::ZnodeBlocker},
+    znode::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
 };
 
 /// A user-facing error. The messages are in the catalogue.
@@ -122,6 +122,8 @@ pub enum AppError {
     /// The znode's ACL denies access.
     ZnodeDenied {
         path: ZnodePath,
+        #[serde(default, skip_serializing_if = "AclPermission::is_read")]
+        permission: AclPermission,
     },
     /// A precondition of the znode change failed.
     ZnodeBlocked {

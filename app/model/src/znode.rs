@@ -18,7 +18,7 @@ pub mod search;
 pub mod usage;
 pub mod usage_page;
 
-pub use acl::{Acl, ParseAclError};
+pub use acl::{Acl, AclPermission, ParseAclError};
 pub use format::DataFormat;
 pub use pasted::extract_path;
 pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, escape_invisible};

@@ -43,6 +43,20 @@ impl Identity {
         self.is_super_user || acl.iter().any(|entry| permission(entry) && matches(entry))
     }
 
+    /// Returns whether the ACL definitely withholds a permission. It doesn't if an entry might match in a way that only servers know: by
+    /// the address, a masked or stronger digest, or a name that they derive from a ticket or a certificate.
+    pub fn is_denied(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
+        let may_match = |entry: &Acl| {
+            let mut own = self.ids.iter().filter(|(scheme, _)| *scheme == entry.scheme);
+            match entry.scheme.as_str() {
+                "digest" => own.any(|(_, id)| id.split(':').next() == entry.id.split(':').next()),
+                "sasl" | "x509" => own.next().is_some(),
+                _ => true,
+            }
+        };
+        !self.is_super_user && !acl.iter().any(|entry| permission(entry) && may_match(entry))
+    }
+
     /// Returns whether this ACL would stop the session from reading the znode or from changing the ACL back.
     pub fn is_locked_out(&self, acl: &[Acl]) -> bool {
         !self.is_granted(acl, |entry| entry.read) || !self.is_granted(acl, |entry| entry.admin)
@@ -58,6 +72,22 @@ mod tests {
     };
 
     use super::*;
+
+    #[test]
+    fn permission_is_denied_only_if_no_entry_can_match() {
+        let app = Identity { is_super_user: false, ids: vec![("digest", "app:hash".into())] };
+        for (acl, expected) in [
+            ("world:anyone:c", [false, false]),
+            ("world:anyone:r", [true, true]),
+            ("ip:10.0.0.0/8:c", [false, false]),
+            ("digest:app:x:c", [true, false]),
+            ("digest:other:x:c", [true, true]),
+            ("sasl:app:c", [true, true]),
+        ] {
+            let acl = [acl.parse().unwrap()];
+            assert_eq!([&Identity::default(), &app].map(|identity| identity.is_denied(&acl, |entry| entry.create)), expected, "{acl:?}");
+        }
+    }
 
     #[test]
     fn session_is_locked_out_without_read_and_admin() {

@@ -238,8 +238,8 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             format!("Its ServiceAccount needs {permission}; see deploy/kubernetes/read.yaml."),
         ),
         AppError::BadPath { path, error: cause } => (format!("{path} is not a valid znode path."), path_error(*cause)),
-        AppError::ZnodeDenied { path } => (
-            format!("The ACL of {path} doesn't allow Menagerie to read it."),
+        AppError::ZnodeDenied { path, permission } => (
+            znode_change::denial(path, *permission),
             "An administrator can add a credential that may, under Access, ZooKeeper credentials.".into(),
         ),
         AppError::Invalid { field, error: invalid } => (format!("{}: {}", (PROBLEMS.field)(*field), field_error(*field, invalid)), String::new()),

@@ -2,7 +2,7 @@ use menagerie_model::{
     audit::{AuditAction, AuditResult},
     direct_change,
     znode::{
-        ZnodePath,
+        AclPermission, ZnodePath,
         change::{InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
     },
 };
@@ -283,9 +283,12 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         }
         ZnodeBlocker::NotCompleted => advice("This change can't be undone.".into(), "It failed, or its outcome is unknown."),
         ZnodeBlocker::Superseded => advice(format!("{path} was changed again since."), "Edit it instead."),
-        ZnodeBlocker::Partial { done, all: total } => (
+        ZnodeBlocker::Partial { done, all: total, denied } => (
             format!("Stopped: {done} of {} changed.", count(total, "znode", "znodes")),
-            "The next one was changed by someone else, or its ACL refused. You can undo this part.".into(),
+            match denied {
+                Some(permission) => format!("{} You can undo this part.", denial(&permission.checked_at(path), permission)),
+                None => "The next one was changed by someone else, or ZooKeeper refused it. You can undo this part.".into(),
+            },
         ),
         ZnodeBlocker::CountersBehind { more } => {
             let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
@@ -296,6 +299,17 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             "Reload it after half a minute to see whether the change was made.",
         ),
     }
+}
+
+pub fn denial(path: &ZnodePath, permission: AclPermission) -> String {
+    let action = match permission {
+        AclPermission::Read => "read it",
+        AclPermission::Write => "write its data",
+        AclPermission::Create => "create children",
+        AclPermission::Delete => "delete children",
+        AclPermission::Admin => "change that ACL",
+    };
+    format!("The ACL of {path} doesn't allow Menagerie to {action}.")
 }
 
 pub fn describe_error(error: &ZnodeInputError) -> String {

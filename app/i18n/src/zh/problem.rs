@@ -218,8 +218,8 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             format!("Menagerie 的 ServiceAccount 缺少 {permission}；deploy/kubernetes/read.yaml 中有此权限。"),
         ),
         AppError::BadPath { path, error: cause } => (format!("{path} 不是 znode 路径。"), path_error(*cause)),
-        AppError::ZnodeDenied { path } => {
-            (format!("{path} 的 ACL 不允许 Menagerie 读取。"), "管理员可以在“访问权限、ZooKeeper 凭据”中添加有权限的凭据。".into())
+        AppError::ZnodeDenied { path, permission } => {
+            (znode_change::denial(path, *permission), "管理员可以在“访问权限、ZooKeeper 凭据”中添加有权限的凭据。".into())
         }
         AppError::Invalid { field, error: invalid } => (format!("{}：{}", (PROBLEMS.field)(*field), field_error(*field, invalid)), String::new()),
         AppError::PlanOutdated => pair("没有写入：计划之后情况已变化。", "这是新的计划。请阅读后重新请求。"),

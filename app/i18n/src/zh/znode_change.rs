@@ -2,7 +2,7 @@ use menagerie_model::{
     audit::{AuditAction, AuditResult},
     direct_change,
     znode::{
-        ZnodePath,
+        AclPermission, ZnodePath,
         change::{InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
     },
 };
@@ -288,9 +288,12 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         }
         ZnodeBlocker::NotCompleted => advice("此修改无法撤销。".into(), "它已失败，或结果未知。"),
         ZnodeBlocker::Superseded => advice(format!("{path} 之后又被修改过。"), "请直接编辑。"),
-        ZnodeBlocker::Partial { done, all: total } => advice(
+        ZnodeBlocker::Partial { done, all: total, denied } => (
             format!("已停止：{} 个 znode 中已修改 {} 个。", thousands(total), thousands(done)),
-            "下一个已被他人修改，或被其 ACL 拒绝。可以撤销已完成的部分。",
+            match denied {
+                Some(permission) => format!("{}可以撤销已完成的部分。", denial(&permission.checked_at(path), permission)),
+                None => "下一个已被他人修改，或被 ZooKeeper 拒绝。可以撤销已完成的部分。".into(),
+            },
         ),
         ZnodeBlocker::CountersBehind { more } => {
             let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
@@ -298,6 +301,17 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         }
         ZnodeBlocker::Unknown => advice(format!("修改 {path} 时连接中断。"), "请在半分钟后重新加载以确认修改是否生效。"),
     }
+}
+
+pub fn denial(path: &ZnodePath, permission: AclPermission) -> String {
+    let action = match permission {
+        AclPermission::Read => "读取",
+        AclPermission::Write => "写入数据",
+        AclPermission::Create => "创建子节点",
+        AclPermission::Delete => "删除子节点",
+        AclPermission::Admin => "修改该 ACL",
+    };
+    format!("{path} 的 ACL 不允许 Menagerie {action}。")
 }
 
 pub fn describe_error(error: &ZnodeInputError) -> String {

@@ -4,6 +4,8 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
+use super::ZnodePath;
+
 /// One entry of an ACL.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Acl {
@@ -16,6 +18,29 @@ pub struct Acl {
     pub create: bool,
     pub delete: bool,
     pub admin: bool,
+}
+
+/// A permission that an ACL grants. Those to create and delete are the parent's.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum AclPermission {
+    #[default]
+    Read,
+    Write,
+    Create,
+    Delete,
+    Admin,
+}
+
+impl AclPermission {
+    pub const fn is_read(&self) -> bool {
+        matches!(self, Self::Read)
+    }
+
+    /// Returns the znode whose ACL must grant this permission for a request to `path`.
+    pub fn checked_at(self, path: &ZnodePath) -> ZnodePath {
+        path.parent().filter(|_| matches!(self, Self::Create | Self::Delete)).unwrap_or_else(|| path.clone())
+    }
 }
 
 /// A malformed ACL entry.

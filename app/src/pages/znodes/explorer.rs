@@ -13,7 +13,7 @@ use menagerie_model::{
     EnsembleName,
     error::AppError,
     znode::{
-        ChildrenPage, ZnodePath, ZnodeQuery,
+        AclPermission, ChildrenPage, ZnodePath, ZnodeQuery,
         explorer::{ChildTable, ExplorerOptions, ExplorerPage, ZnodeDetail, revision},
         page::ZnodePage,
     },
@@ -48,7 +48,9 @@ impl Failure {
         match &page.detail {
             ZnodeDetail::Found(_) | ZnodeDetail::Unchanged => None,
             ZnodeDetail::Missing(ancestor) => Some(Self { error: AppError::NoZnode { path }, ancestor: ancestor.clone() }),
-            ZnodeDetail::Denied => Some(Self { error: AppError::ZnodeDenied { path }, ancestor: page.path.parent() }),
+            ZnodeDetail::Denied => {
+                Some(Self { error: AppError::ZnodeDenied { path, permission: AclPermission::Read }, ancestor: page.path.parent() })
+            }
         }
     }
 }

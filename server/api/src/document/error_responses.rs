@@ -10,7 +10,7 @@ use menagerie_model::{
     plan::GuardFact,
     policy::{PolicyAction, PolicyCheck, PolicyFact},
     request::{ApprovalRefusal, MAX_OPEN_PER_ACCOUNT, RequestState},
-    znode::{PathError, ZnodePath, change::ZnodeBlocker},
+    znode::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_wire::Problem;
 use utoipa::{
@@ -144,7 +144,7 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "The caller's roles or the znode's ACL do not permit this, or the ensemble rejects the credentials.",
             vec![
                 AppError::Forbidden { verb: Verb::ZnodeRead },
-                AppError::ZnodeDenied { path: ZnodePath::root() },
+                AppError::ZnodeDenied { path: ZnodePath::root(), permission: AclPermission::Read },
                 AppError::EnsembleRefuses { name: ensemble() },
                 AppError::EnsembleTls { name: ensemble(), error: TlsError::NoCertificates },
             ],

@@ -137,7 +137,7 @@ impl Services {
         !self.are_acls_skipped(name) && session.identity.is_locked_out(acl)
     }
 
-    fn are_acls_skipped(&self, name: &EnsembleName) -> bool {
+    pub(super) fn are_acls_skipped(&self, name: &EnsembleName) -> bool {
         self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some())
     }
 

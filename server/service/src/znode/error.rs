@@ -4,7 +4,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     znode::{
-        ZnodePath,
+        AclPermission, ZnodePath,
         change::{ZnodeBlocker, ZnodeInputError},
     },
 };
@@ -38,13 +38,13 @@ impl ZnodeAccessError {
                 let error = FieldError::Znode(ZnodeInputError::AboveMaxBuffer { path: path.clone(), bytes: *bytes });
                 return Error::new(AppError::Invalid { field: Field::Data, error }, self.to_string());
             }
-            ZnodeAccessError::Denied(path) => AppError::ZnodeDenied { path: path.clone() },
+            ZnodeAccessError::Denied(path) => AppError::ZnodeDenied { path: path.clone(), permission: AclPermission::Read },
             ZnodeAccessError::Session(cause) if cause.is_auth_failure() => AppError::EnsembleRefuses { name: name.clone() },
             ZnodeAccessError::Session(_) | ZnodeAccessError::Read(ReadError::NoResponse(_)) => {
                 AppError::EnsembleUnreachable { name: name.clone() }
             }
             ZnodeAccessError::Read(ReadError::NoNode) => AppError::NoZnode { path: path.clone() },
-            ZnodeAccessError::Read(ReadError::NoAuth) => AppError::ZnodeDenied { path: path.clone() },
+            ZnodeAccessError::Read(ReadError::NoAuth) => AppError::ZnodeDenied { path: path.clone(), permission: AclPermission::Read },
             ZnodeAccessError::Read(ReadError::Other(_)) => AppError::Internal { request_id: String::new() },
         };
         Error::new(kind, format!("could not read znode {path} of ensemble `{name}`")).with_source(self)

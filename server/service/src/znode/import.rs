@@ -1,16 +1,23 @@
 //! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
 
-use std::sync::Arc;
+use std::{
+    collections::{BTreeSet, HashMap},
+    sync::Arc,
+};
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
 use menagerie_model::{
     EnsembleName, Verb, Zxid,
     audit::AuditAction,
+    error::AppError,
     form_field::{Field, FieldError},
     policy::PolicyDecision,
     request::Submitted,
     znode::{
-        Acl, ZnodePath,
+        Acl, AclPermission, ZnodePath,
         change::{ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, parse_acl},
         import::ImportPage,
     },
@@ -26,7 +33,7 @@ use super::{
     ZnodeAccessError, acl_bytes,
     batch::Record,
     change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
-    counters,
+    counters, join_limited,
 };
 use crate::{Services, operation::validate_reason};
 
@@ -108,14 +115,15 @@ impl Services {
         };
         let reason = if dry_run { "" } else { validate_reason(reason)? };
         let session = self.require_session(cx, name, &first).await?;
-        let existing =
-            read_target_states(&session, &records).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
+        let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
+        let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
         let mut summary = ImportSummary::default();
         let mut writes = Vec::new();
         let mut counters = Vec::new();
         for (record, existing) in records.into_iter().zip(existing) {
             counters.extend(record.counter().filter(|_| !matches!(existing, TargetState::Protected)));
             match existing {
+                TargetState::Unreadable => return Err(map_error(ZnodeAccessError::Denied(record.path))),
                 TargetState::Same => summary.unchanged += 1,
                 TargetState::Missing if record.has_hidden_digests() => return Err(blocked(&record.path, ZnodeBlocker::HiddenAcl)),
                 TargetState::Missing if self.relies_on_password(name, &session, &record.acl) => {
@@ -138,7 +146,14 @@ impl Services {
                 }
             }
         }
-        let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
+        // The import itself leaves the decision to the servers.
+        if dry_run
+            && !self.are_acls_skipped(name)
+            && let Some(path) = find_closed_parent(&session, &writes).await.map_err(|error| map_error(error.into()))?
+        {
+            let message = format!("could not plan an import below znode {path}");
+            return Err(Error::new(AppError::ZnodeDenied { path, permission: AclPermission::Create }, message));
+        }
         let missing = counters::missing_after(&session, &counters, &writes).await.map_err(map_error)?;
         if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
             self.check_sizes(name, &session, &writes).await.map_err(map_error)?;
@@ -207,6 +222,7 @@ impl Services {
 
 enum TargetState {
     Missing,
+    Unreadable,
     Same,
     /// Has different data that a client or an operator relies on. Changing it requires typing its name as confirmation.
     Protected,
@@ -222,10 +238,41 @@ async fn read_target_states(session: &Session, records: &[Record]) -> Result<Vec
         ReadOutcome::Data(data, _) if records[index].has_data(data.as_deref()) => Ok(TargetState::Same),
         ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&paths[index]) => Ok(TargetState::Protected),
         ReadOutcome::Data(_, stat) => Ok(TargetState::Different { version: stat.version, czxid: stat.czxid }),
-        ReadOutcome::Denied => Err(ReadError::NoAuth),
+        ReadOutcome::Denied => Ok(TargetState::Unreadable),
         ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(TargetState::Missing),
     };
     session.read_each(&paths, classify).await
+}
+
+/// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session create its children.
+async fn find_closed_parent(session: &Session, writes: &[Write]) -> Result<Option<ZnodePath>, ReadError> {
+    let mut created: HashMap<&ZnodePath, &[Acl]> = HashMap::new();
+    let mut existing = BTreeSet::new();
+    for write in writes {
+        let Write::Create { path, acl, .. } = write else { continue };
+        let parent = AclPermission::Create.checked_at(path);
+        match created.get(&parent) {
+            Some(parent_acl) if refuses_children(session, parent_acl) => return Ok(Some(parent)),
+            Some(_) => {}
+            None => _ = existing.insert(parent),
+        }
+        created.insert(path, acl);
+    }
+    let checks = existing.into_iter().map(|parent| keep_if_closed(session, parent)).collect();
+    Ok(join_limited(checks).await?.into_iter().flatten().next())
+}
+
+async fn keep_if_closed(session: &Session, parent: ZnodePath) -> Result<Option<ZnodePath>, ReadError> {
+    match session.acl(&parent).await {
+        Ok(acl) => Ok(refuses_children(session, &acl).then_some(parent)),
+        // An earlier batch would create it, or its ACL is hidden.
+        Err(ReadError::NoNode | ReadError::NoAuth) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+fn refuses_children(session: &Session, acl: &[Acl]) -> bool {
+    session.identity.is_denied(acl, |entry| entry.create)
 }
 
 /// Parses the ACL entries that replace hidden digests. Empty text gives no entries.

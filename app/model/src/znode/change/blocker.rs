@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::znode::{PathError, ZnodePath};
+use crate::znode::{AclPermission, PathError, ZnodePath};
 
 /// The reason why a znode can't be changed as requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,6 +86,9 @@ pub enum ZnodeBlocker {
     Partial {
         done: u64,
         all: u64,
+        /// The permission that the next write lacked, if an ACL stopped it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        denied: Option<AclPermission>,
     },
     /// The change was made, but the sequence counters of this parent and `more` others weren't carried over.
     CountersBehind {

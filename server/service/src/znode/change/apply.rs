@@ -7,7 +7,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    znode::{ZnodePath, change::ZnodeBlocker},
+    znode::{AclPermission, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -101,7 +101,7 @@ fn resolve_lost_response(name: &EnsembleName, total: usize, was_applied: Option<
             Err(Error::new(kind, format!("could not change znode {path}: nothing was written")).with_source(error))
         }
         done if done == total => Ok(()),
-        done => Err(blocked(&path, ZnodeBlocker::Partial { done: done as u64, all: total as u64 }).with_source(error)),
+        done => Err(blocked(&path, ZnodeBlocker::Partial { done: done as u64, all: total as u64, denied: None }).with_source(error)),
     }
 }
 
@@ -125,14 +125,20 @@ const fn is_lost(cause: &Cause) -> bool {
 async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> Error {
     let path = error.path.clone();
     let is_creation = writes.iter().any(|write| matches!(write, Write::Create { path: created, .. } if *created == path));
+    let permission = writes.iter().skip(error.done).find(|write| *write.path() == path).map(needed_permission);
     let blocker = match &error.cause {
-        _ if error.done > 0 => ZnodeBlocker::Partial { done: error.done as u64, all: writes.len() as u64 },
+        cause if error.done > 0 => {
+            let denied = permission.filter(|_| matches!(cause, Cause::NoAuth));
+            ZnodeBlocker::Partial { done: error.done as u64, all: writes.len() as u64, denied }
+        }
         Cause::NoNode if is_creation => ZnodeBlocker::NoParent,
         Cause::NoNode => {
             return Error::new(AppError::NoZnode { path: path.clone() }, format!("could not change znode {path}")).with_source(error);
         }
         Cause::NoAuth => {
-            return Error::new(AppError::ZnodeDenied { path: path.clone() }, format!("could not change znode {path}")).with_source(error);
+            let permission = permission.unwrap_or_default();
+            let kind = AppError::ZnodeDenied { path: permission.checked_at(&path), permission };
+            return Error::new(kind, format!("could not change znode {path}")).with_source(error);
         }
         Cause::NodeExists => ZnodeBlocker::Exists,
         Cause::BadVersion => {
@@ -157,6 +163,15 @@ async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> 
     blocked(&path, blocker).with_source(error)
 }
 
+const fn needed_permission(write: &Write) -> AclPermission {
+    match write {
+        Write::Create { .. } => AclPermission::Create,
+        Write::Set { .. } => AclPermission::Write,
+        Write::Acl { .. } => AclPermission::Admin,
+        Write::Delete { .. } => AclPermission::Delete,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -174,7 +189,7 @@ mod tests {
         let blocked_by = |blocker| AppError::ZnodeBlocked { path: ZnodePath::parse("/a").unwrap(), blocker };
         assert_eq!(outcome(Some(false), Cause::ConnectionLoss), blocked_by(ZnodeBlocker::Unknown));
         assert_eq!(outcome(None, Cause::SessionExpired), blocked_by(ZnodeBlocker::Unknown));
-        assert_eq!(outcome(Some(false), Cause::SessionExpired), blocked_by(ZnodeBlocker::Partial { done: 4, all: 10 }));
-        assert_eq!(outcome(Some(true), Cause::Timeout), blocked_by(ZnodeBlocker::Partial { done: 8, all: 10 }));
+        assert_eq!(outcome(Some(false), Cause::SessionExpired), blocked_by(ZnodeBlocker::Partial { done: 4, all: 10, denied: None }));
+        assert_eq!(outcome(Some(true), Cause::Timeout), blocked_by(ZnodeBlocker::Partial { done: 8, all: 10, denied: None }));
     }
 }
