@@ -1,6 +1,7 @@
 //! Messages for errors and invalid fields: the problem, its consequence and the next step.
 
 use menagerie_model::{
+    Role,
     error::AppError,
     form_field::{Field, FieldError},
     policy::PolicyCheck,
@@ -24,6 +25,8 @@ pub struct ProblemMessages {
     pub see_operation: &'static str,
     pub open_parent: &'static str,
     pub request: &'static str,
+    /// The advice if a token's role denies what its account may do.
+    pub token_limited: fn(Role) -> String,
     pub field_error: fn(Field, &FieldError) -> String,
     pub field: fn(Field) -> &'static str,
 }

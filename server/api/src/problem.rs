@@ -10,7 +10,7 @@ use axum::{
 };
 use futures::FutureExt;
 use menagerie_core::{
-    context::RequestContext,
+    context::{Access, RequestContext},
     error::{Error, panic_message},
 };
 use menagerie_model::{Language, error::AppError, form_field::InvalidField};
@@ -28,8 +28,12 @@ const STARTUP_RETRY_AFTER_S: u32 = 2;
 
 /// Builds the problem response for an error kind.
 pub fn problem(kind: &AppError) -> Response {
+    respond(kind, &Problem::new(kind))
+}
+
+fn respond(kind: &AppError, problem: &Problem) -> Response {
     let status = StatusCode::from_u16(kind.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    let body = serde_json::to_string(&Problem::new(kind)).unwrap_or_default();
+    let body = serde_json::to_string(problem).unwrap_or_default();
     let mut response = (status, body).into_response();
     response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
     match kind {
@@ -101,30 +105,37 @@ pub(crate) async fn localize(request: Request, next: Next) -> Response {
     HandlerScope::of(&request).apply(next.run(request)).await
 }
 
-/// The language that a request selects, and the ID under which its errors are logged.
+/// The language that a request selects, the ID under which its errors are logged, and its caller.
 pub(crate) struct HandlerScope {
     language: Language,
     request_id: String,
+    access: Option<Access>,
 }
 
 impl HandlerScope {
     pub(crate) fn of(request: &Request) -> Self {
         let selected = request.headers().get(language::HEADER).and_then(|value| value.to_str().ok()).map(Language::from_accept_language);
-        let request_id = request.extensions().get::<RequestContext>().map(|cx| cx.request_id.clone());
-        Self { language: selected.unwrap_or_default(), request_id: request_id.unwrap_or_default() }
+        let (request_id, access) =
+            request.extensions().get::<RequestContext>().map(|cx| (cx.request_id.clone(), cx.access.clone())).unzip();
+        Self { language: selected.unwrap_or_default(), request_id: request_id.unwrap_or_default(), access }
     }
 
     /// Runs a handler's future and [`map_error`] in the language.
     pub(crate) fn apply(self, response: impl Future<Output = Response>) -> impl Future<Output = Response> {
-        language::scope(self.language, response.map(move |response| map_error(response, &self.request_id)))
+        language::scope(self.language, response.map(move |response| map_error(response, &self)))
     }
 }
 
 /// Converts an [`ApiError`] to a problem response and logs it with the request ID.
-fn map_error(mut response: Response, request_id: &str) -> Response {
+fn map_error(mut response: Response, scope: &HandlerScope) -> Response {
     let slot = response.extensions_mut().remove::<Arc<Mutex<Option<Error>>>>();
-    match slot.and_then(|slot| slot.lock().take()) {
-        Some(error) => problem(&log(error, request_id)),
-        None => response,
+    let Some(error) = slot.and_then(|slot| slot.lock().take()) else { return response };
+    let kind = log(error, &scope.request_id);
+    let mut problem = Problem::new(&kind);
+    if let AppError::Forbidden { verb } = kind
+        && let Some(role) = scope.access.as_ref().and_then(|access| access.rights().limiting_role(verb))
+    {
+        problem.detail = (language::messages().problem.token_limited)(role);
     }
+    respond(&kind, &problem)
 }

@@ -33,6 +33,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
     see_operation: "See the running operation",
     open_parent: "Open its parent",
     request: "Request",
+    token_limited: |role| format!("This token is limited to the role {}. Use a token with another role of its account.", role.key()),
     field_error,
     field: |field| match field {
         Field::Driver => "Driver",

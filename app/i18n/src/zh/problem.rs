@@ -33,6 +33,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
     see_operation: "查看正在进行的操作",
     open_parent: "打开父节点",
     request: "请求",
+    token_limited: |role| format!("此令牌仅限于角色 {}。请使用具有该账号其他角色的令牌。", role.key()),
     field_error,
     field: |field| match field {
         Field::Driver => "驱动",

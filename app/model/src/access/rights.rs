@@ -104,6 +104,12 @@ impl Rights {
         Verb::ALL.into_iter().any(|verb| self.scopes(verb).iter().any(|scope| !other.may_within(verb, scope)))
     }
 
+    /// Returns the token's role if that lacks `verb`, although another role of the account has it.
+    pub fn limiting_role(&self, verb: Verb) -> Option<Role> {
+        let role = self.limit.as_ref()?.role;
+        (!role.may(verb) && self.bindings.iter().any(|binding| binding.role.may(verb))).then_some(role)
+    }
+
     /// Returns the bindings, for display.
     pub fn bindings(&self) -> &[Binding] {
         &self.bindings
