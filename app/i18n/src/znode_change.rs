@@ -86,6 +86,7 @@ pub struct ZnodeChangeMessages {
     pub subtree_summary: fn(&SubtreeSummary) -> String,
     /// Takes the number of znodes that aren't listed.
     pub subtree_more: fn(u64) -> String,
+    pub subtree_refused: &'static str,
     /// The label of the checkbox that extends the action to the subtree. Takes its number of znodes.
     pub recursive: fn(ZnodeAction, u64) -> String,
     pub skips_ephemeral: fn(u64) -> String,

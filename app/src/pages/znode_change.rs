@@ -94,7 +94,7 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
     }
 }
 
-/// Warns of an owner, a missing undo and lost sequence counters.
+/// Warns of an owner, a subtree that is left out, a missing undo and lost sequence counters.
 pub(super) fn warnings(page: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let owner_warning = page.owner.map(|owner| {
@@ -107,7 +107,11 @@ pub(super) fn warnings(page: &ZnodeChangePage) -> AnyView {
         let [title, detail] = (text.no_undo)(reason);
         view! { <Note shape=Shape::Warn title detail/> }
     });
-    erased(view! { {owner_warning}{no_undo}{counters_behind(&page.counters_behind, page.counters_behind.len() as u64)} })
+    let subtree_refusal = page.subtree_refusal.as_deref().map(|error| {
+        let detail = (messages().problem.describe)(error).message;
+        view! { <Note shape=Shape::Warn title=text.subtree_refused detail/> }
+    });
+    erased(view! { {owner_warning}{subtree_refusal}{no_undo}{counters_behind(&page.counters_behind, page.counters_behind.len() as u64)} })
 }
 
 pub(super) fn subtree_panel(page: &ZnodeChangePage) -> Option<AnyView> {

@@ -10,7 +10,10 @@ use axum::{
     http::header,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
 use menagerie_model::{
     EnsembleName,
     request::Submitted,
@@ -132,8 +135,12 @@ pub(super) async fn set_acl(
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return plan(&services, &cx, &ensemble.into(), ZnodeAction::Acl, ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) })
-            .await;
+        let form = ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) };
+        let page = services.plan_znode_change(&cx, &ensemble.into(), (ZnodeAction::Acl, form), None).await?;
+        return match page.subtree_refusal {
+            Some(refusal) if body.below.is_some() => Err(Error::new(*refusal, "could not plan the ACL of a subtree").into()),
+            _ => Ok(Json(ZnodeChangeResult::from_plan(page)).into_response()),
+        };
     }
     apply(&services, &cx, &ensemble.into(), znode_convert::parse_acl(&body)?, znode_convert::parse_acl_confirmation(&body)?).await
 }

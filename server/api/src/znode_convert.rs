@@ -105,6 +105,7 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
         number: Some(change.number),
         path: change.path.to_string(),
         below: None,
+        below_refused: None,
         no_undo: change.no_undo.map(|reason| reason.key().to_owned()),
         locks_out: false,
         policy: None,

@@ -8,7 +8,7 @@ use menagerie_model::znode::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::plan::PolicyDecision;
+use crate::{Problem, plan::PolicyDecision};
 
 /// A planned or applied znode change.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -24,6 +24,10 @@ pub struct ZnodeChangeResult {
     pub path: String,
     /// A summary of the subtree; null if there is none, or once the change has been applied.
     pub below: Option<Subtree>,
+    /// In a dry run of an ACL change, why it could not be applied to the subtree. `below` is then null.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub below_refused: Option<Problem>,
     /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if it can.
     pub no_undo: Option<String>,
     /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable to undo it.
@@ -98,6 +102,7 @@ impl ZnodeChangeResult {
             number: None,
             path: page.path.to_string(),
             below: page.subtree.map(Subtree::from),
+            below_refused: page.subtree_refusal.as_deref().map(Problem::new),
             no_undo: page.no_undo.map(NoUndo::key).map(String::from),
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),

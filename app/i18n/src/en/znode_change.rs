@@ -98,6 +98,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         format!("{} with {}{ephemeral}", count(subtree.count, "znode", "znodes"), bytes(subtree.bytes))
     },
     subtree_more: |more| format!("and {} more", thousands(more)),
+    subtree_refused: "The ACL can be set for this znode only, not for its subtree.",
     recursive: |action, total| match action {
         ZnodeAction::Acl => format!("Also apply it to everything below: {}", count(total, "znode", "znodes")),
         _ => format!("Delete all {}", count(total, "znode", "znodes")),

@@ -97,6 +97,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         format!("{} 个 znode，共 {}{ephemeral}", thousands(subtree.count), bytes(subtree.bytes))
     },
     subtree_more: |more| format!("另有 {} 个", thousands(more)),
+    subtree_refused: "只能设置此 znode 的 ACL，无法应用到其子树。",
     recursive: |action, total| match action {
         ZnodeAction::Acl => format!("同时应用到其下全部 {} 个 znode", thousands(total)),
         _ => format!("删除全部 {} 个 znode", thousands(total)),

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     EnsembleName, Timestamp,
     ensemble::client::ClientSession,
+    error::AppError,
     policy::PolicyDecision,
     znode::{
         Acl, ChildrenPage, DataView, Stat, ZnodePath,
@@ -109,6 +110,9 @@ pub struct ZnodeChangePage {
     /// Set if the change also affects descendants.
     #[serde(rename = "below")]
     pub subtree: Option<SubtreeSummary>,
+    /// Why an ACL can only be set for this znode, although it has descendants.
+    #[serde(default)]
+    pub subtree_refusal: Option<Box<AppError>>,
     /// The znode's owner, in which case the user must type its name to confirm.
     #[serde(rename = "kept_by")]
     pub owner: Option<ZnodeOwner>,

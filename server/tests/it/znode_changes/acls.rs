@@ -65,3 +65,53 @@ async fn lockout_is_saved_only_after_a_warning() {
     let body = json!({ "znodes": [{ "path": fixture.path("/b"), "acl": ["digest:app:example-password:cdrwa"] }] });
     assert!(fixture.expect_refusal("import", body).await.contains("takes a hash"));
 }
+
+const CLOSED: &str = "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa";
+
+#[tokio::test(flavor = "multi_thread")]
+async fn form_and_dry_run_say_why_the_subtree_cannot_be_changed() {
+    let fixture = Fixture::new("closed-subtree").await;
+    grant_editor_role(&fixture.server).await;
+    fixture.apply("create", json!({ "path": fixture.path("/closed"), "acl": [CLOSED] })).await;
+    let reason = format!("The ACL of {}", fixture.path("/closed"));
+    assert!(fixture.form("acl", "").await.contains(&reason));
+    let mut body = json!({ "path": fixture.root, "acl": ["world:anyone:cdrwa"] });
+    let plan = fixture.apply("acl?dryRun=true", body.clone()).await;
+    assert_eq!(plan["belowRefused"]["kind"], "znode_denied", "{plan}");
+    body["below"] = 2.into();
+    assert!(fixture.expect_refusal("acl?dryRun=true", body).await.contains(&reason));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn import_and_its_dry_run_name_the_parent_that_refuses_children() {
+    let fixture = Fixture::new("closed-parent").await;
+    fixture.apply("create", json!({ "path": fixture.path("/old"), "acl": ["world:anyone:r"] })).await;
+    let new_parent = json!({ "path": fixture.path("/new"), "acl": [CLOSED] });
+    let child = |parent: &str| json!({ "path": fixture.path(&format!("{parent}/inner")) });
+    for (parent, znodes) in [("/new", json!([new_parent, child("/new")])), ("/old", json!([child("/old")]))] {
+        let reason = format!("The ACL of {} doesn't allow Menagerie to create children", fixture.path(parent));
+        for action in ["import?dryRun=true", "import"] {
+            let error = fixture.expect_refusal(action, json!({ "znodes": znodes })).await;
+            assert!(error.contains(&reason), "{action}: {error}");
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn import_names_the_znode_that_it_cannot_read() {
+    let fixture = Fixture::new("closed-target").await;
+    fixture.apply("create", json!({ "path": fixture.path("/closed"), "acl": [CLOSED] })).await;
+    let znodes = json!([{ "path": fixture.path("/open") }, { "path": fixture.path("/closed") }]);
+    let error = fixture.expect_refusal("import", json!({ "znodes": znodes })).await;
+    assert!(error.contains(&format!("The ACL of {}", fixture.path("/closed"))), "{error}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refusal_says_when_the_token_is_the_limit() {
+    let fixture = Fixture::new("narrow-token").await;
+    let admin = api_client(&fixture.server, "admin", "*").await;
+    let body = json!({ "path": fixture.path("/a"), "reason": "CHG-7" });
+    let (status, problem) = admin.post(&format!("{}/znode/create", fixture.ensemble_url), &body).await;
+    assert_eq!((status, &problem["kind"]), (403, &json!("forbidden")));
+    assert!(problem["detail"].as_str().unwrap().contains("token is limited to the role admin"), "{problem}");
+}

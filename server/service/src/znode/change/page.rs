@@ -1,6 +1,5 @@
 //! The page for changing a znode: its form, filled with the current or submitted values, and a preview of what the change affects.
 
-use futures::future::OptionFuture;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
@@ -62,12 +61,17 @@ impl Services {
         let stat = session.stat(path).await?;
         let affects_subtree =
             stat.num_children > 0 && matches!(action, ZnodeAction::Acl | ZnodeAction::Copy | ZnodeAction::Move | ZnodeAction::Delete);
-        let tree =
-            match OptionFuture::from(affects_subtree.then(|| prepare::read_tree(session, path, MAX_CHANGED_ZNODES))).await.transpose() {
+        let mut tree = None;
+        let mut subtree_refusal = None;
+        if affects_subtree {
+            match prepare::read_tree(session, path, MAX_CHANGED_ZNODES).await {
                 // The znode's own ACL can be changed even if its subtree is too large or unreadable.
-                Err(ZnodeAccessError::Denied(_) | ZnodeAccessError::Blocked(..)) if action == ZnodeAction::Acl => None,
-                tree => tree?,
-            };
+                Err(error @ (ZnodeAccessError::Denied(_) | ZnodeAccessError::Blocked(..))) if action == ZnodeAction::Acl => {
+                    subtree_refusal = Some(Box::new(error.into_error(name, path).kind));
+                }
+                result => tree = Some(result?),
+            }
+        }
         let subtree = tree.as_deref().map(summarize_subtree);
         let znodes = tree.unwrap_or_else(|| vec![WalkEntry { path: path.clone(), stat: stat.clone(), data: None }]);
         let recreates = matches!(action, ZnodeAction::Copy | ZnodeAction::Move);
@@ -115,6 +119,7 @@ impl Services {
             stat,
             form,
             subtree,
+            subtree_refusal,
             owner,
             no_undo,
             counters_behind,
