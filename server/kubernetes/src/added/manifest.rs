@@ -108,7 +108,8 @@ mod tests {
     use super::*;
 
     fn bindings_in(yaml: &str) -> Vec<Value> {
-        let objects = yaml.split(&format!("\n{SEPARATOR}")).map(|text| serde_saphyr::from_str::<Value>(text).unwrap());
+        let separator = format!("\n{SEPARATOR}");
+        let objects = yaml.split(&separator).map(|text| serde_saphyr::from_str::<Value>(text).unwrap());
         objects.filter(|object| object.get("roleRef").is_some()).collect()
     }
 
