@@ -57,7 +57,14 @@ impl EnsembleStatus {
 
     /// Returns a member whose data differs from what the other voters are proven to agree on, so that replacing it is safe.
     pub fn outlier(&self) -> Option<MyId> {
-        self.members.iter().map(|member| member.myid).find(|myid| self.differs(*myid) && self.others_agree(*myid))
+        self.members.iter().map(|member| member.myid).find(|myid| self.is_outlier(*myid))
+    }
+
+    /// Returns whether this member's data differs from what the other voters are proven to agree on.
+    ///
+    /// A hint about an observer names the leader too, which is no outlier while the proof includes it.
+    pub fn is_outlier(&self, myid: MyId) -> bool {
+        self.differs(myid) && !self.agreeing.contains(&myid) && self.others_agree(myid)
     }
 
     /// Returns whether the voters besides this member are proven to agree, and to be a majority.

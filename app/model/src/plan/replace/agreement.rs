@@ -34,8 +34,11 @@ pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard>
         let is_unknown = has_copies_to_compare && !status.others_agree(myid);
         return is_unknown.then_some(Guard::warns(GuardFact::Agreement(AgreementFact::Unknown)));
     }
-    if status.others_agree(myid) {
-        return status.differs(myid).then_some(Guard::warns(GuardFact::SingleVoterDiverged { myid }));
+    if status.is_outlier(myid) {
+        return Some(Guard::warns(GuardFact::SingleVoterDiverged { myid }));
+    }
+    if !status.differs(myid) && status.others_agree(myid) {
+        return None;
     }
     let concerns_other_voter =
         |finding: &&Finding| others().any(|other| other.votes() && finding.differing_members().contains(&other.myid));
