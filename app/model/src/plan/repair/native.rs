@@ -70,7 +70,9 @@ pub(super) fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
 pub(super) fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
     let stopped = cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true }));
-    let all = [guards::managed_by_other(cx), permissions, stopped, guards::data_agrees(cx), guards::no_other_operation(cx)];
+    // Only a comparison ends a difference, and that needs the leader which the repair brings back.
+    let difference = if cx.status.leader.is_some() { guards::data_agrees(cx) } else { None };
+    let all = [guards::managed_by_other(cx), permissions, stopped, difference, guards::no_other_operation(cx)];
     all.into_iter().flatten().chain(data_loss::check_replaced_pods(cx, stuck_members(cx))).collect()
 }
 

@@ -1,7 +1,7 @@
 use crate::{
     MemberState,
     action::setting::{SettingChange, SettingKey},
-    ensemble::storage::StorageLocation,
+    ensemble::{finding::Finding, storage::StorageLocation},
     plan::{
         DiffLine, GuardFact, PlanVerdict,
         example::{Example, ensemble, step_labels},
@@ -55,6 +55,15 @@ fn failed_pods_are_replaced_together() {
     let mut lost = ensemble(3).with_revision("a").failing_on_revision(1, "b").failing_on_revision(2, "b");
     lost.status.leader = None;
     assert_eq!((lost.repair().blocker(), step_labels(&lost.repair())[1].as_str()), (None, "replace 2 pods"));
+}
+
+#[test]
+fn difference_blocks_repair_only_while_a_leader_could_clear_it() {
+    let mut failed = ensemble(3).with_revision("a").failing_on_revision(1, "b").with_finding(Finding::MemberDiverged { myid: 3 });
+    assert_eq!(failed.repair().blocker(), Some(&GuardFact::DataDiffers { myid: 3 }));
+    failed = failed.failing_on_revision(2, "b");
+    failed.status.leader = None;
+    assert_eq!(failed.repair().blocker(), None);
 }
 
 #[test]
