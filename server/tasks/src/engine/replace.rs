@@ -67,7 +67,7 @@ pub(super) async fn save_member_data(run: &mut Run<'_>, myid: MyId, pod: &str) -
     run.save_checks(vec![check(Condition::DataSaved, false, "", services.clock.now())]).await?;
     let after_s = u32::from(services.config.backup.max_minutes) * 60;
     let export = timeout(Duration::from_secs(after_s.into()), services.export_member(&name, pod, &id));
-    let result = unless_interrupted(run, export).await?;
+    let result = run.until_interrupted(export).await?;
     let key = result.map_err(|_| Halt::Failed(FailureReason::TimedOut { condition: Condition::DataSaved, after_s }))?.map_err(|error| {
         Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Agreement(AgreementFact::SaveFailed { myid, reason: error.chain() }) })
     })?;
@@ -80,9 +80,9 @@ async fn compare_members(run: &mut Run<'_>) -> Result<(), Halt> {
     let services = run.services;
     let name = run.name.clone();
     if !run.await_snapshot().await?.status.has_data_difference() {
-        return unless_interrupted(run, services.compare_members_briefly(&name)).await;
+        return run.until_interrupted(services.compare_members_briefly(&name)).await;
     }
-    if let Err(error) = unless_interrupted(run, Box::pin(services.compare_members(&name))).await? {
+    if let Err(error) = run.until_interrupted(Box::pin(services.compare_members(&name))).await? {
         debug!(operation.id = %run.id, "{}", error.chain());
     }
     run.renew_deadline();
@@ -104,20 +104,6 @@ async fn ensure_data_is_kept(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> 
     let resources = MemberResources { can_export: false, ..resources };
     let guard = Safeguard::choose(&status, member, &resources).guard(myid, &resources);
     Guard::first_blocker(guard).map_or(Ok(()), |fact| Err(blocked(fact)))
-}
-
-/// Drops `work` on an abort and on shutdown.
-async fn unless_interrupted<T>(run: &mut Run<'_>, work: impl Future<Output = T>) -> Result<T, Halt> {
-    let interrupted = async {
-        loop {
-            run.tick().await?;
-            run.check_abort().await?;
-        }
-    };
-    tokio::select! {
-        halted = interrupted => halted,
-        result = work => Ok(result),
-    }
 }
 
 /// Returns the number of voters to expect if an operator promotes the members.

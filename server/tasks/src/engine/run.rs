@@ -143,6 +143,20 @@ impl<'a> Run<'a> {
         }
     }
 
+    /// Drops `work` on an abort and on shutdown.
+    pub async fn until_interrupted<T>(&mut self, work: impl Future<Output = T>) -> Result<T, Halt> {
+        let interrupted = async {
+            loop {
+                self.tick().await?;
+                self.check_abort().await?;
+            }
+        };
+        tokio::select! {
+            halted = interrupted => halted,
+            result = work => Ok(result),
+        }
+    }
+
     /// Ends a step that is only waiting for members or volumes, if an abort was requested. That leaves the ensemble as the step's timeout would.
     ///
     /// A wait for an operator's rollout continues, because the operator would continue too, and the next operation must not overlap it.
