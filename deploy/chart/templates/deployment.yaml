@@ -65,12 +65,17 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
-          {{- with .Values.volumeMounts }}
-          volumeMounts: {{- toYaml . | nindent 12 }}
+          {{- /* Uploaded backups wait in /tmp. */}}
+          {{- $mounts := .Values.volumeMounts | default list }}
+          {{- $volumes := .Values.volumes | default list }}
+          {{- $hasTmp := false }}
+          {{- range $mounts }}{{ if eq (clean .mountPath) "/tmp" }}{{ $hasTmp = true }}{{ end }}{{ end }}
+          {{- if not $hasTmp }}
+          {{- $mounts = append $mounts (dict "name" "menagerie-tmp" "mountPath" "/tmp") }}
+          {{- $volumes = append $volumes (dict "name" "menagerie-tmp" "emptyDir" dict) }}
           {{- end }}
-      {{- with .Values.volumes }}
-      volumes: {{- toYaml . | nindent 8 }}
-      {{- end }}
+          volumeMounts: {{- toYaml $mounts | nindent 12 }}
+      volumes: {{- toYaml $volumes | nindent 8 }}
       topologySpreadConstraints:
         {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
         - topologyKey: {{ . }}
