@@ -129,6 +129,11 @@ impl DataDir {
         Ok(())
     }
 
+    /// Returns the snapshots and the logs, each with the zxid in its name, oldest first.
+    pub fn files(&self) -> [&[(Zxid, PathBuf)]; 2] {
+        [&self.snapshots, &self.logs]
+    }
+
     /// Loads the newest usable snapshot, and replays the logs to their end. The tree may take up to `max_bytes`.
     ///
     /// The end of a voter's log can hold transactions that the ensemble never committed.

@@ -24,6 +24,8 @@ pub enum ErrorKind {
     Invalid(&'static str),
     #[error("unknown type of transaction {0}")]
     UnknownTransaction(i32),
+    #[error("the distinct ACLs need more than {0} MiB of memory")]
+    TooManyAcls(usize),
     /// Includes faults in the compression.
     #[error("could not read ({0})")]
     Io(io::Error),

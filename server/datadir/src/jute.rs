@@ -2,7 +2,7 @@
 
 use std::io::{BufRead, ErrorKind::Interrupted};
 
-use menagerie_model::{Zxid, znode::Acl};
+use menagerie_model::Zxid;
 use simd_adler32::Adler32;
 
 use crate::{Error, ErrorKind};
@@ -10,7 +10,7 @@ use crate::{Error, ErrorKind};
 /// The limit on a znode's data, a path or a transaction. By default, ZooKeeper's own is 1 MiB.
 pub const MAX_FIELD_BYTES: usize = 128 << 20;
 /// The length that stands for null.
-const NULL: i32 = -1;
+pub const NULL: i32 = -1;
 pub const FORMAT_VERSION: i32 = 2;
 
 /// A reader that keeps its offset.
@@ -110,10 +110,9 @@ impl<R: BufRead> Decoder<R> {
         if self.consume(length, |piece| bytes.extend_from_slice(piece))? { Ok(Some(bytes)) } else { Err(ErrorKind::Truncated.at(start)) }
     }
 
-    /// Reads a string. Null becomes empty.
+    /// Reads a string, whatever its bytes. Null becomes empty.
     pub fn string(&mut self) -> Result<String, Error> {
-        let start = self.offset;
-        String::from_utf8(self.bytes()?.unwrap_or_default()).map_err(|_| ErrorKind::Invalid("UTF-8").at(start))
+        Ok(String::from_utf8(self.bytes()?.unwrap_or_default()).unwrap_or_else(|error| join_surrogates(error.as_bytes())))
     }
 
     /// Reads a list. Null becomes empty.
@@ -129,14 +128,6 @@ impl<R: BufRead> Decoder<R> {
         Ok(items)
     }
 
-    pub fn acl(&mut self) -> Result<Vec<Acl>, Error> {
-        self.list(|entry| {
-            let permissions = entry.i32()?;
-            let [read, write, create, delete, admin] = [1, 2, 4, 8, 16].map(|bit| permissions & bit != 0);
-            Ok(Acl { scheme: entry.string()?, id: entry.string()?, read, write, create, delete, admin })
-        })
-    }
-
     /// Reads the start of a snapshot or a log.
     pub fn header(&mut self, magic: [u8; 4]) -> Result<(), Error> {
         if self.array()? != magic {
@@ -147,5 +138,70 @@ impl<R: BufRead> Decoder<R> {
         }
         // The database ID, which ZooKeeper doesn't use.
         self.i64().map(drop)
+    }
+}
+
+/// Encodes a length. Every field comes from a reader, which limits it to far less than 4 GiB.
+pub const fn length(length: usize) -> [u8; 4] {
+    (length as u32).to_be_bytes()
+}
+
+/// Decodes CESU-8: ZooKeeper writes each half of a character above U+FFFF as a character of its own. Other faults become U+FFFD, as in Java.
+fn join_surrogates(mut bytes: &[u8]) -> String {
+    let mut joined = Vec::with_capacity(bytes.len());
+    let ten_bits = |high: u8, low: u8| u32::from(high & 0x0f) << 6 | u32::from(low & 0x3f);
+    loop {
+        bytes = match bytes {
+            [] => return String::from_utf8_lossy(&joined).into_owned(),
+            [0xed, a @ 0xa0..=0xaf, b @ 0x80..=0xbf, 0xed, c @ 0xb0..=0xbf, d @ 0x80..=0xbf, rest @ ..] => {
+                let character = char::from_u32(0x10000 + (ten_bits(*a, *b) << 10 | ten_bits(*c, *d)));
+                joined.extend(character.unwrap_or(char::REPLACEMENT_CHARACTER).encode_utf8(&mut [0; 4]).bytes());
+                rest
+            }
+            [byte, rest @ ..] => {
+                joined.push(*byte);
+                rest
+            }
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::{prelude::*, test_runner::RngSeed};
+
+    use super::*;
+
+    fn read_string(bytes: &[u8]) -> String {
+        Decoder::new([&length(bytes.len()), bytes].concat().as_slice()).string().unwrap()
+    }
+
+    /// Encodes each UTF-16 unit by itself, as ZooKeeper does.
+    fn encode_units(text: &str) -> Vec<u8> {
+        let encode = |unit: u16| match char::from_u32(unit.into()) {
+            Some(character) => character.to_string().into_bytes(),
+            None => vec![0xed, 0x80 | (unit >> 6 & 0x3f) as u8, 0x80 | (unit & 0x3f) as u8],
+        };
+        text.encode_utf16().flat_map(encode).collect()
+    }
+
+    #[test]
+    fn character_above_u_ffff_is_read_from_its_halves() {
+        assert_eq!(read_string(b"\xed\xa1\x82\xed\xbe\xb7:x"), "\u{20bb7}:x");
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(70), failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn every_string_is_read_as_it_was_written(text in ".*") {
+            prop_assert_eq!(read_string(&encode_units(&text)), text);
+        }
+
+        #[test]
+        fn invalid_bytes_keep_the_text_around_them(bytes in prop::collection::vec(0x80..=0xff_u8, 0..12)) {
+            let text = read_string(&[b"a", bytes.as_slice(), b"z"].concat());
+            prop_assert!(text.starts_with('a') && text.ends_with('z'));
+        }
     }
 }

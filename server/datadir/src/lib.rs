@@ -1,15 +1,16 @@
-//! Reads the files in which ZooKeeper 3.6 to 3.9 keeps its data.
+//! Reads the files in which ZooKeeper 3.4.14 to 3.9 keeps its data.
 //!
 //! [`SnapshotReader`] and [`LogReader`] stream one file each. [`DataDir`] combines the files of a server into the [`Tree`] that it would
-//! load, and an [`Overlay`] does the same without holding the tree. [`LogFile`] builds a log.
+//! load, and an [`Overlay`] does the same without holding the tree. [`SnapshotWriter`] and [`LogFile`] build such files.
 //!
-//! The crate does blocking I/O, writes no file, and depends on no other crate of Menagerie except the model.
+//! The crate does blocking I/O, creates no file, and depends on no other crate of Menagerie except the model.
 //!
 //! # Invariants
 //!
 //! - A damaged or cut file gives an error with its offset. No length in a file is trusted before its bytes have arrived.
 //! - A [`DataDir`] is replayed without a gap in its zxids, and the result is compared with the leader's digest.
 
+mod acl;
 mod compression;
 mod data_dir;
 mod digest;
@@ -19,10 +20,12 @@ mod log;
 mod log_file;
 mod overlay;
 mod snapshot;
+mod snapshot_writer;
 mod transaction;
 mod tree;
 mod znode;
 
+pub use acl::{RetainedAcl, StoredAcl};
 pub use data_dir::{DataDir, FileName, Loaded, Warning, follows, has_reached, is_snapshot, load_snapshot};
 pub use digest::{DataDigest, TreeDigest};
 pub use error::{Error, ErrorKind, LoadError};
@@ -31,6 +34,7 @@ pub use log::LogReader;
 pub use log_file::LogFile;
 pub use overlay::{Overlay, Retained};
 pub use snapshot::SnapshotReader;
+pub use snapshot_writer::{AclId, SnapshotWriter};
 pub use transaction::{Change, Transaction};
 pub use tree::Tree;
 pub use znode::{Lifetime, SessionId, Stat, Znode, parent_of};

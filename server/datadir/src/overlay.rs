@@ -2,16 +2,13 @@
 //!
 //! No patch depends on another, so a caller may keep only some paths, such as a subtree or as many as fit into memory.
 
-use std::{
-    collections::{BTreeMap, HashSet},
-    sync::Arc,
-};
+use std::collections::{BTreeMap, HashSet};
 
-use menagerie_model::{Zxid, znode::Acl};
+use menagerie_model::Zxid;
 
-use crate::{Change, Stat, Transaction, Znode, parent_of};
+use crate::{Change, RetainedAcl, Stat, StoredAcl, Transaction, Znode, parent_of};
 
-/// An estimate of what a patch or an ACL entry costs beside its text and data.
+/// An estimate of what a patch or a distinct ACL costs beside its text and data.
 const OVERHEAD_BYTES: usize = 256;
 
 /// The part of a znode's data that a caller keeps.
@@ -36,28 +33,28 @@ impl Retained for Option<Vec<u8>> {
 /// The effect of a series of transactions on a snapshot.
 ///
 /// A session's end removes only the ephemeral znodes that its transaction lists, which is none without `closeSessionTxn.enabled`.
-pub struct Overlay<D> {
-    patches: BTreeMap<String, Patch<D>>,
-    acls: HashSet<Arc<[Acl]>>,
+pub struct Overlay<D, A = StoredAcl> {
+    patches: BTreeMap<String, Patch<D, A>>,
+    acls: HashSet<A>,
     is_past_snapshot: bool,
     bytes: usize,
 }
 
-enum Patch<D> {
+enum Patch<D, A> {
     /// Replaces what the snapshot has. If `is_new`, the snapshot can't have the path.
     Created {
-        znode: Znode<D>,
+        znode: Znode<D, A>,
         is_new: bool,
     },
-    Changed(Changes<D>),
+    Changed(Changes<D, A>),
     Deleted,
 }
 
 /// The last write to each part of a znode.
-struct Changes<D> {
+struct Changes<D, A> {
     data: Option<DataWrite<D>>,
     /// With the new `aversion`.
-    acl: Option<(Arc<[Acl]>, i32)>,
+    acl: Option<(A, i32)>,
     /// The parent's `created_children` after a creation, and its zxid.
     child_created: Option<(i32, Zxid)>,
     child_deleted: Option<Zxid>,
@@ -70,13 +67,13 @@ struct DataWrite<D> {
     version: i32,
 }
 
-impl<D> Default for Overlay<D> {
+impl<D, A> Default for Overlay<D, A> {
     fn default() -> Self {
         Self { patches: BTreeMap::new(), acls: HashSet::new(), is_past_snapshot: false, bytes: 0 }
     }
 }
 
-impl<D: Retained> Overlay<D> {
+impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
     /// Returns an estimate of the memory in use.
     pub const fn bytes(&self) -> usize {
         self.bytes
@@ -104,7 +101,7 @@ impl<D: Retained> Overlay<D> {
                     }
                 }
                 Change::Delete { path } => self.delete(path, zxid, &keeps),
-                Change::CloseSession { ephemerals } => ephemerals.into_iter().for_each(|path| self.delete(path, zxid, &keeps)),
+                Change::CloseSession { ephemerals } => ephemerals.into_iter().flatten().for_each(|path| self.delete(path, zxid, &keeps)),
                 Change::SetData { path, data, version } if keeps(&path) => {
                     let data = Some(DataWrite { data: D::new(&path, data), zxid, time_ms, version });
                     self.change(&path, Changes { data, ..Changes::NONE });
@@ -121,13 +118,18 @@ impl<D: Retained> Overlay<D> {
     /// Forgets the paths that `keeps` doesn't select.
     pub fn retain(&mut self, keeps: impl Fn(&str) -> bool) {
         self.patches.retain(|path, _| keeps(path));
-        self.acls.retain(|acl| Arc::strong_count(acl) > 1);
+        self.acls = self.patches.values().filter_map(Patch::acl).cloned().collect();
         let patches = self.patches.iter().map(|(path, patch)| patch.bytes(path));
-        self.bytes = patches.chain(self.acls.iter().map(|acl| acl_bytes(acl))).sum();
+        self.bytes = patches.chain(self.acls.iter().map(acl_bytes)).sum();
+    }
+
+    /// Returns each changed path with its share of the memory. An ACL counts for every path that has it.
+    pub fn sizes(&self) -> impl Iterator<Item = (&str, usize)> {
+        self.patches.iter().map(|(path, patch)| (path.as_str(), patch.bytes(path) + patch.acl().map_or(0, acl_bytes)))
     }
 
     /// Returns what has become of one of the snapshot's znodes, or `None` if it was deleted.
-    pub fn merge(&mut self, path: &str, znode: Znode) -> Option<Znode<D>> {
+    pub fn merge(&mut self, path: &str, znode: Znode<Option<Vec<u8>>, A>) -> Option<Znode<D, A>> {
         let convert = |Znode { data, acl, stat }| Znode { data: D::new(path, data), acl, stat };
         match self.take(path) {
             None => Some(convert(znode)),
@@ -142,7 +144,7 @@ impl<D: Retained> Overlay<D> {
     }
 
     /// Returns the znodes that the snapshot lacked, with parents first. Call it after all its znodes were merged.
-    pub fn into_created(self) -> impl Iterator<Item = (String, Znode<D>)> {
+    pub fn into_created(self) -> impl Iterator<Item = (String, Znode<D, A>)> {
         self.patches
             .into_iter()
             .filter_map(|(path, patch)| if let Patch::Created { znode, .. } = patch { Some((path, znode)) } else { None })
@@ -157,7 +159,7 @@ impl<D: Retained> Overlay<D> {
         }
     }
 
-    fn change(&mut self, path: &str, changes: Changes<D>) {
+    fn change(&mut self, path: &str, changes: Changes<D, A>) {
         let Some(patch) = self.patches.get_mut(path) else { return self.put(path.to_owned(), Patch::Changed(changes)) };
         self.bytes -= patch.bytes(path);
         match patch {
@@ -168,27 +170,27 @@ impl<D: Retained> Overlay<D> {
         self.bytes += patch.bytes(path);
     }
 
-    fn put(&mut self, path: String, patch: Patch<D>) {
+    fn put(&mut self, path: String, patch: Patch<D, A>) {
         self.bytes += patch.bytes(&path);
         self.patches.insert(path, patch);
     }
 
-    fn take(&mut self, path: &str) -> Option<Patch<D>> {
+    fn take(&mut self, path: &str) -> Option<Patch<D, A>> {
         self.patches.remove(path).inspect(|patch| self.bytes -= patch.bytes(path))
     }
 
-    fn intern(&mut self, acl: Vec<Acl>) -> Arc<[Acl]> {
-        if let Some(known) = self.acls.get(acl.as_slice()) {
+    fn intern(&mut self, acl: StoredAcl) -> A {
+        let acl = A::new(acl);
+        if let Some(known) = self.acls.get(&acl) {
             return known.clone();
         }
         self.bytes += acl_bytes(&acl);
-        let acl: Arc<[Acl]> = acl.into();
         self.acls.insert(acl.clone());
         acl
     }
 }
 
-impl<D: Retained> Patch<D> {
+impl<D: Retained, A> Patch<D, A> {
     fn bytes(&self, path: &str) -> usize {
         let data = match self {
             Self::Created { znode, .. } => Some(&znode.data),
@@ -197,9 +199,17 @@ impl<D: Retained> Patch<D> {
         };
         OVERHEAD_BYTES + path.len() + data.map_or(0, D::heap_bytes)
     }
+
+    fn acl(&self) -> Option<&A> {
+        match self {
+            Self::Created { znode, .. } => znode.acl.as_ref(),
+            Self::Changed(changes) => changes.acl.as_ref().map(|(acl, _)| acl),
+            Self::Deleted => None,
+        }
+    }
 }
 
-impl<D> Changes<D> {
+impl<D, A> Changes<D, A> {
     const NONE: Self = Self { data: None, acl: None, child_created: None, child_deleted: None };
 
     fn extend(&mut self, later: Self) {
@@ -210,7 +220,7 @@ impl<D> Changes<D> {
     }
 
     /// Follows the rules of [`Tree::apply`](crate::Tree::apply).
-    fn apply_to(self, znode: &mut Znode<D>) {
+    fn apply_to(self, znode: &mut Znode<D, A>) {
         let stat = &mut znode.stat;
         if let Some(DataWrite { data, zxid, time_ms, version }) = self.data {
             znode.data = data;
@@ -228,6 +238,6 @@ impl<D> Changes<D> {
     }
 }
 
-fn acl_bytes(acl: &[Acl]) -> usize {
-    acl.iter().map(|entry| OVERHEAD_BYTES + entry.id.len()).sum()
+fn acl_bytes(acl: &impl RetainedAcl) -> usize {
+    OVERHEAD_BYTES + acl.heap_bytes()
 }

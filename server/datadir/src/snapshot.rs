@@ -1,30 +1,33 @@
 //! Streams a snapshot: a header, the sessions, the ACLs, the znodes with parents first, and up to three checksummed endings.
 
-use std::{
-    collections::HashMap,
-    io::{BufRead, Read},
-    sync::Arc,
+use std::io::{BufRead, Read};
+
+use menagerie_model::Zxid;
+
+use crate::{
+    Error, ErrorKind, Lifetime, RetainedAcl, SessionId, Stat, StoredAcl, Znode, compression, jute::Decoder, transaction::DIGEST_VERSION,
 };
-
-use menagerie_model::{Zxid, znode::Acl};
-
-use crate::{Error, ErrorKind, Lifetime, SessionId, Stat, Znode, compression, jute::Decoder, transaction::DIGEST_VERSION};
 
 pub const MAGIC: [u8; 4] = *b"ZKSN";
 /// The ID of `world:anyone:cdrwa`, which isn't listed.
-const OPEN_ACL_ID: i64 = -1;
+pub const OPEN_ACL_ID: i64 = -1;
 /// The root's path is written as empty, so this one is free to end the znodes and each checksum.
-const END_MARK: &str = "/";
+pub const END_MARK: &str = "/";
+const DEFAULT_MAX_ACL_BYTES: usize = 256 << 20;
+
+/// A path with its znode.
+type Entry<A> = (String, Znode<Option<Vec<u8>>, A>);
 
 /// An iterator over the paths and znodes of a snapshot. It holds the sessions, the distinct ACLs and one znode.
 ///
 /// The checksum comes last, so no item is verified until the iterator has ended. It also ends after an error.
 ///
 /// A snapshot is written while clients write, so it isn't the state of one moment: see [`Self::newest_zxid`].
-pub struct SnapshotReader<'a> {
+pub struct SnapshotReader<'a, A = StoredAcl> {
     decoder: Decoder<Box<dyn BufRead + 'a>>,
     sessions: Vec<(SessionId, i32)>,
-    acls: HashMap<i64, Arc<[Acl]>>,
+    /// Sorted by ID.
+    acls: Vec<(i64, A)>,
     newest_zxid: Zxid,
     digest: Option<(Zxid, u64)>,
     has_ended: bool,
@@ -33,11 +36,30 @@ pub struct SnapshotReader<'a> {
 impl<'a> SnapshotReader<'a> {
     /// Reads up to the first znode. The source may be plain, gzip or snappy, and needn't be buffered.
     pub fn new(source: impl Read + 'a) -> Result<Self, Error> {
+        Self::with_acls(source, DEFAULT_MAX_ACL_BYTES, |_| {})
+    }
+}
+
+impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
+    /// Works like [`SnapshotReader::new`], but shows each listed ACL to `inspect`, and keeps only an `A` of it, in up to `max_bytes`.
+    pub fn with_acls(source: impl Read + 'a, max_bytes: usize, mut inspect: impl FnMut(&StoredAcl)) -> Result<Self, Error> {
         let mut decoder = Decoder::with_checksum(compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?);
         decoder.header(MAGIC)?;
         let sessions = decoder.list(|session| Ok((SessionId(session.u64()?), session.i32()?)))?;
-        let mut acls: HashMap<i64, Arc<[Acl]>> = decoder.list(|acl| Ok((acl.i64()?, acl.acl()?.into())))?.into_iter().collect();
-        acls.insert(OPEN_ACL_ID, [open_acl()].into());
+        let mut acls = vec![(OPEN_ACL_ID, A::new(StoredAcl::open()))];
+        let mut bytes = 0;
+        for _ in 0..decoder.length()?.unwrap_or(0) {
+            let id = decoder.i64()?;
+            let acl = StoredAcl::decode(&mut decoder)?;
+            inspect(&acl);
+            let acl = A::new(acl);
+            bytes += size_of::<(i64, A)>() + acl.heap_bytes();
+            if bytes > max_bytes {
+                return Err(ErrorKind::TooManyAcls(max_bytes >> 20).at(decoder.offset));
+            }
+            acls.push((id, acl));
+        }
+        acls.sort_unstable_by_key(|(id, _)| *id);
         Ok(Self { decoder, sessions, acls, newest_zxid: Zxid(0), digest: None, has_ended: false })
     }
 
@@ -56,7 +78,7 @@ impl<'a> SnapshotReader<'a> {
         self.digest
     }
 
-    fn read_znode(&mut self) -> Result<Option<(String, Znode)>, Error> {
+    fn read_znode(&mut self) -> Result<Option<Entry<A>>, Error> {
         let decoder = &mut self.decoder;
         let start = decoder.offset;
         let path = match decoder.string()? {
@@ -66,7 +88,8 @@ impl<'a> SnapshotReader<'a> {
             _ => return Err(ErrorKind::Invalid("path").at(start)),
         };
         let data = decoder.bytes()?;
-        let acl = self.acls.get(&decoder.i64()?).cloned();
+        let acl_id = decoder.i64()?;
+        let acl = self.acls.binary_search_by_key(&acl_id, |(id, _)| *id).ok().map(|index| self.acls[index].1.clone());
         let stat = Stat {
             czxid: decoder.zxid()?,
             mzxid: decoder.zxid()?,
@@ -128,8 +151,8 @@ impl<'a> SnapshotReader<'a> {
     }
 }
 
-impl Iterator for SnapshotReader<'_> {
-    type Item = Result<(String, Znode), Error>;
+impl<A: RetainedAcl> Iterator for SnapshotReader<'_, A> {
+    type Item = Result<Entry<A>, Error>;
 
     fn next(&mut self) -> Option<Self::Item> {
         if self.has_ended {
@@ -139,8 +162,4 @@ impl Iterator for SnapshotReader<'_> {
         self.has_ended = !matches!(item, Some(Ok(_)));
         item
     }
-}
-
-fn open_acl() -> Acl {
-    Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true }
 }

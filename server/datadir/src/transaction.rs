@@ -1,8 +1,8 @@
 //! Decodes one record of a transaction log.
 
-use menagerie_model::{Zxid, znode::Acl};
+use menagerie_model::Zxid;
 
-use crate::{Error, ErrorKind, Lifetime, SessionId, jute::Decoder};
+use crate::{Error, ErrorKind, Lifetime, SessionId, StoredAcl, jute::Decoder};
 
 /// Operation codes of `ZooDefs.OpCode`.
 const CREATE: i32 = 1;
@@ -43,7 +43,7 @@ pub enum Change {
     Create {
         path: String,
         data: Option<Vec<u8>>,
-        acl: Vec<Acl>,
+        acl: StoredAcl,
         lifetime: Lifetime,
         /// The parent's [`Stat::created_children`](crate::Stat::created_children) afterwards.
         parent_created_children: i32,
@@ -59,7 +59,7 @@ pub enum Change {
     },
     SetAcl {
         path: String,
-        acl: Vec<Acl>,
+        acl: StoredAcl,
         aversion: i32,
     },
     Check {
@@ -70,8 +70,8 @@ pub enum Change {
         timeout_ms: i32,
     },
     CloseSession {
-        /// The session's znodes. Empty before 3.6, and without `closeSessionTxn.enabled`.
-        ephemerals: Vec<String>,
+        /// The session's znodes. `None` before 3.6, and without `closeSessionTxn.enabled`.
+        ephemerals: Option<Vec<String>>,
     },
     /// The request failed with this code of `KeeperException`, and changed nothing.
     Refused {
@@ -110,6 +110,12 @@ fn decode_multi(fields: &mut Fields<'_>, session: SessionId) -> Result<Vec<Chang
         let code = fields.i32()?;
         decode_change(&mut Decoder::new(&fields.bytes()?.unwrap_or_default()), code, session)
     })?;
+    // Even the leader applies the operations of a `multi` from their encoded form.
+    for change in &mut changes {
+        if let Change::Create { acl, .. } = change {
+            *acl = acl.as_reread();
+        }
+    }
     // The operations before a failed one are logged as if they had succeeded.
     if let Some(first_failure) = changes.iter().position(|change| matches!(change, Change::Refused { .. })) {
         changes = vec![changes.swap_remove(first_failure)];
@@ -123,7 +129,7 @@ fn decode_close_session(fields: &mut Fields<'_>, record: &[u8]) -> Result<Change
     let rest = &record[fields.offset as usize..];
     let is_only_digest = rest.len() == 12 && rest.starts_with(&DIGEST_VERSION.to_be_bytes());
     let has_list = !rest.is_empty() && !is_only_digest;
-    Ok(Change::CloseSession { ephemerals: if has_list { fields.list(decode_path)? } else { Vec::new() } })
+    Ok(Change::CloseSession { ephemerals: if has_list { Some(fields.list(decode_path)?) } else { None } })
 }
 
 fn decode_change(fields: &mut Fields<'_>, code: i32, session: SessionId) -> Result<Change, Error> {
@@ -131,7 +137,7 @@ fn decode_change(fields: &mut Fields<'_>, code: i32, session: SessionId) -> Resu
         CREATE | CREATE_WITH_STAT | CREATE_CONTAINER | CREATE_TTL => {
             let path = decode_path(fields)?;
             let data = fields.bytes()?;
-            let acl = fields.acl()?;
+            let acl = StoredAcl::decode(fields)?;
             let is_ephemeral = matches!(code, CREATE | CREATE_WITH_STAT) && fields.bool()?;
             let parent_created_children = fields.i32()?;
             let lifetime = match code {
@@ -144,7 +150,7 @@ fn decode_change(fields: &mut Fields<'_>, code: i32, session: SessionId) -> Resu
         }
         DELETE | DELETE_CONTAINER => Change::Delete { path: decode_path(fields)? },
         SET_DATA | RECONFIG => Change::SetData { path: decode_path(fields)?, data: fields.bytes()?, version: fields.i32()? },
-        SET_ACL => Change::SetAcl { path: decode_path(fields)?, acl: fields.acl()?, aversion: fields.i32()? },
+        SET_ACL => Change::SetAcl { path: decode_path(fields)?, acl: StoredAcl::decode(fields)?, aversion: fields.i32()? },
         CHECK => Change::Check { path: decode_path(fields)?, version: fields.i32()? },
         CREATE_SESSION => Change::CreateSession { timeout_ms: fields.i32()? },
         ERROR => Change::Refused { code: fields.i32()? },

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use menagerie_model::{Zxid, znode::Acl};
+use menagerie_model::Zxid;
 
 use crate::{Change, DataDigest, Lifetime, SessionId, Stat, Transaction, TreeDigest, Znode, parent_of};
 
@@ -69,7 +69,7 @@ impl Tree {
             match change {
                 Change::Create { path, data, acl, lifetime, parent_created_children } => {
                     let stat = Stat::created(zxid, time_ms, lifetime);
-                    self.create(path, Znode { data, acl: Some(acl.into()), stat }, parent_created_children);
+                    self.create(path, Znode { data, acl: Some(acl), stat }, parent_created_children);
                 }
                 Change::Delete { path } => self.delete(&path, zxid),
                 Change::SetData { path, data, version } => self.update(&path, |znode| {
@@ -77,13 +77,13 @@ impl Tree {
                     znode.stat = Stat { mzxid: zxid, mtime_ms: time_ms, version, ..znode.stat };
                 }),
                 Change::SetAcl { path, acl, aversion } => self.update(&path, |znode| {
-                    znode.acl = Some(acl.into());
+                    znode.acl = Some(acl);
                     znode.stat.aversion = aversion;
                 }),
                 Change::CreateSession { timeout_ms } => drop(self.sessions.insert(session, timeout_ms)),
                 Change::CloseSession { ephemerals } => {
                     self.sessions.remove(&session);
-                    for path in ephemerals.into_iter().chain(self.ephemerals.remove(&session).unwrap_or_default()) {
+                    for path in ephemerals.into_iter().flatten().chain(self.ephemerals.remove(&session).unwrap_or_default()) {
                         self.delete(&path, zxid);
                     }
                 }
@@ -128,6 +128,6 @@ impl Tree {
 }
 
 fn size(path: &str, znode: &Znode) -> u64 {
-    let acl_bytes: usize = znode.acl.iter().flat_map(|acl| acl.iter()).map(|entry| size_of::<Acl>() + entry.id.len()).sum();
+    let acl_bytes = znode.acl.as_ref().map_or(0, |acl| acl.as_bytes().len());
     (OVERHEAD_BYTES + path.len() + znode.data.as_ref().map_or(0, Vec::len) + acl_bytes) as u64
 }

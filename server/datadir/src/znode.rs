@@ -1,18 +1,18 @@
 //! A znode as ZooKeeper stores it.
 
-use std::sync::Arc;
+use menagerie_model::Zxid;
 
-use menagerie_model::{Zxid, znode::Acl};
+use crate::StoredAcl;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
 
 /// A znode. By default `D` is its data, with `None` for null, which some applications tell from empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Znode<D = Option<Vec<u8>>> {
+pub struct Znode<D = Option<Vec<u8>>, A = StoredAcl> {
     pub data: D,
     /// `None` if the ACL first appeared while the snapshot was written, which lists all ACLs at its start. The log has it.
-    pub acl: Option<Arc<[Acl]>>,
+    pub acl: Option<A>,
     pub stat: Stat,
 }
 

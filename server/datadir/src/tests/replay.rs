@@ -30,7 +30,7 @@ fn format_for_client(tree: &Tree, path: &str, Znode { data, acl, stat }: &Znode)
             [entry.admin, entry.delete, entry.create, entry.write, entry.read].into_iter().fold(0, |bits, bit| 2 * bits + u8::from(bit));
         format!("{}:{}:{bits}", entry.scheme, entry.id)
     };
-    let acl = acl.as_ref().unwrap().iter().map(entry).collect::<Vec<_>>().join(",");
+    let acl = acl.as_ref().unwrap().entries().map(|acl| entry(&acl)).collect::<Vec<_>>().join(",");
     let data = base64(data.as_deref()).unwrap_or("null".into());
     let Stat { czxid, mzxid, pzxid, ctime_ms, mtime_ms, version, aversion, .. } = stat;
     let cversion = 2 * stat.created_children - children(tree, path).len() as i32;

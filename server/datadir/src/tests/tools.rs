@@ -54,10 +54,10 @@ fn words(change: &Change) -> Vec<String> {
         Change::Create { path, .. } => vec!["create".into(), path.clone()],
         Change::Delete { path } => vec!["delete".into(), path.clone()],
         Change::SetData { path, .. } => vec!["setData".into(), path.clone()],
-        Change::SetAcl { path, acl, .. } => vec!["setACL".into(), path.clone(), acl[0].id.clone()],
+        Change::SetAcl { path, acl, .. } => vec!["setACL".into(), path.clone(), acl.entries().next().unwrap().id],
         Change::Check { path, .. } => vec!["check".into(), path.clone()],
         Change::CreateSession { timeout_ms } => vec![format!("createSession {timeout_ms}")],
-        Change::CloseSession { ephemerals } => ["closeSession".into()].into_iter().chain(ephemerals.clone()).collect(),
+        Change::CloseSession { ephemerals } => ["closeSession".into()].into_iter().chain(ephemerals.clone().unwrap_or_default()).collect(),
         Change::Refused { .. } => vec!["error".into()],
     }
 }
