@@ -44,6 +44,9 @@ pub struct Manifest {
     pub after: Zxid,
     /// Whether the file is a backup, rather than a segment.
     pub has_snapshot: bool,
+    /// Whether the logs were copied to their end, so that the last writes may never have been committed. Earlier releases didn't record it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_of_stopped_server: bool,
     /// Set when the file is read.
     #[serde(skip)]
     pub is_encrypted: bool,
@@ -52,7 +55,17 @@ pub struct Manifest {
 impl Manifest {
     /// Describes a file that is yet to be written. Writing it fills in the rest.
     pub const fn new(ensemble: String, ensemble_uid: String, member: String, taken_at: Timestamp) -> Self {
-        Self { format: FORMAT, ensemble, ensemble_uid, member, taken_at, after: Zxid(0), has_snapshot: false, is_encrypted: false }
+        Self {
+            format: FORMAT,
+            ensemble,
+            ensemble_uid,
+            member,
+            taken_at,
+            after: Zxid(0),
+            has_snapshot: false,
+            is_of_stopped_server: false,
+            is_encrypted: false,
+        }
     }
 }
 
@@ -103,7 +116,6 @@ pub struct Entry<'a> {
     /// Has no folder, and is the name of a snapshot or a log.
     pub name: &'a str,
     pub kind: FileName,
-    pub bytes: u64,
     pub content: &'a mut dyn Read,
 }
 
@@ -120,13 +132,13 @@ pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> 
     let mut entries = archive.entries()?.raw(true);
     let mut next = || -> Result<_, Error> {
         let entry = entries.next().ok_or_else(|| Error::Format(format!("it lacks {CHECKSUMS}")))??;
-        Ok((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), entry.size(), Hashing::new(entry)))
+        Ok((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), Hashing::new(entry)))
     };
-    let (_, _, mut content) = next()?;
+    let (_, mut content) = next()?;
     let manifest = Manifest { is_encrypted, ..parse_manifest(content.by_ref().take(MAX_MANIFEST_BYTES))? };
     let mut checksums = checksum_line(content.context, MANIFEST);
     loop {
-        let (path, bytes, mut content) = next()?;
+        let (path, mut content) = next()?;
         if path == CHECKSUMS {
             let mut stored = Vec::new();
             content.take(MAX_CHECKSUMS_BYTES as u64).read_to_end(&mut stored)?;
@@ -138,7 +150,7 @@ pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> 
         let name = path.strip_prefix(FOLDER).unwrap_or_default();
         let kind = FileName::parse(name).filter(|_| checksums.len() < MAX_CHECKSUMS_BYTES);
         let kind = kind.ok_or_else(|| Error::Format(format!("it has the unexpected file {path:?}")))?;
-        if visit(Entry { manifest: &manifest, name, kind, bytes, content: &mut content })?.is_break() {
+        if visit(Entry { manifest: &manifest, name, kind, content: &mut content })?.is_break() {
             return Ok(manifest);
         }
         io::copy(&mut content, &mut io::sink())?;

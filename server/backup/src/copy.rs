@@ -47,7 +47,8 @@ pub fn write_backup(
     if let Some(committed) = committed.filter(|committed| committed < start) {
         return Err(Error::EndsEarly { reached: committed, needed: *start });
     }
-    let mut writer = Writer::new(target, keys, &Manifest { after: *start, has_snapshot: true, ..manifest })?;
+    let mut writer =
+        Writer::new(target, keys, &Manifest { after: *start, has_snapshot: true, is_of_stopped_server: committed.is_none(), ..manifest })?;
     // It comes last in the file, but can be on its way while the logs are read.
     prefetch(volume, snapshot, 0);
     let from = LogPosition { zxid: *start, at: None, record: None };

@@ -26,7 +26,7 @@ pub enum Error {
     EndsEarly { reached: Zxid, needed: Zxid },
     #[error("the backup already has the later transaction {0}")]
     TooEarly(Zxid),
-    #[error("the changed znodes need more than {0} MiB of memory")]
+    #[error("the changed znodes or the distinct ACLs need more than {0} MiB of memory")]
     TooLarge(usize),
 }
 
@@ -40,6 +40,7 @@ impl Error {
     pub(crate) fn in_file(file: &str, error: menagerie_datadir::Error) -> Self {
         match error.kind {
             menagerie_datadir::ErrorKind::Io(error) if error.kind() == io::ErrorKind::Other => Self::Io(error),
+            menagerie_datadir::ErrorKind::TooManyAcls(mib) => Self::TooLarge(mib),
             _ => Self::Damaged { file: file.to_owned(), error },
         }
     }

@@ -1,18 +1,20 @@
 //! One znode at a point: its state, its children, and the writes to it since the backup.
 
-use std::{
-    collections::{BTreeSet, VecDeque},
-    sync::Arc,
+use std::collections::{BTreeSet, VecDeque};
+
+use menagerie_datadir::{Change, Overlay, Retained, SessionId, SnapshotReader, StoredAcl, Znode, parent_of};
+use menagerie_model::{Timestamp, Zxid, backup::past::ChangeSeries};
+
+use crate::{
+    Error, Point,
+    point::{acl_budget, read_znodes},
+    series::SeriesFinder,
 };
-
-use menagerie_datadir::{Change, Overlay, Retained, SessionId, Znode, parent_of};
-use menagerie_model::{Timestamp, Zxid, znode::Acl};
-
-use crate::{Error, Point};
 
 const MAX_EXCERPT_BYTES: usize = 4 << 10;
 const MAX_CHILDREN: usize = 200;
 const MAX_WRITES: usize = 50;
+const MAX_SERIES: usize = 10;
 
 #[derive(Debug)]
 pub struct Past {
@@ -26,6 +28,8 @@ pub struct Past {
     pub writes: Vec<PastWrite>,
     /// Whether there were more writes since the backup.
     pub has_earlier_writes: bool,
+    /// The series of changes to the znode and those below it that began last, oldest first.
+    pub series: Vec<ChangeSeries>,
 }
 
 /// The start of a znode's data.
@@ -65,7 +69,7 @@ pub struct PastWrite {
 pub struct Version {
     pub data: Excerpt,
     /// Empty if it is unknown.
-    pub acl: Arc<[Acl]>,
+    pub acl: StoredAcl,
 }
 
 /// The parts that writes have set. The other parts are as they were before.
@@ -73,7 +77,7 @@ pub struct Version {
 struct Edit {
     is_deleted: bool,
     data: Option<Excerpt>,
-    acl: Option<Arc<[Acl]>>,
+    acl: Option<StoredAcl>,
 }
 
 impl Edit {
@@ -81,12 +85,12 @@ impl Edit {
         let excerpt = |data: &Option<Vec<u8>>| Some(Excerpt::new(wanted, data.clone()));
         Some(match change {
             Change::Create { path, data, acl, .. } if path == wanted => {
-                Self { is_deleted: false, data: excerpt(data), acl: Some(acl.as_slice().into()) }
+                Self { is_deleted: false, data: excerpt(data), acl: Some(acl.clone()) }
             }
             Change::SetData { path, data, .. } if path == wanted => Self { data: excerpt(data), ..Self::default() },
-            Change::SetAcl { path, acl, .. } if path == wanted => Self { acl: Some(acl.as_slice().into()), ..Self::default() },
+            Change::SetAcl { path, acl, .. } if path == wanted => Self { acl: Some(acl.clone()), ..Self::default() },
             Change::Delete { path } if path == wanted => Self { is_deleted: true, ..Self::default() },
-            Change::CloseSession { ephemerals } if ephemerals.iter().any(|path| path == wanted) => {
+            Change::CloseSession { ephemerals } if ephemerals.iter().flatten().any(|path| path == wanted) => {
                 Self { is_deleted: true, ..Self::default() }
             }
             _ => return None,
@@ -111,7 +115,12 @@ impl Point<'_> {
         let mut earlier = Edit::default();
         let mut listed = VecDeque::new();
         let mut has_earlier_writes = false;
+        let mut finder = SeriesFinder::new();
+        let mut series = Vec::new();
+        let subtree =
+            |path: &str| path.strip_prefix(wanted).filter(|rest| wanted == "/" || rest.is_empty() || rest.starts_with('/')).map(drop);
         let reached = self.read_logs(|mut logged| {
+            finder.add(&logged.transaction, logged.previous, subtree, |extended, _| keep_recent(&mut series, extended));
             let transaction = &mut logged.transaction;
             // Of the children, only the names are needed.
             for change in &mut transaction.changes {
@@ -152,7 +161,8 @@ impl Point<'_> {
                 children.pop_last();
             }
         };
-        self.read_snapshot(reached.zxid, |path, found| {
+        let max_acl_bytes = acl_budget(&overlay);
+        let mut visit = |path: &str, found: Znode| {
             if path == wanted {
                 in_snapshot = Some(Version { data: Excerpt::new(path, found.data.clone()), acl: found.acl.clone().unwrap_or_default() });
             }
@@ -162,6 +172,9 @@ impl Point<'_> {
                 add(path, merged);
             }
             Ok(())
+        };
+        self.with_snapshot(|name, content| {
+            read_znodes(name, SnapshotReader::with_acls(content, max_acl_bytes, |_| {}), reached.zxid, &mut visit)
         })?;
         overlay.into_created().for_each(|(path, created)| add(&path, created));
 
@@ -172,6 +185,16 @@ impl Point<'_> {
             let before = std::mem::replace(&mut current, after.clone());
             writes.push(PastWrite { zxid, at: Timestamp::from_ms(time_ms), session, before, after });
         }
-        Ok(Past { zxid: reached.zxid, znode, children: children.into_iter().collect(), child_count, writes, has_earlier_writes })
+        Ok(Past { zxid: reached.zxid, znode, children: children.into_iter().collect(), child_count, writes, has_earlier_writes, series })
+    }
+}
+
+/// Adds a series that has begun, or updates one that is still listed.
+fn keep_recent(recent: &mut Vec<ChangeSeries>, series: &ChangeSeries) {
+    if series.changes == 1 {
+        recent.push(series.clone());
+        recent.drain(..recent.len().saturating_sub(MAX_SERIES));
+    } else if let Some(listed) = recent.iter_mut().find(|listed| listed.before == series.before) {
+        listed.clone_from(series);
     }
 }

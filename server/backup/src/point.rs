@@ -5,13 +5,20 @@ use std::{
     ops::ControlFlow,
 };
 
-use menagerie_datadir::{FileName, LogFile, LogReader, Overlay, Retained, SessionId, SnapshotReader, Transaction, Znode, follows};
+use menagerie_datadir::{
+    Change, FileName, LogFile, LogReader, Overlay, Retained, RetainedAcl, SessionId, SnapshotReader, StoredAcl, Transaction, Znode, follows,
+};
 use menagerie_model::{Timestamp, Zxid};
 
-use crate::{Error, Keys, Manifest, container, read_ahead::read_ahead};
+use crate::{
+    Error, Keys, Manifest, container,
+    read_ahead::{ChunkReader, read_ahead},
+};
 
-/// The limit on the changes that are held in memory with their data.
+/// The limit on the changes that are held in memory with their data, and on the ACLs of a snapshot.
 pub const MAX_CHANGES_MIB: usize = 256;
+/// The ACLs always get this much, which holds the checksums of over two million.
+const MIN_ACL_BYTES: usize = 64 << 20;
 
 /// Opens a stored file. It may be called several times.
 pub type Open<'a> = Box<dyn Fn() -> io::Result<Box<dyn Read + 'a>> + 'a>;
@@ -26,6 +33,16 @@ pub enum Until {
     Zxid(Zxid),
 }
 
+impl Until {
+    pub(crate) fn leaves_out(self, zxid: Zxid, at: Timestamp) -> bool {
+        match self {
+            Self::End => false,
+            Self::Time(end) => at >= end,
+            Self::Zxid(last) => zxid > last,
+        }
+    }
+}
+
 /// The state of an ensemble at one moment.
 pub struct Point<'a> {
     pub backup: Open<'a>,
@@ -35,7 +52,7 @@ pub struct Point<'a> {
     pub keys: Keys,
     /// The backup's recorded identity, if there is one.
     pub origin: Option<Origin>,
-    /// Transactions that follow that moment, as from [`Self::close_sessions`].
+    /// Transactions that follow that moment, as from [`Survey::close_sessions`](crate::Survey::close_sessions).
     pub appended: Option<LogFile>,
 }
 
@@ -47,10 +64,11 @@ pub struct Origin {
     pub is_encrypted: bool,
 }
 
-/// A transaction, with the bytes that it was read from.
-pub struct Logged<'a> {
+/// A transaction of the logs.
+pub struct Logged {
     pub transaction: Transaction,
-    pub record: &'a [u8],
+    /// The transaction before it.
+    pub previous: Zxid,
     /// Whether it is later than the backup, so that the snapshot has no trace of it.
     pub is_after_backup: bool,
 }
@@ -65,10 +83,8 @@ pub struct Reached {
 
 /// The parts of a snapshot beside its znodes.
 pub struct SnapshotFacts {
-    pub sessions: Vec<SessionId>,
+    pub sessions: Vec<(SessionId, i32)>,
     pub digest: Option<(Zxid, u64)>,
-    /// The size of its file.
-    pub bytes: u64,
 }
 
 impl Point<'_> {
@@ -78,9 +94,9 @@ impl Point<'_> {
         keeps: impl Fn(&str) -> bool + Sync,
         mut visit: impl FnMut(&str, Znode) -> io::Result<()> + Send,
     ) -> Result<(), Error> {
-        let mut overlay = Overlay::default();
+        let mut overlay: Overlay<Option<Vec<u8>>> = Overlay::default();
         let reached = self.read_logs(|logged| logged.apply_within_limit(&mut overlay, &keeps))?;
-        self.read_tree(overlay, reached.zxid, &keeps, |path, znode| Ok(visit(path, znode)?)).map(drop)
+        self.read_tree(overlay, reached.zxid, &keeps, &mut visit, |_, _| {}, |visit, path, znode| Ok(visit(path, znode)?)).map(drop)
     }
 
     pub(crate) fn read_backup(
@@ -100,7 +116,7 @@ impl Point<'_> {
     }
 
     /// Visits the transactions after the snapshot's start, each once and in order.
-    pub(crate) fn read_logs(&self, visit: impl FnMut(Logged<'_>) -> Result<(), Error>) -> Result<Reached, Error> {
+    pub(crate) fn read_logs(&self, visit: impl FnMut(Logged) -> Result<(), Error>) -> Result<Reached, Error> {
         let mut replay = Replay { visit, until: self.until, reached: None, is_after_backup: false, has_stopped: false };
         let backup = self.read_backup(|entry| replay.read_entry(entry))?;
         if !backup.has_snapshot {
@@ -132,55 +148,77 @@ impl Point<'_> {
         replay.reached.ok_or(Error::NoSnapshot)
     }
 
-    /// Streams the snapshot through `overlay`, which has the logs up to `reached`.
-    pub(crate) fn read_tree<D: Retained + Send>(
+    /// Streams the snapshot through `overlay`, which has the logs up to `reached`. Both callbacks get `state`.
+    pub(crate) fn read_tree<D: Retained + Send, A: RetainedAcl + Send, S: Send>(
         &self,
-        mut overlay: Overlay<D>,
+        mut overlay: Overlay<D, A>,
         reached: Zxid,
         keeps: impl Fn(&str) -> bool + Sync,
-        mut visit: impl FnMut(&str, Znode<D>) -> Result<(), Error> + Send,
+        state: &mut S,
+        inspect_acl: fn(&mut S, &StoredAcl),
+        mut visit: impl FnMut(&mut S, &str, Znode<D, A>) -> Result<(), Error> + Send,
     ) -> Result<SnapshotFacts, Error> {
-        let facts = self.read_snapshot(reached, |path, znode| {
-            let merged = if keeps(path) { overlay.merge(path, znode) } else { None };
-            merged.map_or(Ok(()), |znode| visit(path, znode))
+        let max_acl_bytes = acl_budget(&overlay);
+        let facts = self.with_snapshot(|name, content| {
+            let reader = SnapshotReader::with_acls(content, max_acl_bytes, |acl| inspect_acl(state, acl));
+            read_znodes(name, reader, reached, |path, znode| {
+                let merged = if keeps(path) { overlay.merge(path, znode) } else { None };
+                merged.map_or(Ok(()), |znode| visit(state, path, znode))
+            })
         })?;
-        overlay.into_created().try_for_each(|(path, znode)| visit(&path, znode))?;
+        overlay.into_created().try_for_each(|(path, znode)| visit(state, &path, znode))?;
         Ok(facts)
     }
 
-    /// Visits the snapshot's znodes as they are, and verifies the backup's whole file.
-    pub(crate) fn read_snapshot(
-        &self,
-        reached: Zxid,
-        mut visit: impl FnMut(&str, Znode) -> Result<(), Error> + Send,
-    ) -> Result<SnapshotFacts, Error> {
-        let mut facts = None;
+    /// Passes the snapshot's name and content to `read`, on another thread, and verifies the backup's whole file.
+    pub(crate) fn with_snapshot<T: Send>(&self, mut read: impl FnMut(&str, ChunkReader) -> Result<T, Error> + Send) -> Result<T, Error> {
+        let mut result = None;
         self.read_backup(|entry| {
             if let FileName::Snapshot(_) = entry.kind {
-                let container::Entry { name, bytes, content, .. } = entry;
-                facts = Some(read_ahead(content, |content| {
-                    let damaged = |error| Error::in_file(name, error);
-                    let mut reader = SnapshotReader::new(content).map_err(damaged)?;
-                    for item in &mut reader {
-                        let (path, znode) = item.map_err(damaged)?;
-                        visit(&path, znode)?;
-                    }
-                    // The start of an epoch is no transaction.
-                    let needed = reader.newest_zxid();
-                    if needed > reached && needed.counter() > 0 {
-                        return Err(Error::EndsEarly { reached, needed });
-                    }
-                    Ok(SnapshotFacts { sessions: reader.sessions().iter().map(|(id, _)| *id).collect(), digest: reader.digest(), bytes })
-                })?);
+                let container::Entry { name, content, .. } = entry;
+                result = Some(read_ahead(content, |content| read(name, content))?);
             }
             Ok(ControlFlow::Continue(()))
         })?;
-        facts.ok_or(Error::NoSnapshot)
+        result.ok_or(Error::NoSnapshot)
     }
 }
 
-impl Logged<'_> {
-    pub fn apply<D: Retained>(self, overlay: &mut Overlay<D>, keeps: impl Fn(&str) -> bool) {
+/// Returns the memory that the changes leave for the snapshot's ACLs.
+pub fn acl_budget<D: Retained, A: RetainedAcl>(overlay: &Overlay<D, A>) -> usize {
+    (MAX_CHANGES_MIB << 20).saturating_sub(overlay.bytes()).max(MIN_ACL_BYTES)
+}
+
+/// Visits a snapshot's znodes as they are. Fails if it has traces of transactions after `reached`.
+pub fn read_znodes<A: RetainedAcl>(
+    name: &str,
+    reader: Result<SnapshotReader<'_, A>, menagerie_datadir::Error>,
+    reached: Zxid,
+    mut visit: impl FnMut(&str, Znode<Option<Vec<u8>>, A>) -> Result<(), Error>,
+) -> Result<SnapshotFacts, Error> {
+    let damaged = |error| Error::in_file(name, error);
+    let mut reader = reader.map_err(damaged)?;
+    for item in &mut reader {
+        let (path, znode) = item.map_err(damaged)?;
+        visit(&path, znode)?;
+    }
+    // The start of an epoch is no transaction.
+    let needed = reader.newest_zxid();
+    if needed > reached && needed.counter() > 0 {
+        return Err(Error::EndsEarly { reached, needed });
+    }
+    Ok(SnapshotFacts { sessions: reader.sessions().to_vec(), digest: reader.digest() })
+}
+
+impl Logged {
+    pub fn acls(&self) -> impl Iterator<Item = &StoredAcl> {
+        self.transaction.changes.iter().filter_map(|change| match change {
+            Change::Create { acl, .. } | Change::SetAcl { acl, .. } => Some(acl),
+            _ => None,
+        })
+    }
+
+    pub fn apply<D: Retained, A: RetainedAcl>(self, overlay: &mut Overlay<D, A>, keeps: impl Fn(&str) -> bool) {
         if self.is_after_backup {
             overlay.pass_snapshot();
         }
@@ -202,7 +240,7 @@ struct Replay<F> {
     has_stopped: bool,
 }
 
-impl<F: FnMut(Logged<'_>) -> Result<(), Error>> Replay<F> {
+impl<F: FnMut(Logged) -> Result<(), Error>> Replay<F> {
     fn read_entry(&mut self, entry: container::Entry<'_>) -> Result<ControlFlow<()>, Error> {
         let after = entry.manifest.after;
         let reached = self.reached.get_or_insert(Reached { zxid: after, at: None, digest: None }).zxid;
@@ -218,9 +256,10 @@ impl<F: FnMut(Logged<'_>) -> Result<(), Error>> Replay<F> {
 
     fn read_log(&mut self, name: &str, content: impl Read) -> Result<(), Error> {
         let damaged = |error| Error::in_file(name, error);
-        let mut reader = LogReader::new(content).map_err(damaged)?;
+        let reader = LogReader::new(content).map_err(damaged)?;
         let reached = self.reached.as_mut().ok_or(Error::NoSnapshot)?;
-        while let Some(transaction) = reader.next().transpose().map_err(damaged)? {
+        for transaction in reader {
+            let transaction = transaction.map_err(damaged)?;
             let zxid = transaction.zxid;
             let at = Timestamp::from_ms(transaction.time_ms);
             if zxid == reached.zxid && reached.at.is_some_and(|known| known != at) {
@@ -229,11 +268,7 @@ impl<F: FnMut(Logged<'_>) -> Result<(), Error>> Replay<F> {
             if zxid <= reached.zxid {
                 continue;
             }
-            self.has_stopped = match self.until {
-                Until::End => false,
-                Until::Time(end) => at >= end,
-                Until::Zxid(last) => zxid > last,
-            };
+            self.has_stopped = self.until.leaves_out(zxid, at);
             if self.has_stopped {
                 // The snapshot may have any of the backup's transactions, and not every one leaves a zxid in it.
                 return if self.is_after_backup { Ok(()) } else { Err(Error::TooEarly(zxid)) };
@@ -241,8 +276,9 @@ impl<F: FnMut(Logged<'_>) -> Result<(), Error>> Replay<F> {
             if !follows(reached.zxid, zxid) {
                 return Err(Error::Gap { after: reached.zxid, before: zxid });
             }
+            let previous = reached.zxid;
             *reached = Reached { zxid, at: Some(at), digest: transaction.digest_after(reached.digest) };
-            (self.visit)(Logged { transaction, record: reader.record(), is_after_backup: self.is_after_backup })?;
+            (self.visit)(Logged { transaction, previous, is_after_backup: self.is_after_backup })?;
         }
         Ok(())
     }

@@ -3,6 +3,7 @@
 mod copy;
 mod encryption;
 mod read;
+mod series;
 
 use std::{
     collections::BTreeMap,
@@ -117,8 +118,22 @@ fn walk(point: &Point<'_>) -> BTreeMap<String, Znode> {
     znodes
 }
 
+/// Loads the files that a server would get.
 fn unpack(point: &Point<'_>) -> Tree {
+    unpack_surveyed(point, point.survey().unwrap(), None)
+}
+
+fn unpack_surveyed(point: &Point<'_>, survey: Survey, closing: Option<Closing>) -> Tree {
     let folder = tempfile::tempdir().unwrap();
-    point.unpack(|_: FileName, name, bytes| fs::write(folder.path().join(name), bytes)).unwrap();
-    DataDir::find(folder.path()).unwrap().unwrap().load(u64::MAX).unwrap().tree
+    let unpacked = point.unpack(survey, closing, |_: FileName, name, bytes| fs::write(folder.path().join(name), bytes)).unwrap();
+    let loaded = DataDir::find(folder.path()).unwrap().unwrap().load(u64::MAX).unwrap();
+    assert_eq!((loaded.zxid, loaded.tree.znodes().len() as u64), (unpacked.zxid, unpacked.znodes));
+    // The snapshot must be whole without any log, and have parents first.
+    let mut paths = vec!["/".to_owned()];
+    for item in menagerie_datadir::SnapshotReader::new(fs::File::open(loaded.snapshot).unwrap()).unwrap() {
+        let (path, znode) = item.unwrap();
+        assert!(znode.acl.is_some() && paths.iter().any(|known| known == menagerie_datadir::parent_of(&path)), "{path}");
+        paths.push(path);
+    }
+    loaded.tree
 }

@@ -2,10 +2,12 @@
 
 use std::sync::LazyLock;
 
-use menagerie_datadir::{Change, Lifetime};
+use menagerie_datadir::{AclId, Change, Lifetime, SnapshotReader, SnapshotWriter, StoredAcl};
+use menagerie_model::znode::Acl;
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::*;
+use crate::acl_checksum::AclChecksum;
 
 static HISTORY: LazyLock<Vec<(Transaction, Tree)>> = LazyLock::new(|| history("3.9.4"));
 
@@ -35,33 +37,66 @@ fn backup_from_any_snapshot_has_the_tree_and_its_digest() {
 }
 
 #[test]
-fn logs_that_list_no_ephemeral_znodes_raise_no_doubt_and_are_restored() {
+fn ephemeral_znodes_that_the_logs_do_not_list_go_with_their_session() {
     let (last, tree) = history(WITHOUT_EPHEMERAL_LISTS).pop().unwrap();
     for snapshot in 0..4 {
         let (file, _) = FakeVolume::recorded(WITHOUT_EPHEMERAL_LISTS).back_up(snapshot, last.zxid.0);
-        let mut point = point(&[&file], Until::End);
+        let point = point(&[&file], Until::End);
         assert_eq!(unpack(&point), tree, "{snapshot}");
-        let summary = point.close_sessions(|epoch| epoch + 1, Timestamp::from_ms(1)).unwrap();
-        assert_ne!(summary.matches_digest, Some(false), "{snapshot}");
-        assert_eq!(&walk(&point), unpack(&point).znodes(), "{snapshot}");
+        let summary = point.summarize().unwrap();
+        assert_eq!((summary.matches_digest, summary.znodes), (Some(true), tree.znodes().len() as u64), "{snapshot}");
     }
 }
 
 #[test]
-fn summary_is_the_same_in_little_memory() {
-    let (file, _) = FakeVolume::recorded("3.9.4").back_up(0, HISTORY.len() as u64);
-    let opened = std::cell::Cell::new(0);
-    let mut point = point(&[&file], Until::End);
-    let expected = point.summarize().unwrap();
-    point.backup = Box::new(|| {
-        opened.set(opened.get() + 1);
-        Ok(Box::new(file.as_slice()))
-    });
-    for max_bytes in (3_000..6_000).step_by(100) {
-        opened.set(0);
-        assert_eq!(point.summarize_within(max_bytes, |_, _| Ok(())).unwrap().0, expected, "{max_bytes}");
-        assert!(opened.get() >= 4, "it was opened {} times", opened.get());
+fn summary_and_snapshot_are_the_same_in_little_memory() {
+    for name in ["3.9.4", WITHOUT_EPHEMERAL_LISTS] {
+        let (last, tree) = history(name).pop().unwrap();
+        let (file, _) = FakeVolume::recorded(name).back_up(0, last.zxid.0);
+        let opened = std::cell::Cell::new(0);
+        let mut point = point(&[&file], Until::End);
+        let expected = point.summarize().unwrap();
+        point.backup = Box::new(|| {
+            opened.set(opened.get() + 1);
+            Ok(Box::new(file.as_slice()))
+        });
+        for max_bytes in (0..6_000).step_by(500) {
+            opened.set(0);
+            let survey = point.survey_within(max_bytes).unwrap();
+            assert!(opened.get() >= 4, "it was opened {} times", opened.get());
+            assert_eq!(survey.summary, expected, "{max_bytes}");
+            assert_eq!(unpack_surveyed(&point, survey, None), tree, "{max_bytes}");
+        }
     }
+}
+
+/// Backs up a snapshot in which the root and one child for each ACL exist.
+fn backup_with_acls(acls: &[StoredAcl]) -> Vec<u8> {
+    let stat = HISTORY[0].1.znodes()["/"].stat;
+    let mut writer = SnapshotWriter::new(Vec::new(), std::iter::empty(), acls.len()).unwrap();
+    let ids: Vec<AclId> = acls.iter().map(|acl| writer.write_acl(acl).unwrap()).collect();
+    writer.write_znode("/", None, AclId::OPEN, &stat).unwrap();
+    for (index, id) in ids.into_iter().enumerate() {
+        writer.write_znode(&format!("/{index}"), None, id, &stat).unwrap();
+    }
+    let files = [("snapshot.0".to_owned(), writer.finish().unwrap())].into();
+    FakeVolume { files, ..FakeVolume::default() }.back_up(0, 0).0
+}
+
+#[test]
+fn acls_count_against_the_memory_only_where_their_text_is_kept() {
+    let entry = StoredAcl::open().entries().next().unwrap();
+    let acl = |index: usize| StoredAcl::from_iter([Acl { id: format!("\u{20bb7}{index:9999}"), ..entry.clone() }]);
+    let acls: Vec<StoredAcl> = (0..20).map(acl).collect();
+    let file = backup_with_acls(&acls);
+    let point = point(&[&file], Until::End);
+    let within = |max_bytes| {
+        point.with_snapshot(|_, content| Ok(SnapshotReader::<StoredAcl>::with_acls(content, max_bytes, |_| {}).is_ok())).unwrap()
+    };
+    assert_eq!([within(100_000), within(300_000)], [false, true]);
+    let checksums_fit = point.with_snapshot(|_, content| Ok(SnapshotReader::<AclChecksum>::with_acls(content, 1_000, |_| {}).is_ok()));
+    assert!(checksums_fit.unwrap());
+    assert_eq!(unpack(&point).znodes()["/7"].acl.as_ref(), Some(&acls[7]));
 }
 
 #[test]
@@ -109,8 +144,10 @@ fn file_that_was_swapped_is_refused() {
 fn closing_sessions_removes_only_ephemeral_znodes() {
     let (file, _) = FakeVolume::recorded("3.9.4").back_up(3, HISTORY.len() as u64);
     let mut point = point(&[&file], Until::End);
-    point.close_sessions(|epoch| epoch + 5, Timestamp::from_ms(1)).unwrap();
-    let tree = unpack(&point);
+    let survey = point.survey().unwrap();
+    let [closing, appended] = [(); 2].map(|()| survey.close_sessions(5, Timestamp::from_ms(1)));
+    let tree = unpack_surveyed(&point, survey, Some(closing));
+    point.appended = Some(appended.log);
     let before = HISTORY.last().unwrap().1.znodes();
     let lasting: Vec<&String> = before.keys().filter(|path| !matches!(before[*path].stat.lifetime, Lifetime::Ephemeral(_))).collect();
     assert!(tree.sessions.is_empty() && lasting.len() < before.len());

@@ -1,0 +1,150 @@
+//! Finds series of changes: the writes of one session that follow each other closely, as those of a recursive delete do.
+//!
+//! A point within such a series restores a subtree that is half changed.
+
+use std::{
+    collections::{HashMap, HashSet},
+    hash::Hash,
+};
+
+use menagerie_datadir::{Change, Lifetime, SessionId, Transaction};
+use menagerie_model::{Timestamp, Zxid, action::restore::LastWrite, backup::past::ChangeSeries};
+
+use crate::{Error, Keys, Open, Until, replay::hash, segment::read_transactions};
+
+/// A longer pause ends a series.
+const MAX_PAUSE_MS: i64 = 2_000;
+/// Beyond this many, series that have ended are dropped.
+const MIN_SWEPT_SERIES: usize = 1_024;
+/// Beyond this many, the deletion of an ephemeral znode can be taken for a change.
+const MAX_EPHEMERALS: usize = 1 << 20;
+
+/// One series, as far as it has been read.
+struct Series {
+    found: ChangeSeries,
+    first_path: u64,
+    has_several_paths: bool,
+}
+
+/// Follows the series of each session below each root of type `K`.
+pub struct SeriesFinder<K> {
+    open: HashMap<(SessionId, K), Series>,
+    /// The hashes of their paths. Locks and registrations come and go all the time, and no restore keeps them.
+    ephemerals: HashSet<u64>,
+    sweep_at: usize,
+}
+
+impl<K: Eq + Hash> SeriesFinder<K> {
+    pub fn new() -> Self {
+        Self { open: HashMap::new(), ephemerals: HashSet::new(), sweep_at: MIN_SWEPT_SERIES }
+    }
+
+    /// Adds the changes to the paths that have a root. Passes each series that they begin or extend to `visit`, with whether it has
+    /// changed more than one znode.
+    pub fn add(
+        &mut self,
+        transaction: &Transaction,
+        previous: Zxid,
+        root_of: impl Fn(&str) -> Option<K>,
+        mut visit: impl FnMut(&ChangeSeries, bool),
+    ) {
+        let at = Timestamp::from_ms(transaction.time_ms);
+        let has_ended = |series: &Series| at.ms() - series.found.ended_at.ms() > MAX_PAUSE_MS;
+        for change in &transaction.changes {
+            // Session 0 is the server, which removes containers and TTL znodes.
+            let Some(path) = self.lasting_path(change).filter(|_| transaction.session.0 != 0) else { continue };
+            let Some(root) = root_of(path) else { continue };
+            let begin = || {
+                let session = format!("{:#x}", transaction.session.0);
+                let found = ChangeSeries { session, before: previous, began_at: at, ended_at: at, changes: 0, deletes: 0 };
+                Series { found, first_path: hash(path), has_several_paths: false }
+            };
+            let series = self.open.entry((transaction.session, root)).or_insert_with(begin);
+            if has_ended(series) {
+                *series = begin();
+            }
+            series.found.ended_at = at;
+            series.found.changes += 1;
+            series.found.deletes += u64::from(matches!(change, Change::Delete { .. }));
+            series.has_several_paths |= series.first_path != hash(path);
+            visit(&series.found, series.has_several_paths);
+        }
+        if self.open.len() >= self.sweep_at {
+            self.open.retain(|_, series| !has_ended(series));
+            self.sweep_at = MIN_SWEPT_SERIES.max(2 * self.open.len());
+        }
+    }
+
+    /// Returns the path that a change writes, unless its znode is known to be ephemeral.
+    fn lasting_path<'a>(&mut self, change: &'a Change) -> Option<&'a str> {
+        match change {
+            Change::Create { path, lifetime: Lifetime::Ephemeral(_), .. } => {
+                if self.ephemerals.len() < MAX_EPHEMERALS {
+                    self.ephemerals.insert(hash(path.as_str()));
+                }
+                None
+            }
+            Change::CloseSession { ephemerals } => {
+                for path in ephemerals.iter().flatten() {
+                    self.ephemerals.remove(&hash(path.as_str()));
+                }
+                None
+            }
+            Change::Create { path, .. } => Some(path),
+            Change::Delete { path } => (!self.ephemerals.remove(&hash(path.as_str()))).then_some(path),
+            Change::SetData { path, .. } | Change::SetAcl { path, .. } => (!self.ephemerals.contains(&hash(path.as_str()))).then_some(path),
+            _ => None,
+        }
+    }
+}
+
+/// The transactions on both sides of a point.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Surroundings {
+    /// The last one that the point keeps, if the segments have it.
+    pub last: Option<LastWrite>,
+    /// Of the series that the point divides, the one with the most deletions, and then changes.
+    pub divided: Option<ChangeSeries>,
+    /// Whether that series may have begun before the first segment.
+    pub may_begin_earlier: bool,
+    /// Whether a transaction after the point has a time before it, because a leader's clock went back.
+    pub has_earlier_times: bool,
+}
+
+/// Reads consecutive segments around a point.
+pub fn read_surroundings(segments: &[Open<'_>], keys: &Keys, until: Until) -> Result<Surroundings, Error> {
+    let mut surroundings = Surroundings::default();
+    let mut finder = SeriesFinder::new();
+    let mut reached = Zxid(0);
+    let mut first_at = None;
+    let mut cut: Option<Zxid> = None;
+    let mut visit = |after: Zxid, transaction: Transaction| {
+        let previous = reached.max(after);
+        if transaction.zxid <= previous {
+            return;
+        }
+        reached = transaction.zxid;
+        let at = Timestamp::from_ms(transaction.time_ms);
+        first_at.get_or_insert(at);
+        let is_left_out = until.leaves_out(transaction.zxid, at);
+        match cut {
+            None if is_left_out => cut = Some(previous),
+            None => surroundings.last = Some(LastWrite { zxid: transaction.zxid, at: Some(at) }),
+            Some(_) => surroundings.has_earlier_times |= !is_left_out,
+        }
+        let top_level = |path: &str| path.split('/').nth(1).map(hash);
+        finder.add(&transaction, previous, top_level, |series, has_several_paths| {
+            let weight = |series: &ChangeSeries| (series.deletes, series.changes);
+            let is_divided = has_several_paths && cut.is_some_and(|cut| series.before < cut);
+            if is_divided && surroundings.divided.as_ref().is_none_or(|other| weight(series) > weight(other)) {
+                surroundings.divided = Some(series.clone());
+            }
+        });
+    };
+    for open in segments {
+        read_transactions(open, keys, &mut visit)?;
+    }
+    surroundings.may_begin_earlier =
+        surroundings.divided.as_ref().zip(first_at).is_some_and(|(series, first)| series.began_at.ms() - first.ms() <= MAX_PAUSE_MS);
+    Ok(surroundings)
+}
