@@ -64,6 +64,7 @@ mod server_fault;
 mod shell;
 mod status;
 mod stop;
+mod stored_backups;
 mod team;
 mod time;
 mod timeline;
@@ -159,6 +160,7 @@ pub static PAGES: PageMessages = PageMessages {
     backups: backups::BACKUPS,
     exact_backups: exact_backups::EXACT_BACKUPS,
     rehearsal: rehearsal::REHEARSAL,
+    stored_backups: stored_backups::STORED_BACKUPS,
     znodes: znodes::ZNODES,
 };
 

@@ -1,11 +1,11 @@
 //! Messages about exact backups, a znode's past, restores from them, and the recovery from a lost quorum.
 
 use menagerie_model::{
-    Timestamp,
+    Timestamp, Zxid,
     action::restore::LastWrite,
     backup::{
         exact::{BackupCause, ExactBackup},
-        past::{PastComparison, PastData, PastWrite},
+        past::{ChangeSeries, PastComparison, PastData, PastWrite},
     },
 };
 
@@ -34,6 +34,8 @@ pub struct ExactBackupMessages {
     pub source: &'static str,
     pub source_hint: &'static str,
     pub time: &'static str,
+    pub point: &'static str,
+    pub last_zxid: fn(Zxid) -> String,
     pub time_hint: &'static str,
     pub nothing_to_restore: &'static str,
     pub give_up: fn(&str) -> String,
@@ -52,6 +54,11 @@ pub struct ExactBackupMessages {
     pub no_writes: &'static str,
     pub earlier: &'static str,
     pub write: fn(&PastWrite) -> String,
+    /// Takes the seconds until the next segment.
+    pub unshipped: fn(u32) -> String,
+    pub series_title: &'static str,
+    pub series: fn(&ChangeSeries) -> String,
+    pub restore_before: &'static str,
     pub before: &'static str,
     pub after: &'static str,
     pub export: &'static str,

@@ -63,6 +63,7 @@ pub mod search;
 pub mod security;
 pub mod shell;
 pub mod status;
+pub mod stored_backups;
 pub mod team;
 pub mod time;
 pub mod timeline;
@@ -179,6 +180,7 @@ pub struct PageMessages {
     pub backups: backups::BackupMessages,
     pub exact_backups: exact_backups::ExactBackupMessages,
     pub rehearsal: rehearsal::RehearsalMessages,
+    pub stored_backups: stored_backups::StoredBackupMessages,
     pub znodes: znodes::ZnodeMessages,
 }
 

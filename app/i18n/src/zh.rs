@@ -72,6 +72,7 @@ mod server_fault;
 mod shell;
 mod status;
 mod stop;
+mod stored_backups;
 mod team;
 mod time;
 mod timeline;
@@ -167,6 +168,7 @@ pub static PAGES: PageMessages = PageMessages {
     backups: backups::BACKUPS,
     exact_backups: exact_backups::EXACT_BACKUPS,
     rehearsal: rehearsal::REHEARSAL,
+    stored_backups: stored_backups::STORED_BACKUPS,
     znodes: znodes::ZNODES,
 };
 

@@ -132,6 +132,14 @@ pub enum AuditAction {
     TakeSnapshot,
     /// Download an exact backup or a subtree of one, or read in it what ACLs may hide.
     DownloadBackup,
+    /// Add the exact backups that only the store has to the database.
+    ScanBackups,
+    /// Give the backups of deleted ensembles to the one that has their name.
+    AssignBackups,
+    /// Delete the backups of deleted ensembles, or an uploaded one.
+    DeleteBackups,
+    /// Make an exact backup of uploaded files.
+    UploadBackup,
     /// Set or reset an ensemble's backup schedule.
     SetBackupSchedule,
     /// Begin a rehearsal of a restore. Its operations have rows of their own.
@@ -165,7 +173,7 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 91] = [
+    pub const ALL: [AuditAction; 95] = [
         AuditAction::SignIn,
         AuditAction::SignOut,
         AuditAction::Create,
@@ -240,6 +248,10 @@ impl AuditAction {
         AuditAction::RestoreBackup,
         AuditAction::TakeSnapshot,
         AuditAction::DownloadBackup,
+        AuditAction::ScanBackups,
+        AuditAction::AssignBackups,
+        AuditAction::DeleteBackups,
+        AuditAction::UploadBackup,
         AuditAction::SetBackupSchedule,
         AuditAction::Rehearse,
         AuditAction::SetRehearsalSchedule,

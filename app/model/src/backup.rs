@@ -5,6 +5,7 @@ pub mod page;
 pub mod past;
 pub mod rehearsal;
 pub mod schedule;
+pub mod stored;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -218,6 +219,18 @@ pub enum BackupBlocker {
     RehearsalRunning,
     /// A policy of the rehearsal's namespace forbids one of its operations, or wants it approved.
     RehearsalRestricted,
+    /// The time is after the last shipped log segment, and the next one is due in this many seconds.
+    NotShippedYet { wait_s: u32 },
+    /// A zxid or an assignment fits several ensembles of that name.
+    SeveralEnsembles,
+    /// A deletion didn't name the number of backups that it removes.
+    DeletionUnconfirmed { count: u32 },
+    /// An operation or a request needs the backups.
+    InUse,
+    /// The cluster's ensembles aren't listed, so it is unknown which of them are deleted.
+    ClusterUnlisted,
+    /// The files of an upload can't become a backup.
+    BadUpload { fault: stored::UploadFault },
 }
 
 #[cfg(test)]

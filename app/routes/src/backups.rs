@@ -1,7 +1,7 @@
 //! URLs for an ensemble's backups.
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Zxid,
     action::{
         ActionKind,
         restore::{RecoverQuery, RestorePointForm},
@@ -62,6 +62,31 @@ pub fn back_up_exactly(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups/exact"))
 }
 
+/// Returns the form target that makes an exact backup of uploaded files.
+pub fn upload_backup(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/upload"))
+}
+
+/// Returns the form target that deletes such a backup.
+pub fn delete_uploaded_backup(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/delete-upload"))
+}
+
+/// Returns the form target that gives the backups of deleted ensembles to the one that has their name.
+pub fn assign_earlier_backups(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/assign"))
+}
+
+/// Returns the form target that deletes the backups of deleted ensembles.
+pub fn delete_earlier_backups(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/delete-earlier"))
+}
+
+/// Returns the form target that scans the store.
+pub fn scan_backup_store() -> Href {
+    Href("/objects/scan".into())
+}
+
 /// Returns the form target that starts a rehearsal.
 pub fn rehearse(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups/rehearse"))
@@ -86,13 +111,20 @@ pub fn exact_backup(name: &EnsembleName, at: Timestamp) -> Href {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct RestoreTargetsQuery {
-    /// The time to restore.
+    /// The time or the zxid to restore.
     pub point: String,
+    /// For a zxid, the time of a backup of its ensemble.
+    pub backup: String,
 }
 
 /// Links to the backups page, with that choice.
 pub fn restore_targets(name: &EnsembleName, at: Timestamp) -> Href {
-    Href(ensemble_path(name, "/backups") + &query::suffix(&RestoreTargetsQuery { point: at.rfc3339() }))
+    Href(ensemble_path(name, "/backups") + &query::suffix(&RestoreTargetsQuery { point: at.rfc3339(), backup: String::new() }))
+}
+
+/// Links to the same choice for a zxid of the ensemble that made the backup of this time.
+pub fn restore_targets_for_zxid(name: &EnsembleName, backup: Timestamp, zxid: Zxid) -> Href {
+    Href(ensemble_path(name, "/backups") + &query::suffix(&RestoreTargetsQuery { point: zxid.to_string(), backup: backup.rfc3339() }))
 }
 
 /// Links to the form of a restore from an exact backup, or to its plan.

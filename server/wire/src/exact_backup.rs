@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 /// ZooKeeper's own snapshot and transaction logs, up to one transaction.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"at": "2027-01-01T00:00:31Z", "state": "done", "cause": "schedule", "member": "zk-1", "zxid": "0x300001a2f",
+#[schema(example = json!({"at": "2027-01-01T00:00:31Z", "state": "done", "cause": "schedule", "ownership": "own", "member": "zk-1", "zxid": "0x300001a2f",
     "znodes": 12345, "bytes": 418000, "encrypted": true, "matchesDigest": true, "applications": ["kafka"], "precedesDrop": false, "error": null}))]
 pub struct ExactBackup {
     /// The start time, which identifies the backup.
@@ -15,8 +15,12 @@ pub struct ExactBackup {
     pub at: String,
     /// `running`, `done` or `failed`. It is done once the stored file was read back and replayed.
     pub state: String,
-    /// `schedule`, `request`, `gap` after a restore or a gap in the logs, or `restore` for the data that a restore or a recovery found.
+    /// `schedule`, `request`, `gap` after a restore or a gap in the logs, `restore` for the data that a restore or a recovery found,
+    /// `found` if a scan of the store added it, or `upload`.
     pub cause: String,
+    /// `own`, `earlier` if it is of a deleted ensemble of this name, or `assigned` if it was given to this one or uploaded for it.
+    #[serde(default)]
+    pub ownership: String,
     /// The pod that the files are from.
     pub member: Option<String>,
     /// The last transaction.
@@ -41,6 +45,7 @@ impl From<exact::ExactBackup> for ExactBackup {
             at: backup.at.rfc3339(),
             state: backup.state.key().into(),
             cause: backup.cause.key().into(),
+            ownership: backup.ownership.key().into(),
             member: backup.is_done().then(|| backup.member.clone()),
             zxid: backup.is_done().then(|| backup.zxid.to_string()),
             znodes: backup.znodes,
@@ -56,12 +61,15 @@ impl From<exact::ExactBackup> for ExactBackup {
 
 /// A period in which every second can be restored. What lies between two is a gap.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"from": "2026-12-19T00:00:33Z", "until": "2027-01-01T09:14:02Z", "open": true, "error": null}))]
+#[schema(example = json!({"from": "2026-12-19T00:00:33Z", "until": "2027-01-01T09:14:02Z", "lastZxid": "0x300001a2f", "open": true, "error": null}))]
 pub struct RestoreRange {
     #[schema(format = DateTime)]
     pub from: String,
     #[schema(format = DateTime)]
     pub until: String,
+    /// The last shipped transaction, which can be within the second `until`.
+    #[serde(default, rename = "lastZxid")]
+    pub last_zxid: String,
     /// Whether logs are still added to it.
     pub open: bool,
     /// Why the last shipment failed, or why the range ended.
@@ -70,7 +78,13 @@ pub struct RestoreRange {
 
 impl From<exact::RestoreRange> for RestoreRange {
     fn from(range: exact::RestoreRange) -> Self {
-        Self { from: range.from.rfc3339(), until: range.until.rfc3339(), open: range.is_open, error: range.error }
+        Self {
+            from: range.from.rfc3339(),
+            until: range.until.rfc3339(),
+            last_zxid: range.last_zxid.to_string(),
+            open: range.is_open,
+            error: range.error,
+        }
     }
 }
 
@@ -78,7 +92,7 @@ impl From<exact::RestoreRange> for RestoreRange {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/orders/config", "at": "2027-01-01T09:14:02Z", "zxid": "0x300001a2f", "version": null, "children": [],
-    "childCount": 0, "writes": [], "writesSince": "2027-01-01T00:00:33Z", "earlier": null}))]
+    "childCount": 0, "writes": [], "writesSince": "2027-01-01T00:00:33Z", "earlier": null, "series": [], "nextSegmentSeconds": 41}))]
 pub struct PastZnode {
     pub path: String,
     #[schema(format = DateTime)]
@@ -98,6 +112,36 @@ pub struct PastZnode {
     /// The `at` that gives earlier writes, if the logs cover it.
     #[schema(format = DateTime)]
     pub earlier: Option<String>,
+    /// The last ten series of changes to the znode and those below it, newest first. Only for administrators.
+    #[serde(default)]
+    pub series: Vec<ChangeSeries>,
+    /// If later writes aren't shipped yet, the seconds until the next segment is due.
+    #[serde(default)]
+    pub next_segment_seconds: Option<u32>,
+}
+
+/// Writes of one session with pauses of at most two seconds, such as those of a recursive delete.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"session": "0x1000a3b2c4d0007", "before": "0x300001a0c", "beganAt": "2027-01-01T09:13:57Z",
+    "endedAt": "2027-01-01T09:13:58Z", "changes": 35, "deletes": 35}))]
+pub struct ChangeSeries {
+    pub session: String,
+    /// The zxid to restore to, to leave out the whole series.
+    pub before: String,
+    #[schema(format = DateTime)]
+    pub began_at: String,
+    #[schema(format = DateTime)]
+    pub ended_at: String,
+    pub changes: u64,
+    /// How many of the changes are deletions.
+    pub deletes: u64,
+}
+
+impl From<past::ChangeSeries> for ChangeSeries {
+    fn from(past::ChangeSeries { session, before, began_at, ended_at, changes, deletes }: past::ChangeSeries) -> Self {
+        Self { session, before: before.to_string(), began_at: began_at.rfc3339(), ended_at: ended_at.rfc3339(), changes, deletes }
+    }
 }
 
 impl From<past::PastPage> for PastZnode {
@@ -112,6 +156,8 @@ impl From<past::PastPage> for PastZnode {
             writes: page.writes.into_iter().map(PastWrite::from).collect(),
             writes_since: page.writes_since.rfc3339(),
             earlier: page.earlier.map(|at| at.rfc3339()),
+            series: page.series.into_iter().map(ChangeSeries::from).collect(),
+            next_segment_seconds: page.next_segment_s,
         }
     }
 }
@@ -210,9 +256,15 @@ pub struct RestoreTo {
     #[serde(default)]
     #[schema(nullable = false)]
     pub source: String,
-    /// A backup's `at`, or a time in a restore range. Writes from that time on are left out.
+    /// A backup's `at`, or a time in a restore range. Writes from that time on are left out. A time without a zone is in UTC.
+    ///
+    /// Or a zxid such as `0x300001a2f`, which is the last write that is kept.
     #[schema(example = "2027-01-01T09:13:58Z")]
     pub time: String,
+    /// For a zxid that several ensembles of that name have had: the `at` of any backup of the one that is meant.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    #[schema(nullable = false)]
+    pub backup: String,
     #[serde(default)]
     #[schema(example = "INC-230: /orders was deleted", nullable = false)]
     pub reason: String,

@@ -46,6 +46,7 @@ mod rehearsal;
 mod request;
 mod security;
 mod setting;
+mod stored_backup;
 mod stream;
 mod team;
 mod timeline;
@@ -72,7 +73,9 @@ pub use cluster_connection::{ClusterConnection, SaveClusterConnection};
 pub use credential::{ConfirmCredential, Credential, NewCredential};
 pub use direct_change::{DirectChange, DirectPreview, RequestedWrite};
 pub use ensemble::{Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
-pub use exact_backup::{ExactBackup, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode, Recover, RestoreRange, RestoreTo};
+pub use exact_backup::{
+    ChangeSeries, ExactBackup, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode, Recover, RestoreRange, RestoreTo,
+};
 pub use finding::{FindingKind, FoundIn};
 pub use group_rule::{Created, GroupRule, NewGroupRule};
 pub use log::{LogEntry, Logs};
@@ -95,6 +98,7 @@ pub use rehearsal::{Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule
 pub use request::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};
 pub use security::{ChangeSecurity, Password, Security};
 pub use setting::{Setting, Settings};
+pub use stored_backup::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
 pub use stream::StreamEvent;
 pub use team::{EnsembleUsage, ResourceUsage, TeamUsage};
 pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};

@@ -104,6 +104,10 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::SetRehearsalSchedule => "Set rehearsal schedule",
         AuditAction::TakeSnapshot => "Take snapshot",
         AuditAction::DownloadBackup => "Download exact backup",
+        AuditAction::ScanBackups => "Scan backup store",
+        AuditAction::AssignBackups => "Assign backups",
+        AuditAction::DeleteBackups => "Delete backups",
+        AuditAction::UploadBackup => "Upload backup",
     },
     result: |result| match result {
         AuditResult::Started => "Started",

@@ -88,6 +88,21 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             let advice = format!("Nothing was changed. Confirm it in the form, or with --delete-backups {backups} (REST: deleteBackups).");
             return (format!("This schedule removes {}: {period}.", count(backups, "stored backup", "stored backups")), advice);
         }
+        BackupBlocker::NotShippedYet { wait_s } => {
+            return ("The logs of that time aren't shipped yet.".into(), format!("The next segment is due in {wait_s} s. Try again then."));
+        }
+        BackupBlocker::DeletionUnconfirmed { count: backups } => {
+            let advice = format!("Nothing was deleted. Confirm that number in the form, or with --count {backups} (REST: count).");
+            return (format!("This deletes {} for good.", count(backups, "backup", "backups")), advice);
+        }
+        BackupBlocker::BadUpload { fault } => return super::stored_backups::upload_fault(fault),
+        BackupBlocker::SeveralEnsembles => {
+            ("That fits several ensembles that have had this name.", "Name a backup of the one that you mean with --backup (REST: backup).")
+        }
+        BackupBlocker::InUse => ("An operation or a request needs these backups.", "Try again when it has ended."),
+        BackupBlocker::ClusterUnlisted => {
+            ("Menagerie can't tell which ensembles of this cluster are deleted.", "Try again when the cluster can be reached.")
+        }
         BackupBlocker::Off => (
             "Backups are not set up for this ensemble.",
             "Set backup.folder or backup.s3 in Menagerie's configuration, and check backup.ensembles.",
@@ -125,7 +140,7 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             ("Exact backups are not set up for this ensemble.", "Set backup.exact.ensembles in Menagerie's configuration.")
         }
         BackupBlocker::NotCovered => {
-            ("No exact backup has that time, and the shipped logs do not cover it.", "Choose a time from the backups page.")
+            ("No exact backup has that time or zxid, and the shipped logs do not cover it.", "Choose a time from the backups page.")
         }
         BackupBlocker::UnknownKey => {
             ("The backup is encrypted with a key that Menagerie doesn't have.", "Add that key as another line of backup.exact.key_file.")

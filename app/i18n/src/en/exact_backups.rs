@@ -2,7 +2,7 @@ use menagerie_model::{
     action::restore::{RestoreFact, RestoreStep, VolumeContent},
     backup::{
         exact::{Application, BackupCause, ExactBackup},
-        past::{PastData, PastWrite},
+        past::{ChangeSeries, PastData, PastWrite},
     },
 };
 
@@ -24,6 +24,8 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
         BackupCause::Schedule | BackupCause::Request => None,
         BackupCause::Gap => Some("Made after a restore, or after a gap in the logs."),
         BackupCause::Restore => Some("The data that a restore or a recovery found."),
+        BackupCause::Found => Some("Found in the store, and verified."),
+        BackupCause::Upload => Some("Made from uploaded files."),
     },
     unverified: "Doubtful",
     digest_differs: "Its tree lacks the digest that ZooKeeper logged, on every member that could be read.",
@@ -41,7 +43,9 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     source: "Backups of",
     source_hint: "An ensemble as cluster/namespace/name.",
     time: "Time",
-    time_hint: "A backup's time, or a second that the logs cover, in UTC. Writes from that second on are left out.",
+    point: "Time or zxid",
+    last_zxid: |zxid| format!("The last shipped transaction is {zxid}."),
+    time_hint: "A backup's time, or a second that the logs cover, in UTC unless it has a zone. Writes from that second on are left out. A zxid, such as 0x300001a2f, is the last write that is kept.",
     nothing_to_restore: "This ensemble has no exact backups. You can name another one.",
     give_up: |pods| format!("Give up the volumes of {pods}"),
     keep_volumes: "Keep all volumes",
@@ -52,7 +56,7 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     absent: "The znode didn't exist then.",
     data: |data| match data {
         PastData::Null => "null".into(),
-        PastData::Hidden => "Hidden by an ACL or by znodes.secret".into(),
+        PastData::Hidden => "Hidden by an ACL or by znodes.secret, or because the znode has been deleted since".into(),
         PastData::Text { start, bytes } if start.len() as u64 == *bytes => (ZNODES.bytes)(*bytes),
         PastData::Text { bytes, .. } => format!("The start of {}", (ZNODES.bytes)(*bytes)),
         PastData::Binary { bytes, .. } => format!("Binary, {}", (ZNODES.bytes)(*bytes)),
@@ -64,6 +68,10 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     no_writes: "None in this period.",
     earlier: "Earlier writes",
     write,
+    unshipped: |wait_s| format!("Later writes aren't shipped yet. The next segment is due in {wait_s} s."),
+    series_title: "Changes to this subtree",
+    series,
+    restore_before: "Restore to just before",
     before: "Before",
     after: "After",
     export: "Download this subtree",
@@ -99,6 +107,17 @@ fn write(write: &PastWrite) -> String {
     write.session.as_ref().map_or_else(|| format!("{done} by ZooKeeper"), |session| format!("{done} by session {session}"))
 }
 
+fn series(series: &ChangeSeries) -> String {
+    let session = &series.session;
+    match series.deletes {
+        0 => format!("Session {session} made {}", count(series.changes, "change", "changes")),
+        deletes if deletes == series.changes => format!("Session {session} deleted {}", count(deletes, "znode", "znodes")),
+        deletes => {
+            format!("Session {session} made {} changes, with {}", thousands(series.changes), count(deletes, "deletion", "deletions"))
+        }
+    }
+}
+
 pub fn guard(fact: &RestoreFact) -> String {
     match fact {
         RestoreFact::Unsupported => "Only Menagerie's own ensembles can have their files replaced.".into(),
@@ -128,6 +147,17 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::NeedsSetting { key, value } => format!("The data needs {}={value}.", key.key()),
         RestoreFact::AclSchemes { schemes } => format!("ACLs in the backup use {}.", list(schemes)),
         RestoreFact::DigestDiffers => "The backup lacks the digest that ZooKeeper logged.".into(),
+        RestoreFact::StopsAt { last } => format!("Keeps the writes up to {}.", format_write(*last)),
+        RestoreFact::WithinSeries { session, before: Some(zxid) } => {
+            format!("This point is within a series of changes that session {session} began after zxid {zxid}.")
+        }
+        RestoreFact::WithinSeries { session, before: None } => {
+            format!("This point is within a long series of changes by session {session}.")
+        }
+        RestoreFact::ClockWentBack => "The leader's clock went back, so some writes with earlier times are left out.".into(),
+        RestoreFact::TtlZnodes { count: 0 } => "The backup has TTL znodes.".into(),
+        RestoreFact::TtlZnodes { count: znodes } => format!("The backup has {}.", count(*znodes, "TTL znode", "TTL znodes")),
+        RestoreFact::NotLoadable { pod, message } => format!("ZooKeeper in {pod} can't load the restored files: {message}"),
     }
 }
 
@@ -166,6 +196,17 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         RestoreFact::NeedsSetting { .. } => "Configure this ensemble with it first.",
         RestoreFact::AclSchemes { .. } => "This ensemble must authenticate the same identities, or their znodes stay closed.",
         RestoreFact::DigestDiffers => "The member may have had other data than the leader. Prefer another backup.",
+        RestoreFact::StopsAt { .. } => "Every later write is left out.",
+        RestoreFact::WithinSeries { .. } => {
+            "Its subtree comes back partly changed. To leave out the whole series, restore to the zxid before it, which the znode history shows."
+        }
+        RestoreFact::ClockWentBack => "To choose the last write exactly, restore to a zxid.",
+        RestoreFact::TtlZnodes { .. } => {
+            "Their time has kept running. ZooKeeper deletes the expired ones that have no children within a minute, and containers that become empty."
+        }
+        RestoreFact::NotLoadable { .. } => {
+            "No data was replaced. Give the ensemble the heap and the settings that the data needs, and try again."
+        }
     }
 }
 
@@ -174,7 +215,7 @@ pub const fn step(step: &RestoreStep) -> &'static str {
         RestoreStep::Verify => "Check again, and read the backup",
         RestoreStep::Hold { .. } => "Stop every server, and hold its pod",
         RestoreStep::Save => "Save the present data",
-        RestoreStep::Stage { .. } => "Put the files on every volume",
+        RestoreStep::Stage { .. } => "Put the files on every volume, and have ZooKeeper load them",
         RestoreStep::Switch => "Switch all members to them",
         RestoreStep::Compare => "Compare the result with the backup",
     }

@@ -104,6 +104,10 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::SetRehearsalSchedule => "设置演练计划",
         AuditAction::TakeSnapshot => "获取快照",
         AuditAction::DownloadBackup => "下载精确备份",
+        AuditAction::ScanBackups => "扫描备份存储",
+        AuditAction::AssignBackups => "分配备份",
+        AuditAction::DeleteBackups => "删除备份",
+        AuditAction::UploadBackup => "上传备份",
     },
     result: |result| match result {
         AuditResult::Started => "已开始",

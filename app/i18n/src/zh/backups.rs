@@ -81,6 +81,19 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             let advice = format!("未做任何修改。请在表单中确认，或使用 --delete-backups {backups}（REST：deleteBackups）。");
             return (format!("此计划会删除 {backups} 个已有备份：{period}。"), advice);
         }
+        BackupBlocker::NotShippedYet { wait_s } => {
+            return ("该时间的日志尚未归档。".into(), format!("下一段日志将在 {wait_s} 秒后归档，请届时重试。"));
+        }
+        BackupBlocker::DeletionUnconfirmed { count: backups } => {
+            let advice = format!("未删除任何内容。请在表单中确认该数量，或使用 --count {backups}（REST：count）。");
+            return (format!("此操作会永久删除 {backups} 个备份。"), advice);
+        }
+        BackupBlocker::BadUpload { fault } => return super::stored_backups::upload_fault(fault),
+        BackupBlocker::SeveralEnsembles => ("有多个同名集群符合条件。", "请用 --backup（REST：backup）指定目标集群的任意一个备份。"),
+        BackupBlocker::InUse => ("有操作或申请需要这些备份。", "请在其结束后重试。"),
+        BackupBlocker::ClusterUnlisted => {
+            ("Menagerie 无法判断此 Kubernetes 集群中哪些集群已被删除。", "请在能连接该 Kubernetes 集群后重试。")
+        }
         BackupBlocker::Off => ("此集群未配置备份。", "请在 Menagerie 的配置中设置 backup.folder 或 backup.s3，并检查 backup.ensembles。"),
         BackupBlocker::Running => ("另一个备份或恢复正在进行。", "请等待其完成。"),
         BackupBlocker::NoBackup => ("没有这个备份。", "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"),
@@ -95,7 +108,7 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::SnapshotDenied => ("/ 的 ACL 不允许获取快照。", "请添加对 / 拥有全部权限的 digest 凭据。"),
         BackupBlocker::SnapshotTooSoon => ("该成员刚刚写过快照。", "请几分钟后重试。"),
         BackupBlocker::ExactOff => ("此集群未配置精确备份。", "请在 Menagerie 的配置中设置 backup.exact.ensembles。"),
-        BackupBlocker::NotCovered => ("没有该时间的精确备份，归档的日志也未覆盖它。", "请从备份页面选择一个时间。"),
+        BackupBlocker::NotCovered => ("没有该时间或 zxid 的精确备份，归档的日志也未覆盖它。", "请从备份页面选择一个时间。"),
         BackupBlocker::UnknownKey => ("此备份的加密密钥不在 Menagerie 的配置中。", "请把该密钥作为新的一行加入 backup.exact.key_file。"),
         BackupBlocker::RehearsalRunning => ("上一次演练尚未结束。", "备份页面会显示它在等待什么。"),
         BackupBlocker::RehearsalRestricted => {

@@ -2,7 +2,7 @@ use menagerie_model::{
     action::restore::{RestoreFact, RestoreStep, VolumeContent},
     backup::{
         exact::{Application, BackupCause, ExactBackup},
-        past::{PastData, PastWrite},
+        past::{ChangeSeries, PastData, PastWrite},
     },
 };
 
@@ -24,6 +24,8 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
         BackupCause::Schedule | BackupCause::Request => None,
         BackupCause::Gap => Some("在恢复之后或日志出现缺口之后创建。"),
         BackupCause::Restore => Some("恢复或重建之前的数据。"),
+        BackupCause::Found => Some("在存储中找到，已校验。"),
+        BackupCause::Upload => Some("由上传的文件创建。"),
     },
     unverified: "存疑",
     digest_differs: "在所有可读取的成员上，其数据树都与 ZooKeeper 记录的摘要不符。",
@@ -41,7 +43,9 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     source: "备份来源",
     source_hint: "集群，格式为 cluster/namespace/name。",
     time: "时间",
-    time_hint: "某个备份的时间，或日志覆盖的某一秒（UTC）。从这一秒起的写入不会恢复。",
+    point: "时间或 zxid",
+    last_zxid: |zxid| format!("最后归档的事务是 {zxid}。"),
+    time_hint: "某个备份的时间，或日志覆盖的某一秒；未写时区时按 UTC。从这一秒起的写入不会恢复。如果填写 zxid（例如 0x300001a2f），它就是保留的最后一次写入。",
     nothing_to_restore: "此集群没有精确备份。你可以指定另一个集群。",
     give_up: |pods| format!("放弃 {pods} 的卷"),
     keep_volumes: "保留所有卷",
@@ -52,7 +56,7 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     absent: "当时此 znode 不存在。",
     data: |data| match data {
         PastData::Null => "null".into(),
-        PastData::Hidden => "被 ACL 或 znodes.secret 隐藏".into(),
+        PastData::Hidden => "已被 ACL 或 znodes.secret 隐藏，或该 znode 此后已被删除".into(),
         PastData::Text { start, bytes } if start.len() as u64 == *bytes => (ZNODES.bytes)(*bytes),
         PastData::Text { bytes, .. } => format!("共 {}，仅显示开头", (ZNODES.bytes)(*bytes)),
         PastData::Binary { bytes, .. } => format!("二进制，{}", (ZNODES.bytes)(*bytes)),
@@ -64,6 +68,10 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     no_writes: "此期间没有写入。",
     earlier: "更早的写入",
     write,
+    unshipped: |wait_s| format!("之后的写入尚未归档。下一段日志将在 {wait_s} 秒后归档。"),
+    series_title: "此子树的变更",
+    series,
+    restore_before: "恢复到此前一刻",
     before: "之前",
     after: "之后",
     export: "下载此子树",
@@ -99,6 +107,15 @@ fn write(write: &PastWrite) -> String {
     write.session.as_ref().map_or_else(|| format!("由 ZooKeeper {done}"), |session| format!("由会话 {session} {done}"))
 }
 
+fn series(series: &ChangeSeries) -> String {
+    let session = &series.session;
+    match series.deletes {
+        0 => format!("会话 {session} 做了 {}", count(series.changes, "次变更")),
+        deletes if deletes == series.changes => format!("会话 {session} 删除了 {}", count(deletes, "个 znode")),
+        deletes => format!("会话 {session} 做了 {}，其中 {}", count(series.changes, "次变更"), count(deletes, "次是删除")),
+    }
+}
+
 pub fn guard(fact: &RestoreFact) -> String {
     match fact {
         RestoreFact::Unsupported => "只有 Menagerie 自己的集群可以替换文件。".into(),
@@ -126,6 +143,15 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::NeedsSetting { key, value } => format!("这些数据需要 {}={value}。", key.key()),
         RestoreFact::AclSchemes { schemes } => format!("备份中的 ACL 使用了 {}。", list(schemes)),
         RestoreFact::DigestDiffers => "此备份与 ZooKeeper 记录的摘要不符。".into(),
+        RestoreFact::StopsAt { last } => format!("保留截至 {} 的写入。", format_write(*last)),
+        RestoreFact::WithinSeries { session, before: Some(zxid) } => {
+            format!("此恢复点位于会话 {session} 在 zxid {zxid} 之后开始的一连串变更之中。")
+        }
+        RestoreFact::WithinSeries { session, before: None } => format!("此恢复点位于会话 {session} 持续较久的一连串变更之中。"),
+        RestoreFact::ClockWentBack => "Leader 的时钟曾经回拨，部分时间更早的写入不会恢复。".into(),
+        RestoreFact::TtlZnodes { count: 0 } => "备份中有 TTL znode。".into(),
+        RestoreFact::TtlZnodes { count: znodes } => format!("备份中有 {}。", count(*znodes, "个 TTL znode")),
+        RestoreFact::NotLoadable { pod, message } => format!("{pod} 中的 ZooKeeper 无法加载恢复的文件：{message}"),
     }
 }
 
@@ -158,6 +184,13 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
         RestoreFact::NeedsSetting { .. } => "请先为此集群修改该配置。",
         RestoreFact::AclSchemes { .. } => "此集群必须能认证相同的身份，否则这些 znode 将无法访问。",
         RestoreFact::DigestDiffers => "该成员的数据可能与 Leader 不同。建议使用其他备份。",
+        RestoreFact::StopsAt { .. } => "之后的写入都不会恢复。",
+        RestoreFact::WithinSeries { .. } => {
+            "相关子树会恢复成只改了一部分的状态。要排除整串变更，请恢复到它之前的 zxid，可在 znode 历史中查到。"
+        }
+        RestoreFact::ClockWentBack => "要精确指定最后一次写入，请恢复到某个 zxid。",
+        RestoreFact::TtlZnodes { .. } => "它们一直在计时。ZooKeeper 会在一分钟内删除已过期且没有子节点的 znode，以及变空的容器节点。",
+        RestoreFact::NotLoadable { .. } => "没有数据被替换。请为集群配置这些数据所需的堆内存和参数，然后重试。",
     }
 }
 
@@ -166,7 +199,7 @@ pub const fn step(step: &RestoreStep) -> &'static str {
         RestoreStep::Verify => "再次检查并读取备份",
         RestoreStep::Hold { .. } => "停止所有服务器，让 Pod 等待",
         RestoreStep::Save => "保存当前数据",
-        RestoreStep::Stage { .. } => "把文件写入每个卷",
+        RestoreStep::Stage { .. } => "把文件写入每个卷，并让 ZooKeeper 试加载",
         RestoreStep::Switch => "让所有成员切换到这些文件",
         RestoreStep::Compare => "将结果与备份比较",
     }

@@ -15,15 +15,19 @@ use crate::{
 pub struct RestorePointForm {
     /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that is restored.
     pub source: String,
-    /// A backup's time, or one that the shipped logs cover.
+    /// A backup's time, one that the shipped logs cover, or the zxid of the last transaction to keep.
     pub time: String,
+    /// For a zxid that several ensembles of that name have had: the time of any backup of the one that is meant.
+    pub backup: String,
     /// Asks for the plan unless it is empty.
     pub review: String,
 }
 
 impl RestorePointForm {
-    pub fn for_review(source: &EnsembleName, at: Timestamp) -> Self {
-        Self { source: source.to_string(), time: at.rfc3339(), review: "yes".into() }
+    /// Takes the fields of [`Intent::Restore`](crate::plan::Intent::Restore).
+    pub fn for_review(source: &EnsembleName, at: Timestamp, zxid: Option<Zxid>) -> Self {
+        let (time, backup) = zxid.map_or_else(|| (at.rfc3339(), String::new()), |zxid| (zxid.to_string(), at.rfc3339()));
+        Self { source: source.to_string(), time, backup, review: "yes".into() }
     }
 }
 
@@ -72,6 +76,7 @@ pub enum RestoreStep {
     /// Back up the volume with the newest write.
     Save,
     /// Give the lost members new volumes. Put the files beside the data on every volume, with a server list that has these voters.
+    /// Have the ensemble's own image load them.
     Stage { voters: Vec<MyId> },
     /// Tell all members at once to switch to those files and start.
     Switch,
@@ -163,4 +168,27 @@ pub enum RestoreFact {
     },
     /// The backup lacks the digest that ZooKeeper logged.
     DigestDiffers,
+    /// A restore to a zxid keeps this write and none after it.
+    ///
+    /// It is a warning, because plans and requests both store those. A release that would ignore the zxid then can't read either.
+    StopsAt {
+        last: LastWrite,
+    },
+    /// The point keeps the first changes of a session's series, but not the last.
+    WithinSeries {
+        session: String,
+        /// The last transaction before the series, if its beginning was seen.
+        before: Option<Zxid>,
+    },
+    /// Writes after the point have times before it.
+    ClockWentBack,
+    /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't recorded.
+    TtlZnodes {
+        count: u64,
+    },
+    /// The ensemble's image, with its settings, refused the staged files.
+    NotLoadable {
+        pod: String,
+        message: String,
+    },
 }

@@ -30,8 +30,35 @@ pub struct ExactBackup {
     pub contents: Contents,
     /// Whether the next backup was much smaller, so that retention keeps this one.
     pub precedes_drop: bool,
+    /// Set by the service, for the ensemble that has the name now.
+    #[serde(default)]
+    pub ownership: Ownership,
+    /// The ensemble whose data it holds.
     #[serde(skip)]
     pub ensemble_uid: String,
+    /// Another ensemble of that name, whose administrators may use it too.
+    #[serde(skip)]
+    pub assigned_uid: Option<String>,
+}
+
+/// How a backup relates to the ensemble that has its name now.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum Ownership {
+    #[default]
+    Own,
+    /// It is of a deleted ensemble, so only the cluster's administrators see it.
+    Earlier,
+    /// It has other data, and was given to this ensemble or uploaded for it. Neither a recovery nor retention touches it.
+    Assigned,
+}
+
+impl Ownership {
+    /// Returns the key used in responses.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
 }
 
 impl ExactBackup {
@@ -49,7 +76,9 @@ impl ExactBackup {
             matches_digest: None,
             contents: Contents::default(),
             precedes_drop: false,
+            ownership: Ownership::Own,
             ensemble_uid,
+            assigned_uid: None,
         }
     }
 
@@ -59,7 +88,7 @@ impl ExactBackup {
 
     /// Returns whether it is finished, and was taken while the ensemble served. Only those hold nothing but committed writes.
     pub fn is_committed(&self) -> bool {
-        self.is_done() && self.cause != BackupCause::Restore
+        self.is_done() && !self.cause.is_of_stopped_server()
     }
 
     /// Returns whether its tree lacks the digest that ZooKeeper logged.
@@ -84,10 +113,19 @@ pub enum BackupCause {
     Gap,
     /// A restore or a recovery saved what was there. It may end in writes that were never committed.
     Restore,
+    /// A scan found it in the store, which doesn't say why it was made.
+    Found,
+    /// An administrator uploaded a server's files. They too may end in writes that were never committed.
+    Upload,
 }
 
 impl BackupCause {
-    pub const ALL: [Self; 4] = [Self::Schedule, Self::Request, Self::Gap, Self::Restore];
+    pub const ALL: [Self; 6] = [Self::Schedule, Self::Request, Self::Gap, Self::Restore, Self::Found, Self::Upload];
+
+    /// Returns whether the logs were copied to their end, because no running server told what is committed.
+    pub const fn is_of_stopped_server(self) -> bool {
+        matches!(self, Self::Restore | Self::Upload)
+    }
 
     /// Returns the key used in responses and the database.
     pub const fn key(self) -> &'static str {
@@ -99,10 +137,13 @@ impl BackupCause {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contents {
     pub has_ttl: bool,
+    /// 0 also if an earlier release made the backup, and didn't count them.
+    #[serde(default)]
+    pub ttl_znodes: u64,
     /// The smallest `jute.maxbuffer` that fits.
     pub max_buffer: u64,
     pub applications: BTreeSet<Application>,
-    /// ACL schemes other than the built-in ones.
+    /// The ACL schemes in the files, other than the built-in ones.
     pub schemes: BTreeSet<String>,
 }
 
@@ -148,6 +189,8 @@ impl Application {
 pub struct RestoreRange {
     pub from: Timestamp,
     pub until: Timestamp,
+    /// The last shipped transaction, which can be within the second `until`.
+    pub last_zxid: Zxid,
     /// Whether logs are still added to it.
     pub is_open: bool,
     /// Why the last shipment failed, or why the range ended.
@@ -167,6 +210,8 @@ pub struct ExactBackups {
     pub ranges: Vec<RestoreRange>,
     /// The ensembles to offer for a restore: this one, and empty ones.
     pub targets: Vec<EnsembleName>,
+    /// Whether the viewer can upload a server's files for this ensemble.
+    pub can_upload: bool,
 }
 
 #[cfg(test)]

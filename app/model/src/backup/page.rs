@@ -28,6 +28,10 @@ pub struct BackupsPage {
     pub targets: Vec<String>,
     /// Whether a member may be able to write a snapshot.
     pub has_snapshots: bool,
+    /// The number of listed backups that are of deleted ensembles.
+    pub earlier: u32,
+    /// Whether the viewer can give those to the ensemble that has the name now.
+    pub can_assign: bool,
     pub read_at: Timestamp,
 }
 

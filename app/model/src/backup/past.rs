@@ -61,12 +61,33 @@ pub struct PastPage {
     pub writes_since: Timestamp,
     /// The time to ask for to see earlier writes, if the logs cover it.
     pub earlier: Option<Timestamp>,
+    /// The last series of changes to the subtree, newest first. Only for administrators.
+    pub series: Vec<ChangeSeries>,
+    /// The time of the backup that was read.
+    pub backup_at: Timestamp,
+    /// If the latest time was asked for and logs are shipped, the seconds until the next segment is due.
+    pub next_segment_s: Option<u32>,
     /// Whether the viewer can download the subtree, and compare it.
     pub can_export: bool,
     /// Whether the viewer can also bring it back.
     pub can_import: bool,
     pub comparison: Option<PastComparison>,
     pub read_at: Timestamp,
+}
+
+/// Writes of one session that follow each other closely, as those of a recursive delete do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeSeries {
+    /// In hex.
+    pub session: String,
+    /// The last transaction before the first of them.
+    pub before: Zxid,
+    /// On the leader's clock.
+    pub began_at: Timestamp,
+    pub ended_at: Timestamp,
+    pub changes: u64,
+    /// How many of the changes are deletions.
+    pub deletes: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -10,6 +10,9 @@ pub struct ObjectsPage {
     #[serde(rename = "kept")]
     pub retained: Vec<RetainedRow>,
     pub hidden: Vec<HiddenRow>,
+    /// `None` unless there is a store for backups, and the viewer administers a cluster.
+    #[serde(default)]
+    pub store: Option<crate::backup::stored::StoreOverview>,
     /// Server time when the page was built.
     pub now: Timestamp,
 }

@@ -77,6 +77,9 @@ pub enum Intent {
     Restore {
         source: EnsembleName,
         at: Timestamp,
+        /// The last transaction to keep. `at` then only names a backup of the ensemble that had it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        zxid: Option<crate::Zxid>,
     },
     /// Rebuild every member from the most recent volume or exact backup. The volumes of `lost` are given up.
     Recover {

@@ -61,7 +61,7 @@ impl Intent {
             Self::Security(change) => Requirements { grant: Grant::IfWider(change), ..base },
             Self::Adopt => Requirements { rules: vec![Upgrade, Configure, PodTemplate], ..base },
             // The rule `restore` alone is for filling an empty ensemble that keeps running.
-            Self::Restore { source, at: _ } => {
+            Self::Restore { source, at: _, zxid: _ } => {
                 Requirements { source: Some(source), rules: vec![Restore, Stop, ZnodeWrite, ZnodeDelete], ..base }
             }
             // No ceiling may stand in the way of a recovery. Stopped members, and the volumes that would replace theirs, count already.

@@ -10,7 +10,7 @@ use super::{
     simulation::QuorumSimulation,
 };
 use crate::{
-    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, Permission, Timestamp, VoterState,
+    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, Permission, Timestamp, VoterState, Zxid,
     action::{
         restore::{LastWrite, RestoreFact, RestoreStep, VolumeContent},
         setting::{SettingKey, SettingValues},
@@ -37,6 +37,8 @@ pub const MAX_ZNODES_WHEN_EMPTY: u64 = 7;
 pub struct RestoreInputs {
     /// The backup to restore, or for a recovery the newest one.
     pub backup: Option<BackupFacts>,
+    /// The warnings that the logs around a restore's point give.
+    pub log_warnings: Vec<RestoreFact>,
     /// The settings of the ensemble that is restored.
     pub settings: SettingValues,
     pub resources: Vec<(MyId, MemberResources)>,
@@ -69,8 +71,15 @@ pub fn is_recovery_offered(cx: &PlanContext<'_>) -> bool {
     is_supported(cx.status) && has_lost_quorum(cx) && cx.status.maintenance.is_none() && cx.status.health != Health::Unknown
 }
 
-/// Plans a restore of `source` as it was at `at`.
-pub fn plan(cx: &PlanContext<'_>, source: &EnsembleName, at: Timestamp, has_store: bool, inputs: &RestoreInputs) -> Plan {
+/// Plans a restore of `source` as it was at `at`, or after `zxid`.
+pub fn plan(
+    cx: &PlanContext<'_>,
+    source: &EnsembleName,
+    at: Timestamp,
+    zxid: Option<Zxid>,
+    has_store: bool,
+    inputs: &RestoreInputs,
+) -> Plan {
     let mut guards = preconditions(cx, has_store);
     let mut sim = QuorumSimulation::new(cx);
     if let Some(backup) = inputs.backup.as_ref().filter(|_| can_plan(cx)) {
@@ -79,6 +88,9 @@ pub fn plan(cx: &PlanContext<'_>, source: &EnsembleName, at: Timestamp, has_stor
         let is_empty = cx.status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
         guards.extend(backup.is_own.then(|| warns(RestoreFact::WritesUndone { after: backup.last.at.unwrap_or(at) })));
         guards.extend((!backup.is_own && !is_empty).then(|| warns(RestoreFact::DataReplaced { source: source.clone() })));
+        guards.extend(zxid.map(|_| warns(RestoreFact::StopsAt { last: backup.last })));
+        guards.extend(inputs.log_warnings.iter().cloned().map(warns));
+        guards.extend(backup.contents.has_ttl.then(|| warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes })));
         guards.extend(check_settings(&backup.contents, &inputs.settings).map(blocks));
         let schemes: Vec<String> = backup.contents.schemes.iter().cloned().collect();
         guards.extend((!backup.is_own && !schemes.is_empty()).then(|| warns(RestoreFact::AclSchemes { schemes })));
@@ -87,7 +99,7 @@ pub fn plan(cx: &PlanContext<'_>, source: &EnsembleName, at: Timestamp, has_stor
         guards.extend(effects_on_clients(inputs));
         simulate(&mut sim, cx, Vec::new(), inputs);
     }
-    Plan::new(cx, Intent::Restore { source: source.clone(), at }, guards, sim.finish())
+    Plan::new(cx, Intent::Restore { source: source.clone(), at, zxid }, guards, sim.finish())
 }
 
 /// Plans a recovery from the most recent volume or backup, which gives up the volumes of `lost`.

@@ -1,6 +1,5 @@
 use super::*;
 use crate::{
-    Zxid,
     backup::exact::Application,
     plan::{
         GuardOutcome, PlanVerdict,
@@ -20,7 +19,7 @@ fn with_backup(zxid: u64, contents: Contents) -> RestoreInputs {
 }
 
 fn restore(example: &Example, inputs: &RestoreInputs) -> Plan {
-    plan(&example.context(), &example.status.name, AT, true, inputs)
+    plan(&example.context(), &example.status.name, AT, None, true, inputs)
 }
 
 fn facts(plan: &Plan, outcome: GuardOutcome) -> Vec<RestoreFact> {
@@ -43,6 +42,21 @@ fn restore_saves_before_it_switches_and_says_what_is_lost() {
     let expected =
         [RestoreFact::WritesUndone { after: AT }, RestoreFact::Application(Application::BookKeeper), RestoreFact::SessionsClosed];
     assert_eq!((plan.verdict, facts(&plan, GuardOutcome::Warns)), (PlanVerdict::Warned, expected.into()));
+}
+
+#[test]
+fn restore_warns_of_ttl_znodes_and_of_what_the_logs_show() {
+    let contents = Contents { has_ttl: true, ttl_znodes: 12, ..Contents::default() };
+    let inputs = RestoreInputs { log_warnings: vec![RestoreFact::ClockWentBack], ..with_backup(7, contents) };
+    let warnings = facts(&restore(&ensemble(3), &inputs), GuardOutcome::Warns);
+    assert!(warnings.contains(&RestoreFact::TtlZnodes { count: 12 }) && warnings.contains(&RestoreFact::ClockWentBack), "{warnings:?}");
+}
+
+#[test]
+fn restore_to_a_zxid_names_its_last_write() {
+    let example = ensemble(3);
+    let plan = plan(&example.context(), &example.status.name, AT, Some(Zxid(7)), true, &with_backup(7, Contents::default()));
+    assert!(facts(&plan, GuardOutcome::Warns).contains(&RestoreFact::StopsAt { last: write(7) }));
 }
 
 #[test]

@@ -121,7 +121,7 @@ impl Engine {
             let example = observe(world);
             let cx = example.context();
             let backup = inputs(world, world.has_backup.then_some(Writes::Backup));
-            let restore = world.has_backup.then(|| restore::plan(&cx, &example.status.name, Timestamp::from_ms(0), true, &backup));
+            let restore = world.has_backup.then(|| restore::plan(&cx, &example.status.name, Timestamp::from_ms(0), None, true, &backup));
             let recover = |choice: u8| {
                 let lost: Vec<MyId> = (1..=3).filter(|myid| choice >> (myid - 1) & 1 == 1).collect();
                 Operation::from_plan(&restore::plan_recovery(&cx, &lost, true, &inputs(world, world.stored())), true)
