@@ -19,6 +19,14 @@ use self::bucket::{Bucket, Provider};
 /// A file's contents as a stream.
 pub type Content<'a> = BoxStream<'a, io::Result<Bytes>>;
 
+/// The names within a folder, in no order.
+#[derive(Debug, Default)]
+pub struct Listing {
+    pub folders: Vec<String>,
+    /// Each with its size.
+    pub files: Vec<(String, u64)>,
+}
+
 /// A file store with keys like `cluster/namespace/name/file`. `Display` shows its location.
 #[async_trait]
 pub trait Archive: Display + Send + Sync {
@@ -29,6 +37,9 @@ pub trait Archive: Display + Send + Sync {
 
     /// Removes a file if it exists.
     async fn remove(&self, key: &str) -> io::Result<()>;
+
+    /// Lists the folders and files directly below a key, or at the top for an empty one. Only a scan needs the permission for this.
+    async fn list(&self, key: &str) -> io::Result<Listing>;
 
     /// Tests the store by writing, reading and removing a file.
     async fn check(&self) -> io::Result<()> {

@@ -1,8 +1,10 @@
 //! Backup metadata. The files themselves are in the archive.
 
+mod earlier;
 mod exact;
 mod log_chain;
 mod rehearsal;
+mod scan;
 mod schedule;
 
 use menagerie_model::{
@@ -12,6 +14,7 @@ use menagerie_model::{
 use time::OffsetDateTime;
 
 pub use self::{
+    earlier::BackupGroup,
     log_chain::{LogChain, LogSegment},
     rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
 };
@@ -158,11 +161,12 @@ impl Store {
         run_query("remove an old backup", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Marks backups and restores as failed if their heartbeat has stopped.
+    /// Marks backups, scans and restores as failed if their heartbeat has stopped.
     pub async fn sweep_backups(&self, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
             "with backups as (update backup set state = 'failed', why = $2 where state = 'running' and alive_at < $1),
-             exact as (update exact_backup set state = 'failed', error = $2 where state = 'running' and alive_at < $1)
+             exact as (update exact_backup set state = 'failed', error = $2 where state = 'running' and alive_at < $1),
+             scans as (update backup_scan set state = 'failed', error = $2 where state = 'running' and alive_at < $1)
              update restore set state = 'failed', why = $2 where state = 'running' and alive_at < $1",
             now.plus_ms(-HEARTBEAT_TIMEOUT_MS).to_datetime(),
             "Menagerie stopped before it was finished",

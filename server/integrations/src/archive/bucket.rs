@@ -19,7 +19,7 @@ use reqwest::{Body, Client, redirect::Policy};
 use secrecy::ExposeSecret;
 use tokio::io::AsyncWriteExt;
 
-use super::{Archive, Content};
+use super::{Archive, Content, Listing};
 
 /// S3's minimum part size. All parts but the last have this size, as R2 requires. A smaller file is sent in one request.
 const PART_BYTES: usize = 5 << 20;
@@ -135,6 +135,16 @@ impl Archive for Bucket {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
             removed => removed,
         }
+    }
+
+    async fn list(&self, key: &str) -> io::Result<Listing> {
+        let (store, path) = self.open(key)?;
+        let listed = store.list_with_delimiter(Some(&path)).await.map_err(|error| redact(&error))?;
+        let name = |path: &Path| path.filename().map(str::to_owned);
+        Ok(Listing {
+            folders: listed.common_prefixes.iter().filter_map(name).collect(),
+            files: listed.objects.iter().filter_map(|object| Some((name(&object.location)?, object.size))).collect(),
+        })
     }
 }
 

@@ -14,7 +14,7 @@ use tokio::{
 };
 use tokio_util::io::ReaderStream;
 
-use super::{Archive, Content};
+use super::{Archive, Content, Listing};
 
 /// The name prefix of files that are still being written.
 const TEMP_PREFIX: &str = ".menagerie-part";
@@ -51,6 +51,25 @@ impl Archive for Folder {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
             removed => removed,
         }
+    }
+
+    async fn list(&self, key: &str) -> io::Result<Listing> {
+        let mut listing = Listing::default();
+        let mut entries = match fs::read_dir(self.0.join(key)).await {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(listing),
+            entries => entries?,
+        };
+        while let Some(entry) = entries.next_entry().await? {
+            let name = entry.file_name().to_string_lossy().into_owned();
+            match fs::metadata(entry.path()).await {
+                Ok(metadata) if metadata.is_dir() => listing.folders.push(name),
+                Ok(metadata) => listing.files.push((name, metadata.len())),
+                // A temporary file has got its name, or retention has removed one.
+                Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(listing)
     }
 }
 

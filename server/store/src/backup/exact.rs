@@ -2,12 +2,14 @@
 
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
-    backup::exact::{BackupCause, Contents, ExactBackup},
+    backup::exact::{BackupCause, Contents, ExactBackup, Ownership},
 };
 use serde_json::json;
 
 use super::parse_state;
 use crate::{Error, Result, Store, error::run_query, sanitize_text};
+
+const MAX_NAME_CHARS: usize = 253;
 
 impl Store {
     /// Records the start of a backup, and returns whether this replica may make it. Only one runs per ensemble.
@@ -15,9 +17,11 @@ impl Store {
     /// With `unless_since`, there must be no finished one from that time on, and no recent failure. A failure counts for ten minutes,
     /// or ten times as long as the attempt took.
     pub async fn begin_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup, unless_since: Option<Timestamp>) -> Result<bool> {
+        let (cause, origin) = split_cause(backup.cause);
         let query = sqlx::query!(
-            "insert into exact_backup (cluster, namespace, ensemble, began_at, ensemble_uid, cause, alive_at, state, is_encrypted, cut_at)
-             select $1, $2, $3, $4, $5, $6, $4, 'running', $7, $4
+            "insert into exact_backup (cluster, namespace, ensemble, began_at, ensemble_uid, cause, alive_at, state, is_encrypted, cut_at,
+                 origin, assigned_uid)
+             select $1, $2, $3, $4, $5, $6, $4, 'running', $7, $4, $9, $10
              where $8::timestamptz is null or not exists (
                  select from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $5 and cause <> 'restore'
                  and (state = 'done' and began_at >= $8 and (cause = 'gap') = ($6 = 'gap')
@@ -28,20 +32,21 @@ impl Store {
             name.name,
             backup.at.to_datetime(),
             backup.ensemble_uid,
-            backup.cause.key(),
+            cause,
             backup.is_encrypted,
             unless_since.map(Timestamp::to_datetime),
+            origin,
+            backup.assigned_uid,
         );
         Ok(run_query("begin an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Saves a backup's progress or result. Returns `false` if it was marked as interrupted.
     pub async fn update_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup, now: Timestamp) -> Result<bool> {
-        let applications: Vec<String> = backup.contents.applications.iter().map(|application| application.key().to_owned()).collect();
-        let schemes: Vec<String> = backup.contents.schemes.iter().map(|scheme| sanitize_text(scheme, 32)).collect();
+        let (applications, schemes) = to_arrays(&backup.contents);
         let query = sqlx::query!(
             "update exact_backup set alive_at = $5, state = $6, error = $7, member = $8, zxid = $9, cut_at = $10, znodes = $11, bytes = $12,
-                 matches_digest = $13, has_ttl = $14, max_buffer = $15, applications = $16, acl_schemes = $17
+                 matches_digest = $13, has_ttl = $14, max_buffer = $15, applications = $16, acl_schemes = $17, ttl_znodes = $18
              where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4 and state = 'running'",
             name.cluster,
             name.namespace,
@@ -60,16 +65,49 @@ impl Store {
             backup.contents.max_buffer.cast_signed(),
             &applications,
             &schemes,
+            backup.contents.ttl_znodes.cast_signed(),
         );
         Ok(run_query("save an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
+    }
+
+    /// Adds a finished backup, unless one of its time is listed. Returns whether it was added.
+    pub async fn add_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup) -> Result<bool> {
+        let (cause, origin) = split_cause(backup.cause);
+        let (applications, schemes) = to_arrays(&backup.contents);
+        let query = sqlx::query!(
+            "insert into exact_backup (cluster, namespace, ensemble, began_at, alive_at, state, ensemble_uid, cause, origin, is_encrypted,
+                 member, zxid, cut_at, znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes)
+             values ($1, $2, $3, $4, $4, 'done', $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)
+             on conflict do nothing",
+            name.cluster,
+            name.namespace,
+            name.name,
+            backup.at.to_datetime(),
+            sanitize_text(&backup.ensemble_uid, MAX_NAME_CHARS),
+            cause,
+            origin,
+            backup.is_encrypted,
+            sanitize_text(&backup.member, MAX_NAME_CHARS),
+            backup.zxid.0.cast_signed(),
+            backup.cut_at.to_datetime(),
+            backup.znodes.cast_signed(),
+            backup.bytes.cast_signed(),
+            backup.matches_digest,
+            backup.contents.has_ttl,
+            backup.contents.ttl_znodes.cast_signed(),
+            backup.contents.max_buffer.cast_signed(),
+            &applications,
+            &schemes,
+        );
+        Ok(run_query("add an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
 
     /// Lists the exact backups of all ensembles that have had this name, newest first.
     pub async fn exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
         let query = sqlx::query!(
-            "select began_at, ensemble_uid, cause, state, error, is_encrypted, member, zxid, cut_at, znodes, bytes, matches_digest, has_ttl,
-                 max_buffer, applications, acl_schemes, precedes_drop
-             from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
+            r#"select began_at, ensemble_uid, assigned_uid, coalesce(origin, cause) as "cause!", state, error, is_encrypted, member, zxid, cut_at,
+                   znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes, precedes_drop
+               from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc"#,
             name.cluster,
             name.namespace,
             name.name,
@@ -90,13 +128,16 @@ impl Store {
                 matches_digest: row.matches_digest,
                 contents: Contents {
                     has_ttl: row.has_ttl,
+                    ttl_znodes: row.ttl_znodes.cast_unsigned(),
                     max_buffer: row.max_buffer.cast_unsigned(),
                     // A later release may know more.
                     applications: row.applications.iter().filter_map(|key| key.parse().ok()).collect(),
                     schemes: row.acl_schemes.into_iter().collect(),
                 },
                 precedes_drop: row.precedes_drop,
+                ownership: Ownership::default(),
                 ensemble_uid: row.ensemble_uid,
+                assigned_uid: row.assigned_uid,
             })
         });
         backups.collect()
@@ -150,4 +191,18 @@ impl Store {
         );
         run_query("look for restores of exact backups", query.fetch_one(&self.pool)).await
     }
+}
+
+/// Returns the columns `cause` and `origin`.
+const fn split_cause(cause: BackupCause) -> (&'static str, Option<&'static str>) {
+    match cause {
+        BackupCause::Found | BackupCause::Upload => (BackupCause::Gap.key(), Some(cause.key())),
+        BackupCause::Schedule | BackupCause::Request | BackupCause::Gap | BackupCause::Restore => (cause.key(), None),
+    }
+}
+
+/// Returns the columns `applications` and `acl_schemes`.
+fn to_arrays(contents: &Contents) -> (Vec<String>, Vec<String>) {
+    let applications = contents.applications.iter().map(|application| application.key().to_owned()).collect();
+    (applications, contents.schemes.iter().map(|scheme| sanitize_text(scheme, 32)).collect())
 }

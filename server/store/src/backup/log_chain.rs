@@ -101,6 +101,45 @@ impl Store {
         run_query("record shipped logs", query.fetch_one(&self.pool)).await
     }
 
+    /// Adds segments that a scan has found, as a closed chain. With `continues_from`, appends them to `chain` if it still ends there.
+    ///
+    /// Returns `false` if another scan was faster.
+    pub async fn add_found_logs(&self, chain: &LogChain, continues_from: Option<Zxid>, segments: &[LogSegment]) -> Result<bool> {
+        let last_zxids: Vec<i64> = segments.iter().map(|segment| segment.last_zxid.0.cast_signed()).collect();
+        let shipped: Vec<OffsetDateTime> = segments.iter().map(|segment| segment.shipped_at.to_datetime()).collect();
+        let encrypted: Vec<bool> = segments.iter().map(|segment| segment.is_encrypted).collect();
+        let firsts: Vec<OffsetDateTime> = segments.iter().map(|segment| segment.first_at.to_datetime()).collect();
+        let query = sqlx::query!(
+            "with begun as (
+                 insert into log_chain (cluster, namespace, ensemble, ensemble_uid, began_at, covered_until, last_zxid, last_at, last_member,
+                     is_open, claimed_at)
+                 select $1, $2, $3, $4, $5, $6, $7, $8, '', false, $6 where $9::bigint is null on conflict do nothing returning id
+             ), extended as (
+                 update log_chain set covered_until = greatest(covered_until, $6), last_zxid = $7, last_at = $8, last_file = null,
+                     last_offset = null, error = null
+                 where id = $10 and last_zxid = $9 returning id
+             )
+             insert into log_segment (chain, last_zxid, shipped_at, is_encrypted, first_at)
+             select chain.id, found.* from (select id from begun union all select id from extended) as chain,
+                 unnest($11::bigint[], $12::timestamptz[], $13::boolean[], $14::timestamptz[]) as found",
+            chain.ensemble.cluster,
+            chain.ensemble.namespace,
+            chain.ensemble.name,
+            chain.ensemble_uid,
+            chain.began_at.to_datetime(),
+            chain.covered_until.to_datetime(),
+            chain.last_zxid.0.cast_signed(),
+            chain.last_at.map(Timestamp::to_datetime),
+            continues_from.map(|zxid| zxid.0.cast_signed()),
+            chain.id,
+            &last_zxids,
+            &shipped,
+            &encrypted,
+            &firsts,
+        );
+        Ok(run_query("add found logs", query.execute(&self.pool)).await?.rows_affected() > 0)
+    }
+
     /// Records why an open chain wasn't extended, and whether that is final.
     pub async fn fail_log_chain(&self, chain: &LogChain, error: &str, closes: bool) -> Result<()> {
         let query = sqlx::query!(
