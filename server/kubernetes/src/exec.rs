@@ -14,7 +14,7 @@ use tokio::{
 
 use crate::Cluster;
 
-const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
+pub(crate) const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
 const BUFFER_BYTES: usize = 256 << 10;
 const MAX_MESSAGE_BYTES: usize = 400;
 /// More than the arguments of one command can name.
@@ -67,11 +67,21 @@ impl Container {
         self.run(&command, None, (block_bytes * count) as usize).await
     }
 
+    pub(crate) async fn run(&self, command: &[&str], input: Option<&[u8]>, max_bytes: usize) -> io::Result<Vec<u8>> {
+        self.run_within(COMMAND_TIMEOUT, command, input, max_bytes).await
+    }
+
     /// Runs a command, and returns its output. A command with `input` must stop reading by itself, because the end of it isn't sent:
     /// before Kubernetes 1.30, that would also end the output.
-    pub(crate) async fn run(&self, command: &[&str], input: Option<&[u8]>, max_bytes: usize) -> io::Result<Vec<u8>> {
-        let result = timeout(COMMAND_TIMEOUT, self.exchange(command, input, max_bytes)).await;
-        let result = result.unwrap_or_else(|_| Err(io::Error::other(format!("no result within {} s", COMMAND_TIMEOUT.as_secs()))));
+    pub(crate) async fn run_within(
+        &self,
+        limit: Duration,
+        command: &[&str],
+        input: Option<&[u8]>,
+        max_bytes: usize,
+    ) -> io::Result<Vec<u8>> {
+        let result = timeout(limit, self.exchange(command, input, max_bytes)).await;
+        let result = result.unwrap_or_else(|_| Err(io::Error::other(format!("no result within {} s", limit.as_secs()))));
         result.map_err(|error| io::Error::other(format!("could not run a command in {}: {error}", self.pod)))
     }
 

@@ -51,7 +51,7 @@ mod watcher;
 mod write;
 
 pub use bundle::config_map::initial_settings;
-pub use bundle::restore::StagedFiles;
+pub use bundle::restore::{LoadResult, StagedFiles};
 pub use candidates::Candidate;
 pub use changes::Changed;
 pub use client::Cluster;

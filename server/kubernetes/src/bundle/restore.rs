@@ -3,7 +3,7 @@
 //! While the ConfigMap has `hold`, a starting member waits, and its volume can be written. One update then removes that key and sets
 //! `restored`, so every member starts either with its earlier data or with the restored files. A restore's ID is a time in milliseconds.
 
-use std::io;
+use std::{io, time::Duration};
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::{
@@ -11,11 +11,11 @@ use kube::{
     api::{Patch, PatchParams},
 };
 use menagerie_core::observed::Directories;
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, Zxid};
 use serde_json::{Value, json};
 
 use super::config_map::{FORMED_KEY, SCRIPT_KEY};
-use crate::{Cluster, Container, WriteError, mark, write::with_timeout};
+use crate::{Cluster, Container, WriteError, exec::COMMAND_TIMEOUT, mark, write::with_timeout};
 
 const HOLD_KEY: &str = "hold";
 const RESTORED_KEY: &str = "restored";
@@ -23,8 +23,15 @@ const RESTORED_KEY: &str = "restored";
 const FIRST_WRITE: &str = "\nmkdir -p \"$conf\"\n";
 const SOURCE_SCRIPT: &str = "\nif [[ -f /config/restore.sh ]]; then . /config/restore.sh; fi";
 const MAX_OUTPUT_BYTES: usize = 4 << 20;
-/// For the first logs and the server list.
-const SPARE_BYTES: u64 = 8 << 20;
+/// For the server list and the epochs.
+const SPARE_BYTES: u64 = 4 << 20;
+/// For the first transactions. The rest of a new log is a hole.
+const LOG_BYTES: u64 = 4 << 20;
+/// `LoadCheck.java`, compiled for Java 8 and later against the oldest supported server: `javac --release 8 -g:none -cp 'lib/*'`.
+const LOAD_CHECK: &[u8] = include_bytes!("LoadCheck.class");
+/// Kubernetes restarts a container that was held this long.
+const LOAD_TIMEOUT: Duration = Duration::from_secs(3_600);
+const MAX_MESSAGE_CHARS: usize = 400;
 
 impl Cluster {
     /// Makes members wait from their next start on.
@@ -102,6 +109,17 @@ pub struct StagedFiles {
     pub id: i64,
 }
 
+/// What a member's own ZooKeeper makes of the staged files.
+#[derive(Debug, PartialEq, Eq)]
+pub enum LoadResult {
+    Loaded {
+        zxid: Zxid,
+        znodes: u64,
+    },
+    /// With its message, or with the last output of a JVM that ended without a result.
+    Refused(String),
+}
+
 impl StagedFiles {
     /// Returns whether the member waits for this restore.
     pub async fn is_held(&self) -> io::Result<bool> {
@@ -126,10 +144,10 @@ impl StagedFiles {
         self.run(script, &[folder, name, &bytes.len().to_string()], Some(bytes)).await.map(drop)
     }
 
-    /// Returns how many bytes the volumes lack for this much more in the data and log directories.
-    pub async fn missing_space(&self, data_bytes: u64, log_bytes: u64) -> io::Result<u64> {
+    /// Returns how many bytes the volumes lack for this much more in the data directory, and for the first logs.
+    pub async fn missing_space(&self, data_bytes: u64) -> io::Result<u64> {
         let report = self.run(r#"stat -fc '%a %S' "$data" "$log" && stat -Lc %d "$data" "$log""#, &[], None).await?;
-        missing_bytes(&report, data_bytes + SPARE_BYTES, log_bytes).ok_or_else(|| io::Error::other("could not read the free space"))
+        missing_bytes(&report, data_bytes + SPARE_BYTES, LOG_BYTES).ok_or_else(|| io::Error::other("could not read the free space"))
     }
 
     /// Checks the files against lines of `sha256sum`, and marks them as complete with the server list's version and the pods' roles.
@@ -149,18 +167,48 @@ impl StagedFiles {
         self.run(script, &[&format!("{version:x} {}", roles.join(" "))], None).await.map(drop)
     }
 
+    /// Loads the files in the member's container, with its image, heap and settings.
+    pub async fn load(&self) -> io::Result<LoadResult> {
+        let size = LOAD_CHECK.len().to_string();
+        Ok(parse_load_result(&self.run_within(LOAD_TIMEOUT, include_str!("load_check.sh"), &[&size], Some(LOAD_CHECK)).await?))
+    }
+
     /// Removes the data that the member had before this restore.
     pub async fn remove_earlier_data(&self) -> io::Result<()> {
         self.run(r#"rm -rf "$data/version-2.before-$id" "$log/version-2.before-$id""#, &[], None).await.map(drop)
     }
 
-    /// Runs a script that has `$data`, `$log` and `$id`. All values are passed as arguments.
     async fn run(&self, script: &str, arguments: &[&str], input: Option<&[u8]>) -> io::Result<String> {
+        self.run_within(COMMAND_TIMEOUT, script, arguments, input).await
+    }
+
+    /// Runs a script that has `$data`, `$log` and `$id`. All values are passed as arguments.
+    async fn run_within(&self, limit: Duration, script: &str, arguments: &[&str], input: Option<&[u8]>) -> io::Result<String> {
         let script = format!("data=$1 log=$2 id=$3; shift 3; {script}");
         let id = self.id.to_string();
         let command = [&["sh", "-c", &script, "sh", &self.directories.data, &self.directories.log, &id], arguments].concat();
-        Ok(String::from_utf8_lossy(&self.container.run(&command, input, MAX_OUTPUT_BYTES).await?).into_owned())
+        Ok(String::from_utf8_lossy(&self.container.run_within(limit, &command, input, MAX_OUTPUT_BYTES).await?).into_owned())
     }
+}
+
+/// The JVM and its agents may print lines of their own, before and after the result.
+fn parse_load_result(output: &str) -> LoadResult {
+    let loaded = |line: &str| {
+        let (zxid, znodes) = line.strip_prefix("loaded ")?.split_once(' ')?;
+        Some(LoadResult::Loaded { zxid: Zxid(zxid.parse().ok()?), znodes: znodes.parse().ok()? })
+    };
+    if let Some(result) = output.lines().find_map(loaded) {
+        return result;
+    }
+    let message = output.lines().find_map(|line| line.strip_prefix("refused ")).map_or_else(
+        || {
+            // The JVM repeats its options, which may hold passwords.
+            let lines: Vec<&str> = output.lines().filter(|line| !line.trim().is_empty() && !line.contains("Picked up ")).collect();
+            lines[lines.len().saturating_sub(3)..].join("; ")
+        },
+        str::to_owned,
+    );
+    LoadResult::Refused(message.chars().take(MAX_MESSAGE_CHARS).collect())
 }
 
 /// `report` has the free blocks and their size for both directories, and then their devices.

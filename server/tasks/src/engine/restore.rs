@@ -3,6 +3,7 @@
 //! # Invariants
 //!
 //! - An operation that ends before the switch lets the members start with their earlier data.
+//! - The members switch only to files that the ensemble's own image has loaded, with its settings.
 //! - A lost member's claim is deleted only once the store has the data that the plan has promised.
 //! - The earlier data is removed only after it was saved, and after the restored tree was found equal to the backup.
 
@@ -11,7 +12,7 @@ use std::{collections::HashMap, time::Duration};
 use futures::future::join_all;
 use menagerie_core::error::Error;
 use menagerie_model::{
-    Member, MyId,
+    Member, MyId, Zxid,
     action::restore::{RestoreFact, RestoreStep},
     operation::{Condition, ControlRequest, DataWatermark, FailureReason, StepRecord, StepState},
     plan::{
@@ -20,7 +21,7 @@ use menagerie_model::{
         restore::{check_settings, is_available, promised_write},
     },
 };
-use menagerie_service::backup::RestoreMember;
+use menagerie_service::backup::{RestoreMember, Staged};
 use tokio::time::{Instant, timeout};
 use tracing::warn;
 
@@ -129,23 +130,9 @@ async fn record(run: &mut Run<'_>, condition: Condition, met: bool, evidence: im
 async fn supervise<T>(run: &mut Run<'_>, condition: Condition, work: impl Future<Output = Result<T, Error>>) -> Result<T, Halt> {
     record(run, condition, false, "").await?;
     let after_s = u32::from(run.services.config.backup.max_minutes) * 60;
-    match until_interrupted(run, timeout(Duration::from_secs(after_s.into()), work)).await? {
+    match run.until_interrupted(timeout(Duration::from_secs(after_s.into()), work)).await? {
         Ok(result) => result.map_err(|error| failed(error.chain())),
         Err(_) => Err(Halt::Failed(FailureReason::TimedOut { condition, after_s })),
-    }
-}
-
-/// Drops `work` on an abort and on shutdown.
-async fn until_interrupted<T>(run: &mut Run<'_>, work: impl Future<Output = T>) -> Result<T, Halt> {
-    let interrupted = async {
-        loop {
-            run.tick().await?;
-            run.check_abort().await?;
-        }
-    };
-    tokio::select! {
-        halted = interrupted => halted,
-        result = work => Ok(result),
     }
 }
 
@@ -305,21 +292,35 @@ async fn stage(run: &mut Run<'_>, voters: &[MyId]) -> Result<(), Halt> {
     let mut members = await_held(run, &lost, false).await?;
     let services = run.services;
     let name = run.name.clone();
-    let intent = run.plan.intent.clone();
-    if matches!(intent, Intent::Recover { .. }) {
+    if matches!(run.plan.intent, Intent::Recover { .. }) {
         let promised = promised_write(&run.plan);
         supervise(run, Condition::FilesStaged, services.check_recovery_source(&name, promised)).await?;
     }
     if !lost.is_empty() {
+        // Their claims are deleted only for files that ZooKeeper accepts.
+        if let Some(survivor) = members.first() {
+            stage_on(run, std::slice::from_ref(survivor), voters).await?;
+        }
         members = replace_lost(run, lost).await?;
     }
     if !voters.iter().all(|voter| members.iter().any(|member| member.myid == *voter)) {
         return Err(run.conflict());
     }
-    let zxid = supervise(run, Condition::FilesStaged, services.stage_restore(&name, &intent, &members, voters)).await?;
+    let (zxid, evidence) = stage_on(run, &members, voters).await?;
     // A later leader with a lower zxid has the earlier data.
     run.progress.steps[run.step_index].watermark = Some(DataWatermark { zxid, znodes: 0 });
-    record(run, Condition::FilesStaged, true, format!("{0} of {0}, zxid {zxid}", members.len())).await
+    record(run, Condition::FilesStaged, true, evidence).await
+}
+
+/// Returns the last zxid in the files, and evidence that ZooKeeper has loaded them.
+async fn stage_on(run: &mut Run<'_>, members: &[RestoreMember], voters: &[MyId]) -> Result<(Zxid, String), Halt> {
+    let services = run.services;
+    let name = run.name.clone();
+    let intent = run.plan.intent.clone();
+    match supervise(run, Condition::FilesStaged, services.stage_restore(&name, &intent, members, voters)).await? {
+        Staged::Loaded { pod, zxid, znodes } => Ok((zxid, format!("{0} of {0}, zxid {zxid}; {pod} loads {znodes} znodes", members.len()))),
+        Staged::Refused(fact) => Err(refused(fact)),
+    }
 }
 
 async fn switch(run: &mut Run<'_>) -> Result<(), Halt> {
@@ -378,5 +379,5 @@ async fn compare(run: &mut Run<'_>) -> Result<(), Halt> {
         }
     }
     // A failure is logged and shown with the backups, and doesn't make the restore less complete.
-    until_interrupted(run, services.back_up_after_restore(&name)).await.map(drop)
+    run.until_interrupted(services.back_up_after_restore(&name)).await.map(drop)
 }

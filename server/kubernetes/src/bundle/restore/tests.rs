@@ -121,3 +121,17 @@ fn directories_on_one_volume_share_its_space() {
         assert_eq!(missing_bytes(report, 700, 500), expected, "{report:?}");
     }
 }
+
+#[test]
+fn only_a_reported_load_counts_as_loaded() {
+    let refused = |message: &str| LoadResult::Refused(message.into());
+    for (output, expected) in [
+        ("Picked up JAVA_TOOL_OPTIONS: -Dx=1\n\nloaded 257 9\n[gc] done\n", LoadResult::Loaded { zxid: Zxid(257), znodes: 9 }),
+        ("refused java.io.IOException: Unreasonable length = 3000000\n", refused("java.io.IOException: Unreasonable length = 3000000")),
+        ("Picked up JAVA_TOOL_OPTIONS: -Dpassword=x\nKilled\njava ended with code 137\n", refused("Killed; java ended with code 137")),
+        ("loaded -1 3\n", refused("loaded -1 3")),
+        ("", refused("")),
+    ] {
+        assert_eq!(parse_load_result(output), expected);
+    }
+}
