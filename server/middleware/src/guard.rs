@@ -69,7 +69,8 @@ const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 /// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while it is read.
 fn is_too_large(request: &Request) -> bool {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
-    length.is_some_and(|length| length > menagerie_api::body_limit::body_limit(request.uri().path()))
+    let path = request.uri().path();
+    length.is_some_and(|length| length > menagerie_api::body_limit::body_limit(path) && !menagerie_api::body_limit::is_streamed(path))
 }
 
 async fn reject_body(request: Request) -> Response {

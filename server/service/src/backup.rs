@@ -4,6 +4,7 @@
 
 mod check;
 mod create;
+mod earlier;
 mod exact;
 mod file;
 mod replaced;
@@ -22,7 +23,7 @@ use menagerie_core::{
 use menagerie_integrations::archive::{Archive, Content};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
-    access::Rights,
+    access::{Rights, Scope},
     backup::{
         Backup, BackupBlocker, BackupState, BackupSummary, Restore,
         page::BackupsPage,
@@ -34,7 +35,7 @@ use menagerie_state::metrics::LastBackup;
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::watch;
 
-pub use self::exact::{RestoreMember, Saved, read_keys};
+pub use self::exact::{RestoreMember, Saved, Staged, Upload, read_keys};
 use super::{Services, ownership::may_see_deleted};
 
 const HOUR_MS: i64 = 3_600_000;
@@ -173,7 +174,10 @@ impl Services {
         };
         let rights = cx.rights();
         let is_scheduled = self.has_schedule(name) && self.status_of(name).is_ok();
+        let earlier = self.select_earlier(name, &backups, &exact.backups);
         Ok(BackupsPage {
+            earlier: earlier.count(),
+            can_assign: earlier.has_exact() && self.status_of(name).is_ok() && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
             ensemble: name.clone(),
             schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
             backups,

@@ -35,6 +35,15 @@ use super::{
 const DELETE_SECRET: Permission = Permission::new("delete", "", "secrets");
 
 impl Services {
+    /// Adds the backups of deleted ensembles to [`Self::list_objects`], unless Postgres fails.
+    pub async fn get_objects_page(&self, cx: &RequestContext) -> ObjectsPage {
+        let store = self.store_overview(cx).await.unwrap_or_else(|error| {
+            tracing::warn!(request.id = cx.request_id, error = error.chain(), "could not list the backups of deleted ensembles");
+            None
+        });
+        ObjectsPage { store, ..self.list_objects(cx).await }
+    }
+
     /// Lists the retained volumes of deleted ensembles and the hidden StatefulSets, within the caller's scopes.
     pub async fn list_objects(&self, cx: &RequestContext) -> ObjectsPage {
         let rights = cx.rights();
@@ -60,7 +69,7 @@ impl Services {
             image: set.image,
             is_labelled: set.is_opted_out,
         });
-        ObjectsPage { retained: retained.collect(), hidden: hidden.collect(), now: self.clock.now() }
+        ObjectsPage { retained: retained.collect(), hidden: hidden.collect(), store: None, now: self.clock.now() }
     }
 
     /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation,

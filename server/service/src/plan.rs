@@ -84,7 +84,9 @@ impl Services {
             Intent::UndoAdoption => Ok(plan::adopt::plan_undo(&context, &inputs.adoption)),
             Intent::Security(change) => Ok(plan::security::plan(&context, change, &inputs.security)),
             Intent::Start => Ok(plan::start::plan(&context)),
-            Intent::Restore { source, at } => Ok(plan::restore::plan(&context, source, *at, self.archive.is_some(), &inputs.restore)),
+            Intent::Restore { source, at, zxid } => {
+                Ok(plan::restore::plan(&context, source, *at, *zxid, self.archive.is_some(), &inputs.restore))
+            }
             Intent::Recover { lost } => Ok(plan::restore::plan_recovery(&context, lost, self.archive.is_some(), &inputs.restore)),
             Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),

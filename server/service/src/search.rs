@@ -1,18 +1,19 @@
-//! Searches everything visible to the caller. Ensembles, members and open operations come from memory. Administrators also get accounts,
-//! from Postgres.
+//! Searches everything visible to the caller. Ensembles, members and open operations come from memory. Administrators also get accounts
+//! and the backups of deleted ensembles, from Postgres.
 
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     Verb,
     access::UsersQuery,
-    fleet::search::{GlobalPage, SearchHit, SearchOrigin},
+    fleet::search::{GlobalPage, SearchHit, SearchOrigin, Subpage},
     znode::ZnodePath,
 };
 use menagerie_state::SearchContext;
 
 use super::Services;
 
-const MAX_USER_RESULTS: usize = 5;
+/// For each kind that comes from Postgres.
+const MAX_STORED_RESULTS: usize = 5;
 /// No name is longer than this.
 const MAX_QUERY_LEN: usize = 200;
 
@@ -40,10 +41,18 @@ impl Services {
         let running = open.iter().flat_map(|open| open.values()).filter(|row| ensembles.contains(&&row.ensemble));
         let running: Vec<SearchHit> = running.map(|row| SearchHit::Operation { row: row.clone() }).collect();
         hits.extend(running);
+        if self.archive.is_some()
+            && let Ok(earlier) = self.list_earlier_backups(cx).await
+        {
+            let text = query.to_lowercase();
+            let names = earlier.into_iter().filter(|earlier| !earlier.is_recreated).map(|earlier| earlier.name);
+            let found = names.filter(|name| text.split_whitespace().all(|word| format!("{name} backups").contains(word)));
+            hits.extend(found.take(MAX_STORED_RESULTS).map(|ensemble| SearchHit::Subpage { ensemble, page: Subpage::Backups }));
+        }
         if rights.may_somewhere(Verb::Admin)
             && let Ok(page) = self.list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() }).await
         {
-            hits.extend(page.rows.into_iter().take(MAX_USER_RESULTS).map(|row| SearchHit::User { name: row.name }));
+            hits.extend(page.rows.into_iter().take(MAX_STORED_RESULTS).map(|row| SearchHit::User { name: row.name }));
         }
         hits
     }

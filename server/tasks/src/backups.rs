@@ -44,7 +44,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         let mut rehearsals = JoinSet::new();
         rehearsals.spawn(rehearse(services.clone()));
         let portable = async { tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable)) };
-        let exact = async { tokio::join!(run_scheduled(&services, Format::Exact), ship_logs(&services)) };
+        let exact = async { tokio::join!(run_scheduled(&services, Format::Exact), ship_logs(&services), scan_once(&services)) };
         stop.run_until_cancelled(async { tokio::join!(refresh(&services), portable, Box::pin(exact)) }).await;
     }
 }
@@ -54,6 +54,13 @@ async fn refresh(services: &Services) {
         if let Err(error) = services.refresh_backups().await {
             debug!("{}", error.chain());
         }
+        sleep(POLL_INTERVAL).await;
+    }
+}
+
+async fn scan_once(services: &Services) {
+    while let Err(error) = services.scan_store_for_new_database().await {
+        debug!("{}", error.chain());
         sleep(POLL_INTERVAL).await;
     }
 }

@@ -16,7 +16,10 @@ mod point;
 mod rehearsal;
 mod restore;
 mod retention;
+mod scan;
 mod ship;
+mod surroundings;
+mod upload;
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -33,7 +36,7 @@ use menagerie_model::{
     audit::AuditAction,
     backup::{
         BackupBlocker,
-        exact::{ExactBackup, ExactBackups, file_name},
+        exact::{ExactBackup, ExactBackups, Ownership, file_name},
         rehearsal::is_temporary,
     },
     plan::restore::{EXEC, MAX_ZNODES_WHEN_EMPTY, is_supported},
@@ -46,7 +49,10 @@ use serde_json::{Value, json};
 use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
-pub use self::restore::{RestoreMember, Saved};
+pub use self::{
+    restore::{RestoreMember, Saved, Staged},
+    upload::Upload,
+};
 use super::{Download, blocked, file::unreadable};
 use crate::{Services, ownership::may_see_deleted, time_param::parse_time};
 
@@ -66,6 +72,8 @@ pub(super) struct ExactCache {
     /// Each account has one read at a time, so that it can't take all.
     readers: Mutex<HashMap<Uuid, Arc<Semaphore>>>,
     copies: Semaphore,
+    /// An upload takes up to `backup.max_mib` of this replica's disk.
+    uploads: Arc<Semaphore>,
 }
 
 impl Default for ExactCache {
@@ -77,6 +85,7 @@ impl Default for ExactCache {
             replays: Arc::new(Semaphore::new(PARALLEL_READS)),
             readers: Mutex::default(),
             copies: Semaphore::new(PARALLEL_COPIES),
+            uploads: Arc::new(Semaphore::new(1)),
         }
     }
 }
@@ -95,12 +104,18 @@ impl Services {
         let rights = cx.rights();
         let backups = self.visible_exact_backups(&rights, name).await?;
         let is_on = self.has_exact_backups(name) && self.status_of(name).is_ok();
+        let lacks_permission = is_on && self.lacks_exec(name);
+        let can_upload = self.archive.is_some() && self.status_of(name).is_ok() && !is_temporary(name) && rights.may(Verb::Admin, name);
         if backups.is_empty() {
-            return Ok(ExactBackups { is_on, lacks_permission: is_on && self.lacks_exec(name), ..ExactBackups::default() });
+            return Ok(ExactBackups { is_on, lacks_permission, can_upload, ..ExactBackups::default() });
         }
-        let ranges = point::ranges(&backups, &self.store.log_chains(name).await?);
+        let mut chains = self.store.log_chains(name).await?;
+        for chain in &mut chains {
+            chain.is_open = self.is_shipping(chain);
+        }
+        let ranges = point::ranges(&backups, &chains);
         let targets = self.exact_restore_targets(&rights, name);
-        Ok(ExactBackups { is_on, lacks_permission: is_on && self.lacks_exec(name), backups, ranges, targets })
+        Ok(ExactBackups { is_on, lacks_permission, backups, ranges, targets, can_upload })
     }
 
     /// Opens the file of the exact backup taken at `at`, or of the newest one, as it is stored.
@@ -188,10 +203,23 @@ impl Services {
         self.clusters.find(&name.cluster).is_some_and(|cluster| !cluster.missing_permissions(&[EXEC], &name.namespace).is_empty())
     }
 
-    async fn visible_exact_backups(&self, rights: &Rights, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+    pub(super) async fn visible_exact_backups(&self, rights: &Rights, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
         let mut backups = self.store.exact_backups(name).await?;
-        backups.retain(|backup| may_see_deleted(rights, name) || self.is_exact_backup_of_current(name, backup));
+        for backup in &mut backups {
+            backup.ownership = self.ownership(name, backup);
+        }
+        backups.retain(|backup| may_see_deleted(rights, name) || backup.ownership != Ownership::Earlier);
         Ok(backups)
+    }
+
+    fn ownership(&self, name: &EnsembleName, backup: &ExactBackup) -> Ownership {
+        if self.is_exact_backup_of_current(name, backup) {
+            Ownership::Own
+        } else if backup.assigned_uid.as_deref().is_some_and(|uid| self.belongs_to_current(name, Some(uid), backup.at)) {
+            Ownership::Assigned
+        } else {
+            Ownership::Earlier
+        }
     }
 
     /// Lists the backups of the ensemble that has this name now.

@@ -101,11 +101,16 @@ impl Services {
         let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
         let mut options = options.clone();
         // The other ensemble's administrators get every znode of the source.
-        if let Intent::Restore { source, at } = &new.plan.intent
+        if let Intent::Restore { source, at, zxid } = &new.plan.intent
             && *source != name
         {
-            let audit =
-                self.backup_read_intent(cx, source, json!({ "backup": at.rfc3339(), "into": name.to_string() })).with_reason(reason);
+            let audit = self
+                .backup_read_intent(
+                    cx,
+                    source,
+                    json!({ "backup": at.rfc3339(), "zxid": zxid.map(|zxid| zxid.to_string()), "into": name.to_string() }),
+                )
+                .with_reason(reason);
             options.events.push(AuditedNotice { audit, notices: Vec::new() });
         }
         let id = match self.store.begin_operation_with(&new, &intent, &options).await {

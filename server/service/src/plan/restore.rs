@@ -2,7 +2,7 @@
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, OperationId, Timestamp,
+    EnsembleName, OperationId, Timestamp, Zxid,
     access::Scope,
     action::{
         ActionKind,
@@ -56,7 +56,7 @@ impl Services {
 
     /// Plans the restore, or fails with the form's error.
     pub async fn plan_restore(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Plan> {
-        self.plan(cx, name, &parse_form(cx, name, form)?).await
+        self.plan(cx, name, &self.parse_restore_form(cx, name, form).await?).await
     }
 
     /// Requests the restore that was reviewed with this fingerprint. A form also passes the name that the user has typed.
@@ -69,7 +69,7 @@ impl Services {
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
-        match parse_form(cx, name, form) {
+        match self.parse_restore_form(cx, name, form).await {
             Ok(intent) => self.request_with_confirmation(cx, name, intent, typed_name.unwrap_or(&name.name), reason, fingerprint).await,
             Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
         }
@@ -81,8 +81,10 @@ impl Services {
         if !restore::is_supported(&status) || self.archive.is_none() {
             return Ok(inputs);
         }
-        if let Intent::Restore { source, at } = intent {
-            inputs.backup = Some(self.restore_source(cx, name, source, *at).await?);
+        if let Intent::Restore { source, at, zxid } = intent {
+            let (backup, log_warnings) = self.restore_source(cx, name, source, *at, *zxid).await?;
+            inputs.backup = Some(backup);
+            inputs.log_warnings = log_warnings;
             inputs.settings = self.own_settings(name).await?;
         } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
             (inputs.backup, inputs.volumes) = self.recovery_sources(name).await?;
@@ -101,12 +103,18 @@ impl Services {
         let settings = self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
         Ok(ignore_refusal(name, settings)?.flatten().unwrap_or_default())
     }
-}
 
-fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
-    cx.authorize(ACTION.descriptor().verb, name)?;
-    let at = parse_time("time", &form.time)?.ok_or_else(|| bad_parameter("time", "Give a backup's time, or one that the logs cover."))?;
-    Ok(Intent::Restore { source: parse_source(name, &form.source)?, at: Timestamp::from(at) })
+    async fn parse_restore_form(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
+        cx.authorize(ACTION.descriptor().verb, name)?;
+        let source = parse_source(name, &form.source)?;
+        if let Some(zxid) = Zxid::parse_hex(&form.time.to_ascii_lowercase()) {
+            let backup = parse_time("backup", &form.backup)?.map(Timestamp::from);
+            let at = self.find_backup_before(cx, &source, zxid, backup).await?;
+            return Ok(Intent::Restore { source, at, zxid: Some(zxid) });
+        }
+        let missing = || bad_parameter("time", "Give a backup's time, one that the logs cover, or a zxid.");
+        Ok(Intent::Restore { source, at: parse_time("time", &form.time)?.ok_or_else(missing)?.into(), zxid: None })
+    }
 }
 
 fn parse_source(name: &EnsembleName, source: &str) -> Result<EnsembleName> {

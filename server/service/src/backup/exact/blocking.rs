@@ -74,7 +74,11 @@ impl Runtime {
 
     fn read(&self, key: &str, request: impl Future<Output = io::Result<Content<'static>>>) -> io::Result<Box<dyn Read>> {
         let content = self.wait(request).map_err(|error| io::Error::other(format!("{key}: {error}")))?;
-        Ok(Box::new(ContentReader { runtime: self.clone(), content, chunk: Bytes::new() }))
+        Ok(self.reader(content))
+    }
+
+    pub fn reader(&self, content: Content<'static>) -> Box<dyn Read> {
+        Box::new(ContentReader { runtime: self.clone(), content, chunk: Bytes::new() })
     }
 }
 

@@ -1,45 +1,75 @@
 //! Makes an exact backup: copies one member's files into the archive, and replays what was stored. If that fails, tries another
 //! snapshot or member.
 
-use std::{io, sync::Arc, time::Duration};
+use std::{io, mem, sync::Arc, time::Duration};
 
-use menagerie_backup::{Copied, Error as FileError, Files, Keys, Manifest, RemoteFile, Summary, write_backup};
+use menagerie_backup::{Copied, Error as FileError, Files, Folder, Keys, Manifest, RemoteFile, Summary, Volume, write_backup};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_datadir::has_reached;
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     audit::AuditAction,
     backup::{
         BackupBlocker, BackupState,
-        exact::{BackupCause, ExactBackup},
+        exact::{BackupCause, ExactBackup, Ownership},
     },
 };
 use menagerie_store::{AuditIntent, AuditOutcome, LogChain};
 use serde_json::json;
+use tempfile::TempDir;
 use tokio::time::{Instant, sleep, timeout};
 use tracing::{info, warn};
+use uuid::Uuid;
 
 use super::{
     backup_key,
-    blocking::{self, Size, WriteFailure},
+    blocking::{self, Runtime, Size, WriteFailure},
     member::MemberFiles,
     point::StoredPoint,
 };
 use crate::{Services, backup::blocked};
 
+/// Stands for the pod in a backup of uploaded files.
+pub(super) const UPLOAD_SOURCE: &str = "upload";
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 const MEMBER_WAIT: Duration = Duration::from_secs(10);
 /// The newest snapshot may still be being written.
 const MAX_TRIED_SNAPSHOTS: usize = 3;
 /// Logs that are purged faster than they are shipped would otherwise cause one backup after another.
 const MIN_GAP_INTERVAL_MS: i64 = 600_000;
+/// Every later restore under the name goes above a backup's epoch, and ZooKeeper's epochs end at 2^31.
+const MAX_EPOCH: u32 = 1 << 30;
 
-/// A member to copy from.
+/// The files of one server.
+#[derive(Clone)]
+pub(super) enum Source {
+    Member(MemberFiles),
+    Uploaded(Arc<TempDir>),
+}
+
+impl Source {
+    fn name(&self) -> &str {
+        match self {
+            Self::Member(member) => &member.container.pod,
+            Self::Uploaded(_) => UPLOAD_SOURCE,
+        }
+    }
+
+    fn into_volume(self, runtime: Runtime) -> Box<dyn Volume> {
+        match self {
+            Self::Member(member) => Box::new(member.into_volume(runtime)),
+            Self::Uploaded(folder) => Box::new(Folder(folder.path().into())),
+        }
+    }
+}
+
+/// A server to copy from.
 pub(super) struct Candidate {
-    pub files: MemberFiles,
+    pub source: Source,
     /// How far a stopped member got. 0 for a serving one, because any of those will do.
     pub last_write: Zxid,
 }
@@ -83,7 +113,25 @@ impl Services {
             return Err(blocked(BackupBlocker::ExactOff));
         }
         let backup = self.begin_exact_backup(name, BackupCause::Request, None).await?.ok_or_else(|| blocked(BackupBlocker::Running))?;
-        let intent = AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).with_ensemble(name);
+        let number = self.audit_exact_backup(cx, AuditAction::BackUp, name, &backup).await?;
+        let services = self.clone();
+        let name = name.clone();
+        let started = backup.clone();
+        self.spawn_and_record(cx, number, async move { services.copy_serving_member(&name, started).await }, |(), now| {
+            AuditOutcome::done(now)
+        });
+        Ok(backup)
+    }
+
+    /// Records who has begun a backup, and returns the audit row's number. Ends the backup if that fails.
+    pub(super) async fn audit_exact_backup(
+        &self,
+        cx: &RequestContext,
+        action: AuditAction,
+        name: &EnsembleName,
+        backup: &ExactBackup,
+    ) -> Result<i64> {
+        let intent = AuditIntent::new(cx, action, self.clock.now()).with_ensemble(name);
         let audited = self.store.begin_audit(&intent.with_change(None, Some(json!({ "format": "exact" })))).await;
         if audited.is_err() {
             // A running backup blocks all others until it counts as interrupted.
@@ -92,13 +140,7 @@ impl Services {
                 warn!(ensemble = %name, %error, "could not mark an exact backup as failed");
             }
         }
-        let services = self.clone();
-        let name = name.clone();
-        let started = backup.clone();
-        self.spawn_and_record(cx, audited?, async move { services.copy_serving_member(&name, started).await }, |(), now| {
-            AuditOutcome::done(now)
-        });
-        Ok(backup)
+        Ok(audited?)
     }
 
     /// Backs up an ensemble whose data was just replaced. Its earlier backups and logs don't lead to that data.
@@ -119,7 +161,12 @@ impl Services {
         unless_since: Option<Timestamp>,
     ) -> Result<Option<ExactBackup>> {
         let config = &self.config.backup.exact;
-        let started = ExactBackup::started(self.clock.now().floor_to_second(), cause, self.status_of(name)?.uid.clone());
+        let mut started = ExactBackup::started(self.clock.now().floor_to_second(), cause, self.status_of(name)?.uid.clone());
+        if cause == BackupCause::Upload {
+            // Its zxids have nothing to do with the ensemble's, so no recovery must take it for more recent data.
+            started.assigned_uid = Some(mem::replace(&mut started.ensemble_uid, Uuid::now_v7().to_string()));
+            started.ownership = Ownership::Assigned;
+        }
         let backup = ExactBackup { is_encrypted: config.key.is_some() || config.key_file.is_some(), ..started };
         Ok(self.store.begin_exact_backup(name, &backup, unless_since).await?.then_some(backup))
     }
@@ -130,7 +177,9 @@ impl Services {
         while self.serving_files(name).is_err() && Instant::now() < deadline {
             sleep(MEMBER_WAIT / 20).await;
         }
-        let members = self.serving_files(name).map(|all| all.into_iter().map(|files| Candidate { files, last_write: Zxid(0) }).collect());
+        let members = self
+            .serving_files(name)
+            .map(|all| all.into_iter().map(|files| Candidate { source: Source::Member(files), last_write: Zxid(0) }).collect());
         let result = self.complete_exact_backup(name, backup, members).await;
         if let Err(error) = self.remove_old_exact_backups(name).await {
             warn!(ensemble = %name, error = error.chain(), "could not remove old exact backups");
@@ -169,7 +218,7 @@ impl Services {
         let (_, copied) =
             result.inspect_err(|failure| warn!(ensemble = %name, error = failure.reason, "could not make an exact backup"))?;
         info!(ensemble = %name, znodes = backup.znodes, bytes = backup.bytes, zxid = %backup.zxid, "made an exact backup");
-        if self.ships_logs(name) && backup.cause != BackupCause::Restore {
+        if self.ships_logs(name) && backup.is_committed() {
             self.store.open_log_chain(&first_link(name, &backup, copied)).await.map_err(Failure::other)?;
         }
         Ok(backup)
@@ -185,6 +234,26 @@ impl Services {
             }
         }
     }
+}
+
+/// Describes a verified backup, which has every transaction before `complete_at`.
+pub(super) fn finish(started: ExactBackup, member: &str, bytes: u64, complete_at: Timestamp, summary: Summary) -> ExactBackup {
+    ExactBackup {
+        state: BackupState::Done,
+        member: member.to_owned(),
+        zxid: summary.zxid,
+        cut_at: summary.at.map_or(complete_at, |at| complete_at.max(at.plus_ms(1))),
+        znodes: summary.znodes,
+        bytes,
+        matches_digest: summary.matches_digest,
+        contents: summary.contents,
+        ..started
+    }
+}
+
+/// An older snapshot stands in for a faulty one only with the logs that lead there. No running server tells how far an upload must reach.
+fn is_whole_upload(files: &Files, reached: Zxid) -> bool {
+    files.snapshots.last().is_some_and(|(newest, _)| has_reached(reached, *newest))
 }
 
 fn first_link(name: &EnsembleName, backup: &ExactBackup, copied: Copied) -> LogChain {
@@ -223,10 +292,10 @@ impl BackupCopy<'_> {
     async fn try_members(&self, members: &[Candidate]) -> Result<(ExactBackup, Copied), Failure> {
         let mut reasons = Vec::new();
         let mut is_in_data = true;
-        let mut best: Option<((bool, Zxid), &MemberFiles)> = None;
+        let mut best: Option<((bool, Zxid), &Source)> = None;
         // Each attempt overwrites the file, so this is the best copy only if that came last.
         let mut stored = None;
-        for Candidate { files: member, last_write } in members {
+        for Candidate { source: member, last_write } in members {
             if best.is_some_and(|((is_verified, zxid), _)| is_verified && zxid >= *last_write) {
                 break;
             }
@@ -244,7 +313,7 @@ impl BackupCopy<'_> {
                 Err(WriteFailure::Source(error)) if self.is_before_restore() && !error.is_in_data() => return Err(Failure::other(error)),
                 Err(WriteFailure::Source(error)) => {
                     is_in_data &= error.is_in_data();
-                    reasons.push(format!("{}: {error}", member.container.pod));
+                    reasons.push(format!("{}: {error}", member.name()));
                 }
             }
         }
@@ -257,38 +326,34 @@ impl BackupCopy<'_> {
 
     /// Pods are addressed by name, so they could be those of a new ensemble by now.
     fn check_ensemble(&self, done: (ExactBackup, Copied)) -> Result<(ExactBackup, Copied), Failure> {
-        if self.services.is_exact_backup_of_current(self.name, &done.0) {
+        if self.services.ownership(self.name, &done.0) != Ownership::Earlier {
             Ok(done)
         } else {
             Err(Failure::other("the ensemble was deleted"))
         }
     }
 
-    async fn try_member(&self, member: &MemberFiles) -> Result<(ExactBackup, Copied), WriteFailure> {
+    async fn try_member(&self, member: &Source) -> Result<(ExactBackup, Copied), WriteFailure> {
         let unreachable = |error: io::Error| WriteFailure::Source(error.into());
         // In this order: a snapshot that is whole when it is listed has no write beyond the zxid.
-        let files = Files::from(member.list().await.map_err(unreachable)?);
-        let committed = if self.is_before_restore() {
+        let source = member.clone();
+        let listed = blocking::run(move |runtime| Ok(source.into_volume(runtime).list()?));
+        let files = Files::from(listed.await.map_err(WriteFailure::Source)?);
+        let committed = if self.started.cause.is_of_stopped_server() {
             None
         } else {
-            Some(self.services.committed_zxid(self.name, &member.container.pod).await.map_err(unreachable)?)
+            Some(self.services.committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
         };
         let mut first_error = None;
         for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {
             match self.try_snapshot(member, &files, snapshot, committed.map(|(zxid, _)| zxid)).await {
+                Ok((_, summary)) if self.started.cause == BackupCause::Upload && !is_whole_upload(&files, summary.zxid) => break,
+                Ok((_, summary)) if summary.zxid.epoch() > MAX_EPOCH => {
+                    return Err(WriteFailure::Source(FileError::Format(format!("its epoch {} is implausible", summary.zxid.epoch()))));
+                }
                 Ok((copied, summary)) => {
                     let asked_at = committed.map_or(self.started.at, |(_, at)| at);
-                    let backup = ExactBackup {
-                        state: BackupState::Done,
-                        member: member.container.pod.clone(),
-                        zxid: summary.zxid,
-                        cut_at: summary.at.map_or(asked_at, |at| asked_at.max(at.plus_ms(1))),
-                        znodes: summary.znodes,
-                        bytes: self.size.bytes(),
-                        matches_digest: summary.matches_digest,
-                        contents: summary.contents,
-                        ..self.started.clone()
-                    };
+                    let backup = finish(self.started.clone(), member.name(), self.size.bytes(), asked_at, summary);
                     return Ok((backup, copied));
                 }
                 Err(WriteFailure::Source(error)) if error.is_in_data() => first_error = first_error.or(Some(error)),
@@ -300,21 +365,20 @@ impl BackupCopy<'_> {
 
     async fn try_snapshot(
         &self,
-        member: &MemberFiles,
+        member: &Source,
         files: &Files,
         snapshot: &(Zxid, RemoteFile),
         committed: Option<Zxid>,
     ) -> Result<(Copied, Summary), WriteFailure> {
         let key = backup_key(self.name, self.started);
-        let manifest =
-            Manifest::new(self.name.to_string(), self.started.ensemble_uid.clone(), member.container.pod.clone(), self.started.at);
+        let manifest = Manifest::new(self.name.to_string(), self.started.ensemble_uid.clone(), member.name().to_owned(), self.started.at);
         let member = member.clone();
         let files = files.clone();
         let snapshot = snapshot.clone();
         let keys = self.keys.clone();
         self.size.reset();
         let copied = blocking::put(&*self.archive, &key, self.size.clone(), move |runtime, target| {
-            write_backup(&mut member.into_volume(runtime), &files, &snapshot, committed, (manifest, &keys), target)
+            write_backup(&mut *member.into_volume(runtime), &files, &snapshot, committed, (manifest, &keys), target)
         });
         let copied = copied.await?;
 

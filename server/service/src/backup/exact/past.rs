@@ -13,7 +13,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_datadir::{Lifetime, Znode};
+use menagerie_datadir::{Lifetime, StoredAcl, Znode};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     backup::{
@@ -78,7 +78,7 @@ impl Services {
             let _permit = permit;
             open(&runtime).read_past(wanted.as_str())
         });
-        let Past { zxid, znode, children, child_count, writes, has_earlier_writes } = past.await.map_err(read_error)?;
+        let Past { zxid, znode, children, child_count, writes, has_earlier_writes, series } = past.await.map_err(read_error)?;
 
         let comparison = match query.compare.is_empty() {
             true => None,
@@ -117,6 +117,13 @@ impl Services {
             child_count: if can_read { child_count } else { 0 },
             writes_since,
             earlier: find_start(&backups, &chains, earlier).map(|_| earlier),
+            // They tell of znodes below, whose ACLs aren't checked.
+            series: if is_admin { series.into_iter().rev().collect() } else { Vec::new() },
+            backup_at: stored.backup.at,
+            next_segment_s: self
+                .shipping_chain(&backups, &chains)
+                .filter(|chain| chain.covered_until.floor_to_second() <= at || query.at.trim().is_empty())
+                .map(|chain| self.next_segment_s(chain)),
             can_export: is_admin,
             can_import: is_admin && cx.rights().may_at(Verb::ZnodeWrite, name, &path),
             comparison,
@@ -195,16 +202,16 @@ pub(super) async fn in_time<T>(read: impl Future<Output = Result<T>>) -> Result<
 }
 
 fn to_version(version: &Version, can_read: bool, is_secret: bool) -> PastVersion {
-    let acl: &[Acl] = if can_read { &version.acl } else { &[] };
+    let acl = if can_read { version.acl.clone() } else { StoredAcl::default() };
     PastVersion {
         data: if can_read && !is_secret { to_data(&version.data) } else { PastData::Hidden },
-        acl: acl.iter().take(MAX_ACL_ENTRIES).map(format_entry).collect(),
-        more_acl: acl.len().saturating_sub(MAX_ACL_ENTRIES) as u64,
+        acl: acl.entries().take(MAX_ACL_ENTRIES).map(format_entry).collect(),
+        more_acl: acl.entries().skip(MAX_ACL_ENTRIES).count() as u64,
     }
 }
 
-fn format_entry(entry: &Acl) -> String {
-    let mut entry = entry.clone().masked();
+fn format_entry(entry: Acl) -> String {
+    let mut entry = entry.masked();
     if let Some((end, _)) = entry.id.char_indices().nth(MAX_ACL_ID_CHARS) {
         entry.id.replace_range(end.., "…");
     }
@@ -227,7 +234,10 @@ fn to_record(path: &str, znode: Znode) -> io::Result<Option<Record>> {
     }
     let path = ZnodePath::parse(path).map_err(|_| io::Error::other("a path can't be exported"))?;
     // An import would open a record without an ACL to everyone.
-    let acl = znode.acl.filter(|acl| !acl.is_empty()).ok_or_else(|| io::Error::other("a znode has no ACL"))?.to_vec();
+    let acl: Vec<Acl> = znode.acl.unwrap_or_default().entries().collect();
+    if acl.is_empty() {
+        return Err(io::Error::other("a znode has no ACL"));
+    }
     let sequence = znode.stat.created_children.try_into().unwrap_or(0);
     Ok(Some(Record { path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence }))
 }

@@ -1,12 +1,12 @@
 //! Finds the backup and the log segments that lead to a chosen time.
 
-use std::sync::Arc;
+use std::{cmp::Ordering, sync::Arc};
 
 use menagerie_backup::{Error as FileError, Keys, Origin, Point, Until};
 use menagerie_core::error::{Error, Result};
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Zxid,
     action::restore::LastWrite,
     backup::{
         BackupBlocker,
@@ -22,8 +22,10 @@ use crate::{Services, backup::blocked};
 pub(super) struct StoredPoint {
     pub name: EnsembleName,
     pub backup: ExactBackup,
+    /// The chain of `segments`, unless the point is the backup itself.
+    pub chain: Option<i64>,
     segments: Vec<LogSegment>,
-    until: Until,
+    pub until: Until,
     /// The moment itself. For a chosen time, the zxid is only a lower bound.
     pub last: LastWrite,
 }
@@ -31,7 +33,7 @@ pub(super) struct StoredPoint {
 impl StoredPoint {
     pub fn at_backup(name: &EnsembleName, backup: &ExactBackup) -> Self {
         let last = LastWrite { zxid: backup.zxid, at: Some(backup.cut_at) };
-        Self { name: name.clone(), backup: backup.clone(), segments: Vec::new(), until: Until::Zxid(backup.zxid), last }
+        Self { name: name.clone(), backup: backup.clone(), chain: None, segments: Vec::new(), until: Until::Zxid(backup.zxid), last }
     }
 
     /// Returns a function that opens the files on a blocking thread.
@@ -59,11 +61,63 @@ impl Services {
             return Ok(StoredPoint::at_backup(name, backup));
         }
         let chains = self.store.log_chains(name).await?;
-        let (backup, chain) = find_start(backups, &chains, at).ok_or_else(|| blocked(BackupBlocker::NotCovered))?;
+        let Some((backup, chain)) = find_start(backups, &chains, at) else {
+            let is_unshipped = |chain: &&LogChain| chain.covered_until < at && at <= self.clock.now();
+            let wait_s = self.shipping_chain(backups, &chains).filter(is_unshipped).map(|chain| self.next_segment_s(chain));
+            return Err(blocked(wait_s.map_or(BackupBlocker::NotCovered, |wait_s| BackupBlocker::NotShippedYet { wait_s })));
+        };
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         segments.truncate(segments.iter().take_while(|segment| segment.first_at < at).count());
         let last = LastWrite { zxid: backup.zxid, at: Some(at) };
-        Ok(StoredPoint { segments, until: Until::Time(at), last, ..StoredPoint::at_backup(name, backup) })
+        Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Time(at), last, ..StoredPoint::at_backup(name, backup) })
+    }
+
+    /// Finds the way to a zxid. `of` is the time of a backup, which chooses among the ensembles that have had this name.
+    pub(super) async fn find_zxid(
+        &self,
+        name: &EnsembleName,
+        backups: &[ExactBackup],
+        zxid: Zxid,
+        of: Option<Timestamp>,
+    ) -> Result<StoredPoint> {
+        let chains = self.store.log_chains(name).await?;
+        let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(blocked)?;
+        let Some(chain) = chain else { return Ok(StoredPoint::at_backup(name, backup)) };
+        let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
+        segments.truncate(segments.iter().take_while(|segment| segment.last_zxid < zxid).count() + 1);
+        let last = LastWrite { zxid, at: segments.last().map(|segment| segment.first_at) };
+        Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(zxid), last, ..StoredPoint::at_backup(name, backup) })
+    }
+
+    /// Finds the point that the fields of a restore's intent name.
+    pub(super) async fn find_restore_point(
+        &self,
+        name: &EnsembleName,
+        backups: &[ExactBackup],
+        at: Timestamp,
+        zxid: Option<Zxid>,
+    ) -> Result<StoredPoint> {
+        match zxid {
+            Some(zxid) => self.find_zxid(name, backups, zxid, Some(at)).await,
+            None => self.find_point(name, backups, at).await,
+        }
+    }
+
+    /// Returns the chain that continues one of `backups` and is being shipped without an error.
+    pub(super) fn shipping_chain<'a>(&self, backups: &[ExactBackup], chains: &'a [LogChain]) -> Option<&'a LogChain> {
+        chains
+            .iter()
+            .find(|chain| self.is_shipping(chain) && chain.error.is_none() && backups.iter().any(|backup| continues(chain, backup)))
+    }
+
+    /// A deleted ensemble's chain stays open until its next segment is due.
+    pub(super) fn is_shipping(&self, chain: &LogChain) -> bool {
+        chain.is_open && self.belongs_to_current(&chain.ensemble, Some(&chain.ensemble_uid), chain.began_at)
+    }
+
+    pub(super) fn next_segment_s(&self, chain: &LogChain) -> u32 {
+        let remaining_s = i64::from(self.config.backup.exact.ship_every_s) - chain.covered_until.seconds_until(self.clock.now());
+        u32::try_from(remaining_s).unwrap_or(0).max(1)
     }
 
     /// Finds the newest of `backups` that was taken while the ensemble served, with all logs that follow it.
@@ -76,7 +130,7 @@ impl Services {
         };
         let segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         let last = LastWrite { zxid: chain.last_zxid, at: Some(chain.covered_until) };
-        Ok(Some(StoredPoint { segments, until: Until::Zxid(chain.last_zxid), last, ..point }))
+        Ok(Some(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(chain.last_zxid), last, ..point }))
     }
 
     /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the newest backup.
@@ -103,7 +157,7 @@ pub(super) fn read_error(error: FileError) -> Error {
     blocked(blocker).with_source(error)
 }
 
-fn continues(chain: &LogChain, backup: &ExactBackup) -> bool {
+pub(super) fn continues(chain: &LogChain, backup: &ExactBackup) -> bool {
     backup.is_committed()
         && backup.ensemble_uid == chain.ensemble_uid
         && backup.at >= chain.began_at
@@ -116,6 +170,24 @@ pub(super) fn find_start<'a>(backups: &'a [ExactBackup], chains: &'a [LogChain],
     earlier.find_map(|backup| Some((backup, chains.iter().find(|chain| at <= chain.covered_until && continues(chain, backup))?)))
 }
 
+/// Returns the newest backup that leads to `zxid`, with its chain unless it ends there. `backups` is newest first.
+fn find_zxid_start<'a>(
+    backups: &'a [ExactBackup],
+    chains: &'a [LogChain],
+    zxid: Zxid,
+    of: Option<Timestamp>,
+) -> Result<(&'a ExactBackup, Option<&'a LogChain>), BackupBlocker> {
+    let chosen = of.map(|at| backups.iter().find(|backup| backup.at == at).ok_or(BackupBlocker::NoBackup)).transpose()?;
+    let candidates = backups.iter().filter(|backup| backup.is_done() && chosen.is_none_or(|of| of.ensemble_uid == backup.ensemble_uid));
+    let mut starts = candidates.filter_map(|backup| match backup.zxid.cmp(&zxid) {
+        Ordering::Equal => Some((backup, None)),
+        Ordering::Less => Some((backup, Some(chains.iter().find(|chain| zxid <= chain.last_zxid && continues(chain, backup))?))),
+        Ordering::Greater => None,
+    });
+    let start = starts.next().ok_or(BackupBlocker::NotCovered)?;
+    if starts.any(|(other, _)| other.ensemble_uid != start.0.ensemble_uid) { Err(BackupBlocker::SeveralEnsembles) } else { Ok(start) }
+}
+
 /// Returns the whole seconds that each chain covers. A chain that covers none is listed only if it has an error to show.
 pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<RestoreRange> {
     let range = |chain: &LogChain| {
@@ -124,6 +196,7 @@ pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<Restor
         (from <= until || chain.error.is_some()).then(|| RestoreRange {
             from: from.min(until),
             until,
+            last_zxid: chain.last_zxid,
             is_open: chain.is_open,
             error: chain.error.clone(),
         })
@@ -133,10 +206,7 @@ pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<Restor
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::{
-        Zxid,
-        backup::{BackupState, exact::BackupCause},
-    };
+    use menagerie_model::backup::{BackupState, exact::BackupCause};
 
     use super::*;
 
@@ -161,6 +231,27 @@ mod tests {
             last_record: None,
             is_open: false,
             error: None,
+        }
+    }
+
+    #[test]
+    fn zxid_that_two_ensembles_had_needs_a_backup_of_one() {
+        let with_zxid = |second, uid, zxid| ExactBackup { zxid: Zxid(zxid), ..backup(second, BackupCause::Schedule, uid) };
+        let backups = [with_zxid(80, "now", 6), with_zxid(70, "now", 4), with_zxid(10, "earlier", 2)];
+        let chains = [chain(70, 90), LogChain { ensemble_uid: "earlier".into(), last_zxid: Zxid(5), ..chain(10, 50) }];
+        for (zxid, of, expected) in [
+            (1, None, Err(BackupBlocker::NotCovered)),
+            (3, None, Ok(10)),
+            (5, None, Err(BackupBlocker::SeveralEnsembles)),
+            (5, Some(80), Ok(70)),
+            (5, Some(10), Ok(10)),
+            (5, Some(11), Err(BackupBlocker::NoBackup)),
+            (6, None, Ok(80)),
+            (9, Some(10), Err(BackupBlocker::NotCovered)),
+            (10, None, Err(BackupBlocker::NotCovered)),
+        ] {
+            let found = find_zxid_start(&backups, &chains, Zxid(zxid), of.map(at));
+            assert_eq!(found.map(|(backup, _)| backup.at), expected.map(at), "{zxid} {of:?}");
         }
     }
 

@@ -167,7 +167,7 @@ impl Services {
         versions.retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
         let form = rehearsal::create_form(target, &status, observed.requirements.cpu.as_deref(), backup, &cluster, &versions);
         let plan = self.plan_creation_with_any_name(cx, &form).await?;
-        let restore = Intent::Restore { source: name.clone(), at: plan.planned_at };
+        let restore = Intent::Restore { source: name.clone(), at: plan.planned_at, zxid: None };
         if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies)) {
             return Err(blocked(BackupBlocker::RehearsalRestricted));
         }

@@ -1,6 +1,6 @@
 //! The parts of a restore or a recovery that read backups and volumes. The engine decides when each runs.
 
-use std::time::Duration;
+use std::{io, time::Duration};
 
 use futures::future::{join_all, try_join_all};
 use menagerie_backup::{Error as FileError, Files, fingerprint_snapshot, last_write};
@@ -9,10 +9,10 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_datadir::{FileName, has_reached};
-use menagerie_kubernetes::StagedFiles;
+use menagerie_kubernetes::{LoadResult, StagedFiles};
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb, Zxid,
-    action::restore::{LastWrite, VolumeContent},
+    action::restore::{LastWrite, RestoreFact, VolumeContent},
     backup::{
         BackupBlocker,
         exact::{BackupCause, Contents},
@@ -23,9 +23,9 @@ use tokio::time::{sleep, timeout};
 
 use super::{
     blocking,
-    create::Candidate,
+    create::{Candidate, Source},
     member::MemberFiles,
-    point::{StoredPoint, read_error},
+    point::{StoredPoint, continues, read_error},
 };
 use crate::{Services, backup::blocked};
 
@@ -59,6 +59,14 @@ pub struct Saved {
     pub evidence: String,
 }
 
+/// The result of putting a backup's files on the volumes.
+pub enum Staged {
+    /// ZooKeeper in this pod has loaded them. Their last zxid is in an epoch of its own.
+    Loaded { pod: String, zxid: Zxid, znodes: u64 },
+    /// Another attempt would end the same way.
+    Refused(RestoreFact),
+}
+
 impl Services {
     /// Returns the members that have a pod, in the order of their ordinals.
     pub fn restore_members(&self, name: &EnsembleName, id: i64) -> Vec<RestoreMember> {
@@ -71,17 +79,31 @@ impl Services {
         members.collect()
     }
 
-    /// Describes the backup for a restore of `source` into `target`. The caller must administer both.
+    /// Describes the backup for a restore of `source` into `target`, with the warnings that its logs give. The caller must administer both.
     pub(crate) async fn restore_source(
         &self,
         cx: &RequestContext,
         target: &EnsembleName,
         source: &EnsembleName,
         at: Timestamp,
-    ) -> Result<BackupFacts> {
+        zxid: Option<Zxid>,
+    ) -> Result<(BackupFacts, Vec<RestoreFact>)> {
         cx.authorize(Verb::Admin, source)?;
-        let point = self.find_point(source, &self.visible_exact_backups(&cx.rights(), source).await?, at).await?;
-        Ok(self.describe_point(target, point))
+        let mut point = self.find_restore_point(source, &self.visible_exact_backups(&cx.rights(), source).await?, at, zxid).await?;
+        let warnings = self.inspect_surroundings(&mut point).await?;
+        Ok((self.describe_point(target, point), warnings))
+    }
+
+    /// Returns the time of the backup that leads to a zxid. `of` chooses among the ensembles that have had the name.
+    pub(crate) async fn find_backup_before(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        zxid: Zxid,
+        of: Option<Timestamp>,
+    ) -> Result<Timestamp> {
+        cx.authorize(Verb::Admin, source)?;
+        Ok(self.find_zxid(source, &self.visible_exact_backups(&cx.rights(), source).await?, zxid, of).await?.backup.at)
     }
 
     /// Describes the most recent backup of an ensemble, and what its volumes hold.
@@ -113,13 +135,21 @@ impl Services {
         backups.retain(|backup| backup.is_done() && backup.zxid < limit);
         // A second attempt may have saved less than the first.
         let saved = backups.iter().filter(|backup| backup.cause == BackupCause::Restore).map(|backup| StoredPoint::at_backup(name, backup));
-        Ok(self.find_latest_point(name, &backups).await?.into_iter().chain(saved).max_by_key(|point| point.last.zxid))
+        let mut points: Vec<StoredPoint> = saved.collect();
+        points.extend(self.find_latest_point(name, &backups).await?);
+        // A found backup of an earlier release may be what a restore saved from a member that lagged.
+        let chains = self.store.log_chains(name).await?;
+        backups.retain(|backup| chains.iter().any(|chain| continues(chain, backup)));
+        points.extend(self.find_latest_point(name, &backups).await?.filter(|point| point.backup.cause == BackupCause::Found));
+        Ok(points.into_iter().max_by_key(|point| point.last.zxid))
     }
 
     /// Finds the point of a confirmed operation. `limit` leaves out backups that were made after it.
     async fn find_planned_point(&self, name: &EnsembleName, intent: &Intent, limit: Zxid) -> Result<StoredPoint> {
         match intent {
-            Intent::Restore { source, at } => self.find_point(source, &self.store.exact_backups(source).await?, *at).await,
+            Intent::Restore { source, at, zxid } => {
+                self.find_restore_point(source, &self.store.exact_backups(source).await?, *at, *zxid).await
+            }
             _ => self.find_recovery_point(name, limit).await?.ok_or_else(|| blocked(BackupBlocker::NoBackup)),
         }
     }
@@ -155,17 +185,24 @@ impl Services {
         if summary.matches_digest == Some(false) && !point.backup.is_doubtful() {
             return Err(Error::internal(format!("the tree at {} lacks the digest that ZooKeeper logged", summary.zxid)));
         }
-        let data_bytes = summary.unpacked_snapshot_bytes + summary.snapshot_bytes;
-        check_space(&self.restore_members(name, 0), data_bytes, summary.unpacked_log_bytes).await?;
-        Ok((format!("zxid {}, {} znodes", summary.zxid, summary.znodes), summary.contents))
+        // The first leader writes another snapshot. A member that can't be asked yet is asked again once it is held.
+        for (member, missing) in missing_space(&self.restore_members(name, 0), 2 * summary.snapshot_bytes).await {
+            if missing.is_ok() {
+                require_space(&member.files.container.pod, missing)?;
+            }
+        }
+        let time = summary.at.map(|at| format!(" of {}", at.format_utc())).unwrap_or_default();
+        let closed = if summary.unknown_acls > 0 { format!(", {} without a known ACL", summary.unknown_acls) } else { String::new() };
+        Ok((format!("zxid {}{time}, {} znodes{closed}", summary.zxid, summary.znodes), summary.contents))
     }
 
     /// Backs up the held member with the newest write. If its files are damaged, takes the next one.
     pub async fn save_before_restore(&self, name: &EnsembleName, members: &[RestoreMember]) -> Result<Saved> {
         let lasts = try_join_all(members.iter().map(RestoreMember::last_write)).await;
         let lasts = lasts.map_err(|error| Error::internal("could not read a volume").with_source(error))?;
-        let candidate =
-            |(last, member): (Option<LastWrite>, &RestoreMember)| Some(Candidate { files: member.own_files(), last_write: last?.zxid });
+        let candidate = |(last, member): (Option<LastWrite>, &RestoreMember)| {
+            Some(Candidate { source: Source::Member(member.own_files()), last_write: last?.zxid })
+        };
         let mut with_data: Vec<Candidate> = lasts.into_iter().zip(members).filter_map(candidate).collect();
         with_data.sort_by_key(|candidate| std::cmp::Reverse(candidate.last_write));
         let Some(newest) = with_data.first().map(|candidate| candidate.last_write) else {
@@ -202,42 +239,63 @@ impl Services {
         }
     }
 
-    /// Puts the files on every held member's volume. Returns their last zxid, which is in an epoch of its own.
-    pub async fn stage_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], voters: &[MyId]) -> Result<Zxid> {
+    /// Puts the files on every held member's volume, and has the first member load them.
+    pub async fn stage_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], voters: &[MyId]) -> Result<Staged> {
         let failed = |error: FileError| Error::internal("could not put the files on the volumes").with_source(error);
         let point = self.find_planned_point(name, intent, Zxid(u64::MAX)).await?;
         try_join_all(members.iter().map(|member| member.files.discard())).await.map_err(|error| failed(error.into()))?;
         let accepted =
             try_join_all(members.iter().map(|member| member.files.accepted_epoch())).await.map_err(|error| failed(error.into()))?;
-        let seen_epoch = accepted.into_iter().chain(self.known_epochs(name).await?).max().unwrap_or(0);
+        let mut seen_epoch = accepted.into_iter().max().unwrap_or(0);
+        // The source's clients may be switched to this ensemble.
+        for name in [name, &point.name] {
+            seen_epoch = seen_epoch.max(self.highest_epoch(name).await?);
+        }
         let open = self.opener(&point)?;
         let targets = members.to_vec();
         let now = self.clock.now();
         let unpacked = self.replay(move |runtime| {
-            let mut point = open(&runtime);
-            let tree = point.close_sessions(|epoch| epoch.max(seen_epoch).saturating_add(EPOCH_MARGIN), now)?;
-            let unpacked = point.unpack(|kind, file, bytes| {
+            let point = open(&runtime);
+            let survey = point.survey()?;
+            let closing = survey.close_sessions(survey.summary.zxid.epoch().max(seen_epoch).saturating_add(EPOCH_MARGIN), now);
+            point.unpack(survey, Some(closing), |kind, file, bytes| {
                 let is_log = matches!(kind, FileName::Log(_));
-                runtime.wait(try_join_all(targets.iter().map(|member| member.files.append(file, is_log, &bytes)))).map(drop)
-            })?;
-            Ok((unpacked, tree.snapshot_bytes))
+                runtime.wait(try_join_all(targets.iter().map(|member| member.files.append(file, is_log, bytes)))).map(drop)
+            })
         });
-        let (unpacked, snapshot_bytes) = unpacked.await.map_err(failed)?;
+        let unpacked = unpacked.await.map_err(failed)?;
         // The first leader writes another snapshot before it serves.
-        check_space(members, snapshot_bytes, 0).await?;
+        for (member, missing) in missing_space(members, unpacked.snapshot_bytes).await {
+            require_space(&member.files.container.pod, missing)?;
+        }
         let are_voters: Vec<bool> = members.iter().map(|member| voters.contains(&member.myid)).collect();
         // A server adopts the list with the highest version, which is a zxid.
         let version = u64::from(unpacked.zxid.epoch()) << 32;
         let completed = try_join_all(members.iter().map(|member| member.files.complete(&unpacked.checksums, version, &are_voters))).await;
-        completed.map(|_| unpacked.zxid).map_err(|error| failed(error.into()))
+        completed.map_err(|error| failed(error.into()))?;
+
+        // All have the same files, and their pods the same template.
+        let judge = members.first().ok_or_else(|| Error::internal("no member is held"))?;
+        let pod = judge.files.container.pod.clone();
+        let message = match judge.files.load().await.map_err(|error| Error::internal("could not load the files").with_source(error))? {
+            LoadResult::Loaded { zxid, znodes } if (zxid, znodes) == (unpacked.zxid, unpacked.znodes) => {
+                self.store.record_epoch(name, zxid.epoch()).await?;
+                return Ok(Staged::Loaded { pod, zxid, znodes });
+            }
+            LoadResult::Loaded { zxid, znodes } => {
+                format!("it finds {znodes} znodes up to zxid {zxid}, instead of {} up to {}", unpacked.znodes, unpacked.zxid)
+            }
+            LoadResult::Refused(message) => message,
+        };
+        Ok(Staged::Refused(RestoreFact::NotLoadable { pod, message }))
     }
 
-    async fn known_epochs(&self, name: &EnsembleName) -> Result<Vec<u32>> {
-        let status = self.status_of(name)?;
-        let polled = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.zxid));
-        let backups = self.current_exact_backups(name).await?.into_iter().map(|backup| backup.zxid);
-        let chains = self.store.log_chains(name).await?.into_iter().filter(|chain| chain.ensemble_uid == status.uid);
-        Ok(polled.chain(backups).chain(chains.map(|chain| chain.last_zxid)).map(Zxid::epoch).collect())
+    /// Returns the highest epoch that is known of any ensemble that has had this name.
+    async fn highest_epoch(&self, name: &EnsembleName) -> Result<u32> {
+        let status = self.state.statuses.find(name).map(|row| row.status);
+        let polled = status.iter().flat_map(|status| &status.members).filter_map(|member| Some(member.srvr.as_ref()?.value.zxid.epoch()));
+        let polled = polled.max().unwrap_or(0);
+        Ok(polled.max(self.store.highest_epoch(name).await?))
     }
 
     /// Compares the backup with the snapshot that the first leader wrote from its memory, before it served. Returns evidence.
@@ -261,25 +319,42 @@ impl Services {
         let now = self.clock.now();
         let expected = self.replay(move |runtime| {
             let mut point = open(&runtime);
-            point.close_sessions(|_| staged.epoch(), now)?;
+            point.appended = Some(point.survey()?.close_sessions(staged.epoch(), now).log);
             point.summarize()
         });
         let expected = expected.await.map_err(read_error)?;
-        if actual == (expected.znodes, expected.fingerprint) && expected.zxid == staged {
-            Ok(format!("{pod}: {} znodes", expected.znodes))
+        // The fingerprint leaves out `/zookeeper/config`, which a server adds to a tree of ZooKeeper 3.4.
+        let (znodes, fingerprint) = actual;
+        if fingerprint == expected.fingerprint && expected.zxid == staged {
+            Ok(format!("{pod}: {znodes} znodes"))
         } else {
-            Err(Error::internal(format!("the tree of {pod} differs from the backup: it has {} of {} znodes", actual.0, expected.znodes)))
+            Err(Error::internal(format!("the tree of {pod} differs from the backup: it has {znodes} of {} znodes", expected.znodes)))
         }
     }
 }
 
-/// Fails if a member lacks the space. One that can't be asked is left to the later steps.
-async fn check_space(members: &[RestoreMember], data_bytes: u64, log_bytes: u64) -> Result<()> {
-    let asked = members.iter().map(|member| timeout(INSPECTION_TIMEOUT, member.files.missing_space(data_bytes, log_bytes)));
-    for (member, answer) in members.iter().zip(join_all(asked).await) {
-        if let Ok(Ok(missing @ 1..)) = answer {
-            return Err(Error::internal(format!("{} needs {} MiB more space", member.files.container.pod, missing.div_ceil(1 << 20))));
-        }
+/// Asks each member how many bytes it lacks for this much more data.
+async fn missing_space(members: &[RestoreMember], bytes: u64) -> Vec<(&RestoreMember, io::Result<u64>)> {
+    let answers = join_all(members.iter().map(|member| timeout(INSPECTION_TIMEOUT, member.files.missing_space(bytes)))).await;
+    members.iter().zip(answers.into_iter().map(|answer| answer?)).collect()
+}
+
+/// Fails unless a member has answered that it lacks nothing.
+fn require_space(pod: &str, missing: io::Result<u64>) -> Result<()> {
+    match missing {
+        Ok(0) => Ok(()),
+        Ok(missing) => Err(Error::internal(format!("{pod} needs {} MiB more space", missing.div_ceil(1 << 20)))),
+        Err(error) => Err(Error::internal(format!("could not check the free space of {pod}")).with_source(error)),
     }
-    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn space_needs_an_answer() {
+        let answers = [Ok(0), Ok(1), Err(io::ErrorKind::TimedOut.into())];
+        assert_eq!(answers.map(|missing| require_space("zk-0", missing).is_ok()), [true, false, false]);
+    }
 }

@@ -8,6 +8,7 @@ use menagerie_model::{
         exact::{BackupCause, ExactBackup},
     },
 };
+use menagerie_store::LogChain;
 
 use super::{backup_key, segment_key};
 use crate::{Services, backup::retention};
@@ -29,18 +30,14 @@ impl Services {
         }
         let backups = self.current_exact_backups(name).await?;
         for backup in expired(&backups, keep) {
-            self.remove_file(&backup_key(name, backup)).await?;
-            self.store.remove_exact_backup(name, backup.at).await?;
+            self.remove_exact_backup(name, backup).await?;
         }
         let Some(oldest) = oldest_retained(&backups, keep) else { return Ok(()) };
         let chains = self.store.log_chains(name).await?;
         for chain in chains.iter().filter(|chain| chain.ensemble_uid == oldest.ensemble_uid && chain.began_at <= oldest.at) {
             let is_obsolete = !chain.is_open && chain.covered_until < oldest.cut_at;
             self.store.shorten_log_chain(chain.id, oldest.at).await?;
-            for segment in self.store.log_segments(chain.id, Zxid(0), if is_obsolete { chain.last_zxid } else { oldest.zxid }).await? {
-                self.remove_file(&segment_key(name, segment.shipped_at, segment.is_encrypted)).await?;
-                self.store.remove_log_segment(chain.id, segment.last_zxid).await?;
-            }
+            self.remove_segments(chain, if is_obsolete { chain.last_zxid } else { oldest.zxid }).await?;
             if is_obsolete {
                 self.store.remove_log_chain(chain.id).await?;
             }
@@ -48,7 +45,21 @@ impl Services {
         Ok(())
     }
 
-    pub(super) async fn remove_file(&self, key: &str) -> Result<()> {
+    pub(in crate::backup) async fn remove_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup) -> Result<()> {
+        self.remove_file(&backup_key(name, backup)).await?;
+        Ok(self.store.remove_exact_backup(name, backup.at).await?)
+    }
+
+    /// Removes the segments that end no later than `until`.
+    pub(in crate::backup) async fn remove_segments(&self, chain: &LogChain, until: Zxid) -> Result<()> {
+        for segment in self.store.log_segments(chain.id, Zxid(0), until).await? {
+            self.remove_file(&segment_key(&chain.ensemble, segment.shipped_at, segment.is_encrypted)).await?;
+            self.store.remove_log_segment(chain.id, segment.last_zxid).await?;
+        }
+        Ok(())
+    }
+
+    pub(in crate::backup) async fn remove_file(&self, key: &str) -> Result<()> {
         self.archive()?.remove(key).await.map_err(|error| Error::internal("could not remove a file").with_source(error))
     }
 }
@@ -86,7 +97,8 @@ fn expired(all: &[ExactBackup], keep: usize) -> Vec<&ExactBackup> {
         (BackupState::Running, _) => false,
         (BackupState::Failed { .. }, _) => *index > 0,
         (BackupState::Done, BackupCause::Schedule | BackupCause::Request) => old.contains(&backup.at),
-        (BackupState::Done, BackupCause::Gap) => Some(backup.at) < cutoff,
+        (BackupState::Done, BackupCause::Gap | BackupCause::Found) => Some(backup.at) < cutoff,
+        (BackupState::Done, BackupCause::Upload) => false,
         (BackupState::Done, BackupCause::Restore) => old_saved.contains(&backup.at),
     };
     all.iter().enumerate().filter(is_expired).map(|(_, backup)| backup).collect()
@@ -94,7 +106,7 @@ fn expired(all: &[ExactBackup], keep: usize) -> Vec<&ExactBackup> {
 
 #[cfg(test)]
 mod tests {
-    use BackupCause::{Gap, Restore, Schedule};
+    use BackupCause::{Found, Gap, Restore, Schedule};
 
     use super::*;
 
@@ -111,6 +123,12 @@ mod tests {
     #[test]
     fn backups_after_gaps_do_not_push_out_scheduled_ones() {
         assert_eq!(removed(&[Gap, Gap, Gap, Schedule, Gap, Schedule, Gap, Schedule].map(Some)), [6, 7]);
+    }
+
+    #[test]
+    fn found_backups_stay_until_enough_new_ones_exist() {
+        assert_eq!(removed(&[Schedule, Found, Found, Found].map(Some)), [0; 0]);
+        assert_eq!(removed(&[Schedule, Schedule, Found].map(Some)), [2]);
     }
 
     #[test]

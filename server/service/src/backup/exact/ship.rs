@@ -6,10 +6,11 @@ use std::time::Duration;
 
 use menagerie_backup::{Error as FileError, LogPosition, Manifest, write_segment};
 use menagerie_core::error::Result;
-use menagerie_model::{Timestamp, Zxid};
+use menagerie_datadir::has_reached;
+use menagerie_model::{EnsembleName, Timestamp, Zxid};
 use menagerie_store::{LogChain, LogSegment};
 use tokio::time::timeout;
-use tracing::warn;
+use tracing::{debug, warn};
 
 use super::{
     blocking::{self, Size, WriteFailure},
@@ -89,13 +90,15 @@ impl Services {
     async fn ship_from(&self, member: &MemberFiles, chain: &LogChain, shipped_at: Timestamp) -> Result<(), WriteFailure> {
         let pod = member.container.pod.clone();
         let asked_at = self.clock.now();
+        let on_leader = self.leader_zxid(&chain.ensemble).await;
         let (committed, _) = self.committed_zxid(&chain.ensemble, &pod).await.map_err(|error| WriteFailure::Source(error.into()))?;
-        let mut extended = LogChain { covered_until: asked_at, ..chain.clone() };
+        let mut extended = chain.clone();
         let is_idle = committed == chain.last_zxid;
         if committed < chain.last_zxid {
             return Err(WriteFailure::Source(FileError::EndsEarly { reached: committed, needed: chain.last_zxid }));
         }
         let segment = if is_idle { None } else { self.store_segment(member, committed, shipped_at, &mut extended).await? };
+        extended.covered_until = covered_until(&extended, asked_at, committed, on_leader);
         let failed = |error: menagerie_store::Error| WriteFailure::Store(std::io::Error::other(error));
         let is_extended = self.store.extend_log_chain(&extended, chain.last_zxid, segment).await.map_err(failed)?;
         // Another replica was faster, or the chain was closed. Retention would never find a file without a row.
@@ -103,6 +106,19 @@ impl Services {
             archive.remove(&segment_key(&chain.ensemble, shipped_at, segment.is_encrypted)).await.map_err(WriteFailure::Store)?;
         }
         Ok(())
+    }
+
+    /// Asks the leader for its last transaction, if there is a leader that answers.
+    async fn leader_zxid(&self, name: &EnsembleName) -> Option<Zxid> {
+        let status = self.state.statuses.find(name)?.status;
+        let pod = &status.members.get(usize::from(status.leader?))?.pod;
+        match self.committed_zxid(name, pod).await {
+            Ok((zxid, _)) => Some(zxid),
+            Err(error) => {
+                debug!(ensemble = %name, %error, "could not ask the leader for its zxid");
+                None
+            }
+        }
     }
 
     /// Moves the end of `chain`. Returns `None` if there was an election, but no write.
@@ -132,6 +148,41 @@ impl Services {
         match copied.first_at {
             Some(first_at) => Ok(Some(LogSegment { last_zxid: chain.last_zxid, shipped_at, is_encrypted, first_at })),
             None => archive.remove(&key).await.map(|()| None).map_err(WriteFailure::Store),
+        }
+    }
+}
+
+/// Returns the time before which `chain` has every write. A follower that is cut off keeps serving for `syncLimit` ticks, so only the
+/// leader's zxid, which was read first, proves that it had all writes at `asked_at`.
+fn covered_until(chain: &LogChain, asked_at: Timestamp, on_member: Zxid, on_leader: Option<Zxid>) -> Timestamp {
+    if on_leader.is_some_and(|on_leader| has_reached(on_member, on_leader)) {
+        return asked_at;
+    }
+    chain.last_at.map_or(chain.covered_until, |last_at| last_at.min(asked_at).max(chain.covered_until))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn period_grows_only_as_far_as_the_leader_confirms() {
+        let at = Timestamp::from_ms;
+        let chain = LogChain {
+            id: 1,
+            ensemble: EnsembleName::new("alpha", "orders", "zk"),
+            ensemble_uid: String::new(),
+            began_at: at(0),
+            covered_until: at(10),
+            last_zxid: Zxid(0x1_0000_0007),
+            last_at: Some(at(15)),
+            last_member: String::new(),
+            last_record: None,
+            is_open: true,
+            error: None,
+        };
+        for (on_leader, expected) in [(Some(0x1_0000_0007), 20), (Some(0x1_0000_0008), 15), (Some(0x2_0000_0001), 15), (None, 15)] {
+            assert_eq!(covered_until(&chain, at(20), chain.last_zxid, on_leader.map(Zxid)), at(expected), "{on_leader:?}");
         }
     }
 }

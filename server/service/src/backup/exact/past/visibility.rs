@@ -28,13 +28,13 @@ impl Visibility {
 }
 
 fn is_readable_by_anyone(version: &Version) -> bool {
-    version.acl.iter().any(|entry| entry.read && entry.scheme == "world" && entry.id == "anyone")
+    version.acl.entries().any(|entry| entry.read && entry.scheme == "world" && entry.id == "anyone")
 }
 
 #[cfg(test)]
 mod tests {
     use menagerie_backup::Excerpt;
-    use menagerie_datadir::SessionId;
+    use menagerie_datadir::{SessionId, StoredAcl};
     use menagerie_model::{Timestamp, Zxid};
 
     use super::*;
@@ -45,7 +45,7 @@ mod tests {
     #[test]
     fn writes_are_shown_since_the_creation_of_a_live_znode_that_was_always_open() {
         let version = |acl: Option<&str>| {
-            acl.map(|acl| Version { data: Excerpt { start: Vec::new(), bytes: None }, acl: [acl.parse().unwrap()].into() })
+            acl.map(|acl| Version { data: Excerpt { start: Vec::new(), bytes: None }, acl: StoredAcl::from_iter([acl.parse().unwrap()]) })
         };
         let write = |acls: &[Option<&str>]| PastWrite {
             zxid: Zxid(1),

@@ -101,7 +101,7 @@ impl Services {
         }
         let backups = self.current_exact_backups(source).await.map_err(to_cause)?;
         let at = self.latest_time(source, &backups).await.map_err(to_cause)?;
-        self.start_operation(&cx, target, Intent::Restore { source: source.clone(), at }, &reason).await
+        self.start_operation(&cx, target, Intent::Restore { source: source.clone(), at, zxid: None }, &reason).await
     }
 
     async fn remove_temporary(&self, stored: &mut StoredRehearsal, last: Option<&Operation>, reason: &str) -> Result<(), Cause> {
