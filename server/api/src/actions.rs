@@ -176,7 +176,7 @@ pub(super) async fn restore(
     let name = path.into();
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
-    let form = RestorePointForm { source: body.source, time: body.time, review: String::new() };
+    let form = RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: String::new() };
     if params.dry_run {
         return Ok(Json(Plan::from(services.plan_restore(&cx, &name, &form).await?)).into_response());
     }

@@ -32,6 +32,11 @@ pub fn body_limit(path: &str) -> usize {
     if is_form || is_rest { UPLOAD_LIMIT } else { BODY_LIMIT }
 }
 
+/// Returns whether the handler of a path streams its body, and limits it meanwhile. Whatever else reads the body keeps to [`body_limit`].
+pub fn is_streamed(path: &str) -> bool {
+    path.ends_with("/exact-backups/upload") || path.ends_with("/backups/upload")
+}
+
 const MAX_VALUES: usize = 10_000;
 
 /// Accepts a large JSON body only if it has few values: one large znode, but not a million empty ones.

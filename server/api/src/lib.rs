@@ -48,6 +48,7 @@ mod security;
 mod sessions;
 mod settings;
 mod status_links;
+mod stored_backups;
 mod team_usage;
 mod timeline;
 mod users;
@@ -124,6 +125,13 @@ fn endpoints() -> Vec<Endpoint> {
         route!(exact_backups::export),
         route!(exact_backups::compare),
         route!(exact_backups::get_past_znode),
+        route!(stored_backups::list_earlier),
+        route!(stored_backups::assign_earlier),
+        route!(stored_backups::delete_earlier),
+        route!(stored_backups::list_scans),
+        route!(stored_backups::scan),
+        route!(stored_backups::upload),
+        route!(stored_backups::delete_uploaded),
         route!(rehearsals::list),
         route!(rehearsals::create),
         route!(rehearsals::get_schedule),

@@ -1,13 +1,15 @@
 //! `menagerie backups`: exact backups.
 
 mod rehearsals;
+mod stored;
 mod unpack;
+mod upload;
 
 use std::time::Duration;
 
 use clap::Subcommand;
 use menagerie_model::znode::escape_invisible;
-use menagerie_wire::{ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
+use menagerie_wire::{ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
 use serde_json::json;
 
 use crate::{
@@ -79,6 +81,33 @@ pub enum Backups {
     },
     /// Show or change how often a restore is rehearsed.
     RehearsalSchedule(rehearsals::ScheduleArgs),
+    /// Verify and add the exact backups that the store has and the database lacks. Fails if a file is skipped.
+    Scan {
+        /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/name`.
+        #[arg(default_value = "*")]
+        scope: String,
+    },
+    /// List the names under which deleted ensembles have left backups.
+    Earlier,
+    /// Let an ensemble use the exact backups of a deleted ensemble of its name.
+    Assign {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// If several deleted ensembles have left backups: the time of any backup of the one that is meant.
+        #[arg(long, value_name = "TIME")]
+        backup: Option<String>,
+    },
+    /// Delete the backups and shipped logs of the deleted ensembles of a name.
+    DeleteEarlier(stored::DeleteArgs),
+    /// Make an exact backup of a server's `version-2` folder, to restore it into this ensemble.
+    Upload(upload::UploadArgs),
+    /// Delete an uploaded backup.
+    DeleteUpload {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// The backup's time.
+        at: String,
+    },
     /// Turn a backup's file into ZooKeeper's own files. Needs no server and no database.
     Unpack(unpack::UnpackArgs),
 }
@@ -92,7 +121,10 @@ impl Backups {
             Self::Ranges { ensemble } => {
                 show_list(output, fetch_all(client, &ensemble_path(ensemble, &["restore-ranges"])?, &[]).await?, ranges)
             }
-            Self::Create { ensemble } => create(client, output, ensemble).await,
+            Self::Create { ensemble } => {
+                let started = client.post(&ensemble_path(ensemble, &["exact-backups"])?, &[], &json!({})).await?;
+                await_backup(client, output, ensemble, started).await
+            }
             Self::History { ensemble, path, at } => {
                 let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
                 show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query).await?, history)
@@ -114,14 +146,26 @@ impl Backups {
                 show_list(output, fetch_all(client, &ensemble_path(ensemble, &["rehearsals"])?, &[]).await?, rehearsals::list)
             }
             Self::RehearsalSchedule(args) => rehearsals::schedule(client, output, args).await,
+            Self::Scan { scope } => stored::scan(client, output, scope).await,
+            Self::Earlier => show_list(output, fetch_all(client, &["backup-store", "earlier-backups"], &[]).await?, stored::earlier),
+            Self::Assign { ensemble, backup } => {
+                let query = [("backup", backup.as_deref().unwrap_or_default())];
+                client.post_without_reply(&ensemble_path(ensemble, &["earlier-backups", "assign"])?, &query, &json!({})).await?;
+                print(&format!("Assigned the earlier exact backups to {ensemble}"))
+            }
+            Self::DeleteEarlier(args) => stored::delete_earlier(client, args).await,
+            Self::Upload(args) => await_backup(client, output, &args.ensemble, upload::send(client, args).await?).await,
+            Self::DeleteUpload { ensemble, at } => {
+                client.delete(&ensemble_path(ensemble, &["exact-backups", "upload"])?, &[("at", at)]).await?;
+                print(&format!("Deleted the upload of {at}"))
+            }
             Self::Unpack(args) => unpack::run(args),
         }
     }
 }
 
-async fn create(client: &ApiClient, output: Output, ensemble: &str) -> Result<(), Failure> {
+async fn await_backup(client: &ApiClient, output: Output, ensemble: &str, mut backup: Reply<ExactBackup>) -> Result<(), Failure> {
     let endpoint = ensemble_path(ensemble, &["exact-backups"])?;
-    let mut backup: Reply<ExactBackup> = client.post(&endpoint, &[], &json!({})).await?;
     while backup.body.state == "running" {
         progress::set(format!("Backing up: {} bytes so far", backup.body.bytes));
         tokio::time::sleep(POLL_INTERVAL).await;
@@ -134,7 +178,7 @@ async fn create(client: &ApiClient, output: Output, ensemble: &str) -> Result<()
 }
 
 fn backups(items: &[ExactBackup]) -> String {
-    let mut table = table(&["AT", "STATE", "CAUSE", "ZXID", "ZNODES", "BYTES", "ENCRYPTED", "DIGEST MATCHES", "ERROR"]);
+    let mut table = table(&["AT", "STATE", "CAUSE", "ZXID", "ZNODES", "BYTES", "ENCRYPTED", "DIGEST MATCHES", "OWNERSHIP", "ERROR"]);
     for item in items {
         table.add_row([
             item.at.clone(),
@@ -145,6 +189,7 @@ fn backups(items: &[ExactBackup]) -> String {
             item.bytes.to_string(),
             yes_no(item.encrypted),
             or_dash(item.matches_digest.map(yes_no)),
+            item.ownership.clone(),
             or_dash(item.error.as_deref().map(escape_invisible)),
         ]);
     }
@@ -152,9 +197,15 @@ fn backups(items: &[ExactBackup]) -> String {
 }
 
 fn ranges(items: &[RestoreRange]) -> String {
-    let mut table = table(&["FROM", "UNTIL", "OPEN", "ERROR"]);
+    let mut table = table(&["FROM", "UNTIL", "OPEN", "LAST ZXID", "ERROR"]);
     for item in items {
-        table.add_row([item.from.clone(), item.until.clone(), yes_no(item.open), or_dash(item.error.as_deref().map(escape_invisible))]);
+        table.add_row([
+            item.from.clone(),
+            item.until.clone(),
+            yes_no(item.open),
+            item.last_zxid.clone(),
+            or_dash(item.error.as_deref().map(escape_invisible)),
+        ]);
     }
     table.trim_fmt()
 }
@@ -189,7 +240,19 @@ fn history(znode: &PastZnode) -> String {
     let earlier = znode.earlier.as_ref().map(|at| format!("\nfor earlier writes: --at {at}")).unwrap_or_default();
     let state =
         format!("{} at {}: {}, {} children", escape_invisible(&znode.path), znode.at, describe(znode.version.as_ref()), znode.child_count);
-    format!("{state}\nwrites since {}:\n{}{earlier}", znode.writes_since, writes.trim_fmt())
+    let mut lines = vec![format!("{state}\nwrites since {}:\n{}{earlier}", znode.writes_since, writes.trim_fmt())];
+    lines.extend((!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(&znode.series))));
+    lines
+        .extend(znode.next_segment_seconds.map(|wait_s| format!("later writes aren't shipped yet: the next segment is due in {wait_s} s")));
+    lines.join("\n")
+}
+
+fn series(all: &[ChangeSeries]) -> String {
+    let mut table = table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT"]);
+    for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in all {
+        table.add_row([began_at, ended_at, session, &changes.to_string(), &deletes.to_string(), &format!("restore --to {before}")]);
+    }
+    table.trim_fmt()
 }
 
 fn describe(version: Option<&PastVersion>) -> String {

@@ -186,9 +186,13 @@ pub struct ExpandVolumes {
 pub struct Restore {
     /// The ensemble whose data is replaced: `cluster/namespace/name`.
     pub ensemble: String,
-    /// A backup's time, or one that the logs cover, as `backups list` and `backups ranges` show them.
-    #[arg(long, value_name = "TIME")]
+    /// A backup's time, or one that the logs cover, as `backups list` and `backups ranges` show them. Without a zone, it is in UTC.
+    /// Or the zxid of the last write to keep, such as 0x300001a2f.
+    #[arg(long, value_name = "TIME|ZXID")]
     pub to: String,
+    /// For a zxid that several ensembles of that name have had: the time of any backup of the one that is meant.
+    #[arg(long, value_name = "TIME")]
+    pub backup: Option<String>,
     /// The ensemble that was backed up, if it is another one.
     #[arg(long, value_name = "ENSEMBLE")]
     pub from: Option<String>,

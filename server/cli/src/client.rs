@@ -7,7 +7,7 @@ use std::{
 };
 
 use menagerie_wire::{Problem, language};
-use reqwest::{Client, Method, RequestBuilder, Response, StatusCode, Url};
+use reqwest::{Body, Client, Method, RequestBuilder, Response, StatusCode, Url};
 use serde::{
     Deserialize, Deserializer, Serialize,
     de::{DeserializeOwned, Error as _},
@@ -86,6 +86,19 @@ impl ApiClient {
     pub async fn post_bytes<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<T, Failure> {
         let request = self.request(Method::POST, path)?.query(query);
         fetch_json(request.header("content-type", "application/octet-stream").body(bytes)).await
+    }
+
+    /// Posts a body that can take long to send. The usual read timeout would already run while it is sent.
+    pub async fn upload<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: Body) -> Result<T, Failure> {
+        let failed = |error| Failure::Failed(format!("could not prepare the upload: {error}"));
+        let request = self.request(Method::POST, path)?.query(query).header("content-type", "application/octet-stream").body(body);
+        let client = Client::builder().connect_timeout(CONNECT_TIMEOUT).build().map_err(failed)?;
+        fetch_json(RequestBuilder::from_parts(client, request.build().map_err(failed)?)).await
+    }
+
+    /// Posts to an endpoint that has no body in its response.
+    pub async fn post_without_reply(&self, path: &[&str], query: &[(&str, &str)], body: &impl Serialize) -> Result<(), Failure> {
+        execute(self.request(Method::POST, path)?.query(query).json(body)).await.map(drop)
     }
 
     /// Opens an event stream, resuming after `last_event_id` if it is given.

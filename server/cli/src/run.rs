@@ -94,8 +94,13 @@ impl ClientCommand {
                 actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
             }
             Self::Restore(args) | Self::Plan(Change::Restore(args)) => {
-                let body =
-                    |reason, plan| wire::RestoreTo { source: args.from.clone().unwrap_or_default(), time: args.to.clone(), reason, plan };
+                let body = |reason, plan| wire::RestoreTo {
+                    source: args.from.clone().unwrap_or_default(),
+                    time: args.to.clone(),
+                    backup: args.backup.clone().unwrap_or_default(),
+                    reason,
+                    plan,
+                };
                 actions.submit(&args.ensemble, "restore", &args.confirm, body).await
             }
             Self::Recover(args) | Self::Plan(Change::Recover(args)) => {

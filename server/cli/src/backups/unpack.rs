@@ -8,6 +8,7 @@ use std::{
 
 use clap::Args;
 use menagerie_backup::{Error, Keys, Manifest, Open, Point, Until, read_manifest};
+use menagerie_core::clock::Clock;
 use menagerie_model::{Timestamp, Zxid};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
@@ -31,6 +32,9 @@ pub struct UnpackArgs {
     /// The file of `backup.exact.key_file`, if the backup is encrypted.
     #[arg(long, value_name = "FILE")]
     key_file: Option<PathBuf>,
+    /// End all sessions in this new epoch, as a restore does. It must be above every epoch that the ensemble has had.
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=i64::from(i32::MAX)))]
+    epoch: Option<u32>,
 }
 
 fn parse_until(text: &str) -> Result<Until, String> {
@@ -54,12 +58,19 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     let segments = segments.into_iter().map(|(_, path)| open(path)).collect();
     let point =
         Point { backup: open(args.file.clone()), segments, until: args.until.unwrap_or(Until::End), keys, origin: None, appended: None };
-    let summary = point.summarize().map_err(|error| to_failure(&args.file, &error))?;
+    let survey = point.survey().map_err(|error| to_failure(&args.file, &error))?;
+    let summary = survey.summary.clone();
+    if args.epoch.is_some_and(|epoch| epoch <= summary.zxid.epoch()) {
+        return Err(Failure::Usage(format!("--epoch must be above {}, the epoch of the backup", summary.zxid.epoch())));
+    }
+    let closing = args.epoch.map(|epoch| survey.close_sessions(epoch, Clock.now()));
 
     // The folder gets its name last, so that no server starts from a part of it.
     let unfinished = args.to.join(format!("{FOLDER}.unfinished"));
     let written = fs::create_dir_all(&args.to).and_then(|()| fs::create_dir(&unfinished)).map_err(Error::from).and_then(|()| {
-        point.unpack(|_, name, bytes| OpenOptions::new().create(true).append(true).open(unfinished.join(name))?.write_all(&bytes))?;
+        point.unpack(survey, closing, |_, name, bytes| {
+            OpenOptions::new().create(true).append(true).open(unfinished.join(name))?.write_all(bytes)
+        })?;
         Ok(fs::rename(&unfinished, &target)?)
     });
     written.map_err(|error| Failure::Failed(format!("could not write {}: {error}", unfinished.display())))?;
@@ -76,6 +87,13 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
         lines.push(format!("warning: the newest file is of {}, so later writes may be missing", shipped_at.rfc3339()));
     }
     lines.extend(summary.contents.has_ttl.then(|| "The server needs extendedTypesEnabled=true, or it deletes the TTL znodes".into()));
+    if summary.unknown_acls > 0 {
+        lines.push(format!("warning: the files have no ACL for {} znodes, which now permit nothing", summary.unknown_acls));
+    }
+    lines.push(match args.epoch {
+        Some(epoch) => format!("All sessions end in epoch {epoch}. Name the server list zoo.cfg.dynamic.{:x}", u64::from(epoch) << 32),
+        None => "The backup's sessions and epoch stay. To replace the data of an ensemble that has run since, add --epoch".into(),
+    });
     Ok(lines.join("\n"))
 }
 

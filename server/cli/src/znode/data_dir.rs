@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, path::Path};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_datadir::{DataDir, Lifetime, LoadError, Loaded, Znode, is_snapshot, load_snapshot};
+use menagerie_datadir::{DataDir, Lifetime, LoadError, Loaded, StoredAcl, Znode, is_snapshot, load_snapshot};
 use menagerie_model::{
     Timestamp,
     znode::{Acl, ZnodePath, change::MAX_DATA_BYTES},
@@ -65,8 +65,8 @@ fn losses(znodes: &BTreeMap<String, Znode>) -> Vec<String> {
     ];
     let mut losses: Vec<String> =
         counts.into_iter().filter(|(_, count)| *count > 0).map(|(subject, count)| format!("{subject}: {count}")).collect();
-    let root_acl = znodes.get("/").and_then(|root| root.acl.as_deref()).unwrap_or_default();
-    if root_acl.iter().any(|entry| entry.to_string() != "world:anyone:cdrwa") {
+    let root_acl = znodes.get("/").and_then(|root| root.acl.clone()).unwrap_or_default();
+    if root_acl.entries().any(|entry| entry.to_string() != "world:anyone:cdrwa") {
         losses.push("/ has an ACL of its own. Znodes that exist keep theirs, so set it afterwards".into());
     }
     losses
@@ -78,7 +78,7 @@ fn is_reserved(path: &str) -> bool {
 
 /// Refuses a znode before anything is written. A record without an ACL would open it to everyone.
 fn check(path: &str, znode: &Znode) -> Result<(), Failure> {
-    let acl = znode.acl.as_deref().unwrap_or_default();
+    let acl: Vec<Acl> = znode.acl.iter().flat_map(StoredAcl::entries).collect();
     let problem = if ZnodePath::parse_input(path).is_err() {
         "is too long or too deep, or has a character that can't be imported".to_owned()
     } else if acl.is_empty() {
@@ -99,7 +99,7 @@ fn to_record(path: String, znode: Znode) -> ZnodeRecord {
         path,
         base64: Some(STANDARD.encode(data)),
         null: data.is_empty().then_some(znode.data.is_none()),
-        acl: znode.acl.iter().flat_map(|acl| acl.iter()).map(ToString::to_string).collect(),
+        acl: znode.acl.iter().flat_map(StoredAcl::entries).map(|entry| entry.to_string()).collect(),
         sequence: znode.stat.created_children.try_into().unwrap_or(0),
         ..ZnodeRecord::default()
     }
