@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { serious } from '../support/accessible.ts';
 import { expect, test } from '../support/story.ts';
 import { ZooKeeper } from '../support/zookeeper.ts';
@@ -5,7 +6,7 @@ import { ZooKeeper } from '../support/zookeeper.ts';
 const backups = '/ensembles/beta/shop/zk-shop/backups';
 const connect = () => ZooKeeper.connect('shop', 'zk-shop-client', process.env.MENAGERIE_NODE_BETA);
 
-test('a deletion is found in the history, and undone by a restore to the second before it', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {
+test('a deletion is found in the history, and undone by a restore to just before it', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {
   test.setTimeout(600_000);
   const main = page.getByRole('main');
   const path = `/prices & 价格 ${Date.now().toString(36)}`;
@@ -17,7 +18,8 @@ test('a deletion is found in the history, and undone by a restore to the second 
 
   const before = await connect();
   await before.create(path, data);
-  await page.waitForTimeout(1_100);
+  // A shorter pause would make both writes one series.
+  await page.waitForTimeout(2_100);
   const time = new Date().toISOString().replace(/\.\d+/, '');
   await before.delete(path);
   before.close();
@@ -45,11 +47,19 @@ test('a deletion is found in the history, and undone by a restore to the second 
   await page.goto(backups);
   await page.getByRole('region', { name: 'Restorable to the second' }).getByRole('link', { name: /^Restore: / }).first().click();
   await main.getByRole('link', { name: 'This ensemble' }).click();
-  await page.getByLabel('Time', { exact: true }).fill('2020-01-01T00:00:00Z');
+  await page.getByLabel('Time or zxid').fill('2020-01-01T00:00:00Z');
   await main.getByRole('button', { name: 'Review' }).click();
   await expect(main).toContainText('No exact backup');
-  await page.getByLabel('Time', { exact: true }).fill(time);
+  await page.getByLabel('Time or zxid').fill(time);
   await main.getByRole('button', { name: 'Review' }).click();
+  await expect(main).toContainText('are undone');
+
+  await page.goto(`${backups}/znode?path=${encodeURIComponent(path)}`);
+  const series = page.getByRole('region', { name: 'Changes to this subtree' }).getByRole('listitem');
+  await series.filter({ hasText: 'deleted 1 znode' }).getByRole('link', { name: 'Restore to just before' }).click();
+  await main.getByRole('link', { name: 'This ensemble' }).click();
+  await main.getByRole('button', { name: 'Review' }).click();
+  await expect(main).toContainText('to zxid 0x');
   await page.fill('#reason', 'INC-230: prices were deleted');
   await page.fill('#typed', 'zk-shop');
   if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
@@ -85,5 +95,33 @@ test('a rehearsal proves the restore, and removes its ensemble', { tag: '@long' 
     await expect(list).not.toContainText('temporary ensemble.', { timeout: 2_000 });
   }).toPass({ timeout: 400_000 });
   await expect(list.getByRole('listitem')).toContainText(['equal to the backup']);
+  if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
+});
+
+test("a server's folder is uploaded as a backup, and deleted again", async ({ page, javaScriptEnabled }) => {
+  const folder = resolve(test.info().config.rootDir, '../../server/datadir/fixtures/recorded/3.7.2/version-2');
+  const form = page.getByRole('region', { name: "Upload a server's files" });
+  const uploads = page.getByRole('region', { name: 'Exact backups' }).getByRole('listitem').filter({ hasText: 'Made from uploaded files' });
+  await page.goto(backups);
+  await form.getByLabel('The version-2 folder', { exact: true }).setInputFiles(folder);
+  await form.getByRole('button', { name: 'Upload' }).click();
+  await expect(async () => {
+    if (!javaScriptEnabled) await page.reload();
+    await expect(uploads.first()).toContainText('from upload', { timeout: 2_000 });
+  }).toPass({ timeout: 90_000 });
+  if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
+  await uploads.first().getByRole('button', { name: 'Delete' }).click();
+  await expect(uploads).toHaveCount(0);
+});
+
+test('a scan of the store reports what it has added', async ({ page, javaScriptEnabled }) => {
+  const scans = page.getByRole('region', { name: 'Scan the store' });
+  await page.goto('/objects');
+  await scans.getByLabel('Scope').fill('beta/shop');
+  await scans.getByRole('button', { name: 'Scan' }).click();
+  await expect(async () => {
+    if (!javaScriptEnabled) await page.reload();
+    await expect(scans.getByRole('listitem').filter({ hasText: 'beta/shop' })).toContainText('Done', { timeout: 2_000 });
+  }).toPass({ timeout: 90_000 });
   if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
 });

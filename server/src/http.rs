@@ -65,6 +65,14 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(forms::bookmark_znode))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(forms::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(forms::back_up_exactly))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/upload",
+            post(forms::stored_backups::upload).layer(DefaultBodyLimit::disable()),
+        )
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-upload", post(forms::stored_backups::delete_uploaded))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/assign", post(forms::stored_backups::assign_earlier))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier", post(forms::stored_backups::delete_earlier))
+        .route("/objects/scan", post(forms::stored_backups::scan))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(forms::rehearse))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule", post(forms::save_rehearsal_schedule))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(forms::restore_backup))

@@ -5,6 +5,7 @@ mod lists;
 mod rehearsals;
 mod restore;
 mod schedule;
+mod stored;
 
 use std::time::Duration;
 
@@ -20,6 +21,7 @@ use self::{
     rehearsals::{RehearsalFormPanel, rehearsal_panel},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
+    stored::{earlier_forms, upload_form},
 };
 use crate::{
     components::{PageTitle, figures, provide_submit_input},
@@ -129,7 +131,9 @@ fn Body(
     let targets = {
         let page = page.clone();
         reactive(move || {
-            Some(chosen.get().point).filter(|time| page.can_manage && !time.is_empty()).map(|time| restore_target_panel(&page, time))
+            Some(chosen.get())
+                .filter(|chosen| page.can_manage && !chosen.point.is_empty())
+                .map(|chosen| restore_target_panel(&page, chosen))
         })
     };
     // Without a store, the list of portable backups says how to get one.
@@ -137,8 +141,10 @@ fn Body(
     let rehearsals = page.exact.is_on.then(|| rehearsal_panel(&page));
     let rehearsal_form = (page.can_manage && page.exact.is_on)
         .then(|| view! { <RehearsalFormPanel name=page.ensemble.clone() schedule=page.rehearsals.schedule.clone()/> });
-    let forms =
-        (schedule_form.is_some() || rehearsal_form.is_some()).then(|| view! { <div class="stack">{schedule_form}{rehearsal_form}</div> });
+    let earlier = (page.earlier > 0).then(|| earlier_forms(&page));
+    let upload = page.exact.can_upload.then(|| upload_form(&page.ensemble));
+    let has_forms = schedule_form.is_some() || rehearsal_form.is_some() || earlier.is_some() || upload.is_some();
+    let forms = has_forms.then(|| view! { <div class="stack">{schedule_form}{rehearsal_form}{earlier}{upload}</div> });
     let emptied = emptied_note(&page);
     let summary = totals(&page);
     view! {

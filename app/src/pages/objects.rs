@@ -1,9 +1,14 @@
-//! ZooKeeper objects that the fleet doesn't list: leftover volumes and hidden StatefulSets.
+//! ZooKeeper objects that the fleet doesn't list: leftover volumes and backups, and hidden StatefulSets.
+
+mod store;
+
+use std::time::Duration;
 
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
     action::create::CreateForm,
+    backup::BackupState,
     ensemble::driver::DriverKind,
     fleet::{
         object_action::ObjectAction,
@@ -16,28 +21,40 @@ use crate::{
     components::PageTitle,
     i18n::{messages, punctuation},
     server_fns,
-    state::subscribe_layout,
-    ui::{Ago, Loaded, Panel},
+    state::{subscribe_layout, use_form_error},
+    ui::{Ago, FormErrorNote, Loaded, Panel, reactive},
 };
+
+const SCAN_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 #[component]
 pub fn Objects() -> impl IntoView {
     let text = &messages().objects;
     let page = server_fns::page_resource(|| (), |()| server_fns::list_objects());
+    let refetch = Callback::new(move |()| page.refetch());
+    let form_error = use_form_error();
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>
         <div class="view objects-page">
             <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
-            <Loaded resource=page now=|page: &ObjectsPage| Some(page.now) view=|page| view! { <Body page/> }/>
+            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
+            <Loaded resource=page now=|page: &ObjectsPage| Some(page.now) view=move |page| view! { <Body page refetch/> }/>
         </div>
     }
 }
 
 #[component]
-fn Body(page: ObjectsPage) -> impl IntoView {
+fn Body(page: ObjectsPage, refetch: Callback<()>) -> impl IntoView {
     let text = &messages().objects;
     let now = page.now;
+    let is_scanning = page.store.iter().flat_map(|store| store.scans.iter().flatten()).any(|scan| scan.state == BackupState::Running);
+    Effect::new(move |_| {
+        if is_scanning && let Ok(timer) = set_timeout_with_handle(move || refetch.run(()), SCAN_POLL_INTERVAL) {
+            on_cleanup(move || timer.clear());
+        }
+    });
+    let store = page.store.map(|store| store::store_overview(store, now));
     let retained: Vec<_> = page.retained.into_iter().map(|row| retained_row(row, now)).collect();
     let hidden: Vec<_> = page.hidden.into_iter().map(hidden_row).collect();
     let empty = |is_empty: bool, message: &'static str| is_empty.then(|| view! { <p class="body soft">{message}</p> });
@@ -50,6 +67,7 @@ fn Body(page: ObjectsPage) -> impl IntoView {
             {empty(hidden.is_empty(), text.no_hidden)}
             <ul class="others">{hidden}</ul>
         </Panel>
+        {store}
     }
 }
 

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    backup::past::{PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite},
+    backup::past::{ChangeSeries, PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite},
     znode::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
@@ -61,10 +61,13 @@ fn body(page: &PastPage) -> AnyView {
     let comparison = page.comparison.as_ref().map(comparison_view);
     let children = children(page);
     let writes = writes(page);
+    let series = series(page);
+    let unshipped = page.next_segment_s.map(|wait_s| view! { <p class="soft">{(text.unshipped)(wait_s)}</p> });
     erased(view! {
         <div class="stack">
-            <Panel id="znode" title note><div class="body stack tight">{current}{export}</div></Panel>
+            <Panel id="znode" title note><div class="body stack tight">{current}{unshipped}{export}</div></Panel>
             {comparison}
+            {series}
             {children}
             {writes}
         </div>
@@ -134,6 +137,22 @@ fn children(page: &PastPage) -> Option<AnyView> {
     let note = if shown < page.child_count { (text.children_shown)(shown, page.child_count) } else { String::new() };
     (parent.is_some() || shown > 0)
         .then(|| erased(view! { <Panel id="children" title=text.children note><div class="body names">{parent}{names}</div></Panel> }))
+}
+
+fn series(page: &PastPage) -> Option<AnyView> {
+    let text = &messages().exact_backups;
+    let row = |series: &ChangeSeries| {
+        let restore = routes::restore_targets_for_zxid(&page.ensemble, page.backup_at, series.before).to_string();
+        let detail = format!(" · {}", series.began_at.format_utc());
+        erased(view! {
+            <li class="row">
+                <p>{(text.series)(series)}<span class="dim">{detail}</span></p>
+                <a class="btn s" href=restore>{text.restore_before}</a>
+            </li>
+        })
+    };
+    let rows: Vec<AnyView> = page.series.iter().map(row).collect();
+    (!rows.is_empty()).then(|| erased(view! { <Panel id="series" title=text.series_title><ul>{rows}</ul></Panel> }))
 }
 
 fn writes(page: &PastPage) -> AnyView {

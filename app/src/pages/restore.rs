@@ -36,7 +36,7 @@ pub fn Restore() -> impl IntoView {
             replan: routes::restore(&page.name, &page.form),
             cancel: routes::restore(&page.name, &RestorePointForm { review: String::new(), ..page.form.clone() }),
             confirm_name: Some(page.name.name),
-            hidden: vec![("source", page.form.source), ("time", page.form.time)],
+            hidden: vec![("source", page.form.source), ("time", page.form.time), ("backup", page.form.backup)],
         };
         erased(view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> })
     };
@@ -63,9 +63,10 @@ fn time_form(page: RestorePage) -> AnyView {
         <Panel id="point" title=text.title>
             <form class="body stack" method="get" action=routes::action(&name, ACTION).to_string()>
                 <input type="hidden" name="review" value="yes"/>
+                <input type="hidden" name="backup" value=form.backup/>
                 {none}
                 <Field name="source" label=text.source value=source hint=text.source_hint/>
-                <Field name="time" label=text.time value=form.time hint=text.time_hint list=times/>
+                <Field name="time" label=text.point value=form.time hint=text.time_hint list=times/>
                 {covered}
                 <div class="row">
                     <button class="btn primary">{plan_text.review}</button>

@@ -7,6 +7,7 @@ pub mod alerts;
 mod backups;
 mod notes;
 mod objects;
+pub mod stored_backups;
 pub mod submit;
 mod znode_import;
 mod znodes;

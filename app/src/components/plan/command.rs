@@ -49,7 +49,10 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
         Intent::Restart { by } if *by != RestartBy::Menagerie => into_object(json!({ "by": by.key() })),
         Intent::Replace { myid } | Intent::RestartMember { myid } => into_object(json!({ "member": myid })),
         Intent::ExpandVolumes { volume, storage } => into_object(json!({ "storage": storage, "log": *volume == VolumePurpose::Log })),
-        Intent::Restore { source, at } => into_object(json!({ "source": source.to_string(), "time": at.rfc3339() })),
+        Intent::Restore { source, at, zxid: Some(zxid) } => {
+            into_object(json!({ "source": source.to_string(), "time": zxid.to_string(), "backup": at.rfc3339() }))
+        }
+        Intent::Restore { source, at, zxid: None } => into_object(json!({ "source": source.to_string(), "time": at.rfc3339() })),
         Intent::Recover { lost } => into_object(json!({ "lost": lost })),
         Intent::Upgrade { version, .. } => into_object(json!({ "version": version })),
         Intent::Scale { to } => into_object(json!({ "members": to })),

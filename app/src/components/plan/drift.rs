@@ -100,9 +100,9 @@ fn recheck(plan: StoredValue<Plan>, is_outdated: RwSignal<bool>) {
             }
             Intent::Delete { volumes } => server_fns::plan_delete(name, volumes).await,
             Intent::Replace { myid } => server_fns::plan_replace(name, myid).await,
-            Intent::Restore { source, at } => {
-                server_fns::get_restore(name, RestorePointForm::for_review(&source, at)).await.and_then(|page| require_plan(page.plan))
-            }
+            Intent::Restore { source, at, zxid } => server_fns::get_restore(name, RestorePointForm::for_review(&source, at, zxid))
+                .await
+                .and_then(|page| require_plan(page.plan)),
             Intent::Recover { lost } => server_fns::plan_recover(name, RecoverQuery::new(&lost)).await,
             Intent::ExpandVolumes { volume, storage } => server_fns::get_expand_volumes(name, ExpandForm::for_review(volume, &storage))
                 .await

@@ -6,7 +6,7 @@ use menagerie_model::{
     action::{create::CreateForm, restore::RestorePointForm},
     backup::{
         BackupState,
-        exact::{ExactBackup, RestoreRange},
+        exact::{BackupCause, ExactBackup, Ownership, RestoreRange},
         page::BackupsPage,
         past::PastQuery,
     },
@@ -43,6 +43,7 @@ pub fn exact_panels(page: &BackupsPage) -> AnyView {
 
 fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
     let text = &messages().exact_backups;
+    let stored = &messages().stored_backups;
     let at = backup.at;
     let is_doubtful = backup.is_doubtful();
     let badge =
@@ -54,6 +55,11 @@ fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
     };
     let notes = [
         (text.cause)(backup.cause),
+        match backup.ownership {
+            Ownership::Earlier => Some(stored.of_earlier),
+            Ownership::Assigned if backup.cause != BackupCause::Upload => Some(stored.assigned),
+            Ownership::Own | Ownership::Assigned => None,
+        },
         is_doubtful.then_some(text.digest_differs),
         backup.precedes_drop.then_some(messages().backups.precedes_drop),
     ];
@@ -68,10 +74,14 @@ fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
             </span>
         }
     });
+    let delete = (page.can_manage && backup.cause == BackupCause::Upload && backup.state != BackupState::Running).then(|| {
+        let action = routes::delete_uploaded_backup(&page.ensemble).to_string();
+        view! { <form method="post" action=action><button class="btn s" name="at" value=at.rfc3339()>{stored.delete_upload}</button></form> }
+    });
     erased(view! {
         <li>
             {badge}
-            <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now=page.read_at/></span></p><p class="soft">{summary}</p>{notes}</div>
+            <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now=page.read_at/></span></p><p class="soft">{summary}</p>{notes}{delete}</div>
             {actions}
             {progress_bar(&backup.state, None)}
         </li>
@@ -106,7 +116,7 @@ fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRan
     erased(view! {
         <li>
             <Badge shape label/>
-            <div><p>{(text.range)(range.from, range.until)}</p>{error}{gap}</div>
+            <div><p>{(text.range)(range.from, range.until)}</p><p class="soft">{(text.last_zxid)(range.last_zxid)}</p>{error}{gap}</div>
             <span class="row">
                 {page.can_manage.then(|| restore_link(&page.ensemble, range.until))}
                 <a class="btn s" href=history>{text.past_title}</a>
@@ -116,9 +126,9 @@ fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRan
 }
 
 /// Each link leads to the target's own form, where the time can still be changed.
-pub fn restore_target_panel(page: &BackupsPage, time: String) -> AnyView {
+pub fn restore_target_panel(page: &BackupsPage, chosen: routes::RestoreTargetsQuery) -> AnyView {
     let text = &messages().exact_backups;
-    let form = RestorePointForm { source: page.ensemble.to_string(), time, review: String::new() };
+    let form = RestorePointForm { source: page.ensemble.to_string(), time: chosen.point, backup: chosen.backup, review: String::new() };
     let targets = page.exact.targets.iter().map(|target| {
         let label = if *target == page.ensemble { text.in_place.to_owned() } else { target.to_string() };
         view! { <a class="btn" href=routes::restore(target, &form).to_string()>{label}</a> }

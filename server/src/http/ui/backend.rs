@@ -282,7 +282,7 @@ impl Backend for UserBackend {
     }
 
     async fn list_objects(&self) -> Result<ObjectsPage, AppError> {
-        Ok(self.services.list_objects(&self.cx).await)
+        Ok(self.services.get_objects_page(&self.cx).await)
     }
     async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
         let action = ObjectAction::from_key(&query.action).ok_or(AppError::NoPage)?;

@@ -1,0 +1,119 @@
+//! Form handlers for the backups of deleted ensembles, scans of the store, and uploads.
+
+use std::{
+    io,
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
+};
+
+use axum::{
+    Extension, Form,
+    body::Body,
+    extract::{FromRequest, Multipart, Path, Request, State},
+    response::Response,
+};
+use futures::{StreamExt, TryStreamExt};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{EnsembleName, backup::stored::DeleteEarlierForm};
+use menagerie_routes as routes;
+use menagerie_service::Services;
+use serde::Deserialize;
+
+use crate::http::{
+    access::{redirect, redirect_with_reason},
+    multipart::form_error,
+};
+
+/// Leaves room for the headers of all files.
+const MAX_BUFFERED_BYTES: usize = 32 << 20;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct ScanForm {
+    scope: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct BackupForm {
+    at: String,
+}
+
+pub(crate) async fn scan(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Form(form): Form<ScanForm>,
+) -> Response {
+    redirect(services.scan_store(&cx, &form.scope).await.map(drop), &cx, &routes::objects())
+}
+
+pub(crate) async fn assign_earlier(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    Form(form): Form<BackupForm>,
+) -> Response {
+    redirect(services.assign_earlier_backups(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
+}
+
+pub(crate) async fn delete_earlier(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    Form(form): Form<DeleteEarlierForm>,
+) -> Response {
+    let result = services.delete_earlier_backups(&cx, &name, form.count.trim().parse().unwrap_or(0), &form.reason).await;
+    // Without backups, a deleted ensemble has no page.
+    let page = if result.is_ok() && services.status_of(&name).is_err() { routes::objects() } else { routes::backups(&name) };
+    redirect_with_reason(result, &cx, &page, &form.reason)
+}
+
+pub(crate) async fn upload(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    request: Request,
+) -> Response {
+    redirect(receive_upload(&services, &cx, &name, request).await, &cx, &routes::backups(&name))
+}
+
+async fn receive_upload(services: &Arc<Services>, cx: &RequestContext, name: &EnsembleName, request: Request) -> Result<()> {
+    let mut upload = services.begin_upload(cx, name)?;
+    // The parser holds whatever precedes a field's content, so only that content counts as consumed.
+    let buffered = Arc::new(AtomicUsize::new(0));
+    let request = request.map(|body| limit_buffered(body, buffered.clone()));
+    let mut form = Multipart::from_request(request, &()).await.map_err(|error| form_error(error.status().as_u16()).with_source(error))?;
+    let mut accepts_no_logs = false;
+    while let Some(field) =
+        upload.in_time(form.next_field()).await?.map_err(|error| form_error(error.status().as_u16()).with_source(error))?
+    {
+        accepts_no_logs |= field.name() == Some("without_logs");
+        // Both of the form's folders are called `version-2`.
+        let path = format!("{}/{}", field.name().unwrap_or_default(), field.file_name().unwrap_or("-"));
+        let content = field.inspect_ok(|chunk| {
+            buffered.fetch_sub(chunk.len(), Ordering::Relaxed);
+        });
+        upload.add_file(&path, content.map_err(io::Error::other).boxed()).await?;
+    }
+    services.finish_upload(cx, upload, accepts_no_logs).await.map(drop)
+}
+
+/// Adds the size of each chunk to `buffered`, and fails once that is too much.
+fn limit_buffered(body: Body, buffered: Arc<AtomicUsize>) -> Body {
+    Body::from_stream(body.into_data_stream().map(move |chunk| {
+        let chunk = chunk.map_err(io::Error::other)?;
+        let is_too_much = buffered.fetch_add(chunk.len(), Ordering::Relaxed) > MAX_BUFFERED_BYTES;
+        if is_too_much { Err(io::Error::other("the form has too much outside of its fields")) } else { Ok(chunk) }
+    }))
+}
+
+pub(crate) async fn delete_uploaded(
+    State(services): State<Arc<Services>>,
+    Extension(cx): Extension<RequestContext>,
+    Path(name): Path<EnsembleName>,
+    Form(form): Form<BackupForm>,
+) -> Response {
+    redirect(services.delete_uploaded_backup(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
+}
