@@ -1,7 +1,10 @@
 //! Data stored by an earlier release (`end2end/released`) is still fully readable.
 
+mod apply;
 mod backup;
 mod database;
+mod database_0060;
+mod exact_backup;
 mod rest_document;
 mod rolling_upgrade;
 mod stored_json;

@@ -38,7 +38,7 @@ pub const BOOKMARK: &str = "/config/orders";
 /// Fields that change when they are read, and messages, whose wording isn't guaranteed.
 pub const VOLATILE: &[&str] = &["lastUsedAt", "seenAt", "advice", "fact", "headline", "note", "quorum", "says", "text", "why"];
 /// Fields that `extend_lifetimes` changes, or that depend on a row's age or on an object in the cluster where the recording was made.
-const AGE_DEPENDENT: &[&str] = &["collected", "createdAt", "expiresAt", "revokedAt", "until", "undoable"];
+pub const AGE_DEPENDENT: &[&str] = &["collected", "createdAt", "expiresAt", "revokedAt", "until", "undoable"];
 
 /// The released build's responses, and the secrets that it issued.
 #[derive(Serialize, Deserialize)]
