@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# zookeeper.sh install | is-installed | run VERSION CONFIG [JVM_FLAG...]: ZooKeeper servers as plain processes, from Apache's jars.
+# zookeeper.sh install | is-installed | home VERSION | run VERSION CONFIG [JVM_FLAG...]: ZooKeeper servers as plain processes, from Apache's jars.
 set -euo pipefail
 # shellcheck source=end2end/local/lib.sh
 . "$(dirname "$0")/../local/lib.sh"
@@ -58,6 +58,7 @@ install() {
 case ${1:-} in
   install) install ;;
   is-installed) for version in $ZOOKEEPER_VERSIONS; do [ -f "$(home_of "$version")/installed" ]; done ;;
+  home) home_of "$2" ;;
   # An archive that another Java wrote is ignored.
   run) server "$2" "$3" -XX:SharedArchiveFile="$(home_of "$2")/classes.jsa" "${@:4}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;

@@ -6,6 +6,7 @@ mod faults;
 mod point_in_time;
 mod recovery;
 mod rehearsal;
+mod store_alone;
 
 use std::{path::Path, time::Duration};
 
@@ -149,6 +150,13 @@ pub async fn dump(address: &str) -> Value {
     let dump = kazoo(address, "/", &lines).await;
     assert!(dump["/app/private/below"].is_array(), "{dump}");
     dump
+}
+
+/// Runs the command, which must succeed, and returns its output.
+async fn succeed(shell: &Shell, arguments: &[&str]) -> String {
+    let (code, output) = shell.run(arguments).await;
+    assert_eq!(code, 0, "{arguments:?}: {output}");
+    output
 }
 
 /// Makes a backup, after any scheduled one that is running.

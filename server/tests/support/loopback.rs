@@ -33,6 +33,12 @@ pub struct LoopbackEnsemble {
 /// A running server. It is killed when dropped.
 pub struct Server(Child);
 
+impl Server {
+    pub fn is_running(&mut self) -> bool {
+        self.0.try_wait().unwrap().is_none()
+    }
+}
+
 impl Drop for Server {
     fn drop(&mut self) {
         drop(self.0.kill());

@@ -39,6 +39,7 @@ pub mod sessions;
 pub mod shell;
 pub mod sign_in_server;
 pub mod stalled_client;
+pub mod standalone;
 pub mod test_server;
 pub mod users;
 pub mod volumes;

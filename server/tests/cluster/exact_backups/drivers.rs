@@ -29,7 +29,7 @@ async fn other_layouts_are_restored_into_a_new_ensemble() {
         wait_until_healthy(services, &source.name()).await;
         fill(&source.client_address().await).await;
         let expected = dump(&source.client_address().await).await;
-        let intent = Intent::Restore { source: source.name(), at: back_up(&server, &source.name()).await.at };
+        let intent = Intent::Restore { source: source.name(), at: back_up(&server, &source.name()).await.at, zxid: None };
         let in_place = services.plan(&admin(), &source.name(), &intent).await.unwrap();
         assert_eq!(in_place.blocker(), Some(&GuardFact::Restore(RestoreFact::Unsupported)));
         let id = start_operation(services, &target.name(), intent).await.unwrap();
@@ -48,7 +48,7 @@ async fn restore_keeps_tls_and_observers() {
     let at = back_up(&fixture.server, &name).await.at;
     let findings = fixture.services().state.statuses.find(&name).unwrap().status.findings.clone();
     fixture.run(&["zk.delete('/app/queue', recursive=True)"]).await;
-    assert_succeeded(&fixture.operate(Intent::Restore { source: name.clone(), at }).await);
+    assert_succeeded(&fixture.operate(Intent::Restore { source: name.clone(), at, zxid: None }).await);
     assert_eq!(fixture.dump().await, expected);
     wait_until_healthy(fixture.services(), &name).await;
     let status = fixture.services().state.statuses.find(&name).unwrap().status;
@@ -65,7 +65,7 @@ async fn oldest_supported_release_is_restored_to_a_second() {
     let at = next_second().await;
     fixture.run(&["zk.delete('/app/queue', recursive=True)"]).await;
     fixture.wait_until_shipped(next_second().await).await;
-    assert_succeeded(&fixture.operate(Intent::Restore { source: fixture.name(), at }).await);
+    assert_succeeded(&fixture.operate(Intent::Restore { source: fixture.name(), at, zxid: None }).await);
     assert_eq!(fixture.dump().await, expected);
 }
 
@@ -84,7 +84,7 @@ async fn check_restore_into_new(server: &TestServer, source: &TestEnsemble) {
     assert_succeeded(&create_from_form(services, &form(&target, 1), "StatefulSet").await);
     let ranges = async || services.get_exact_backups(&admin(), &name).await.unwrap().ranges;
     wait_until("the logs are shipped", 90, async || ranges().await.first().is_some_and(|range| range.until >= at)).await;
-    let id = start_operation(services, &target, Intent::Restore { source: name.clone(), at }).await.unwrap();
+    let id = start_operation(services, &target, Intent::Restore { source: name.clone(), at, zxid: None }).await.unwrap();
     assert_succeeded(&wait_for_end(services, &id, 240).await);
     let address = source.pods().get("copy-0").await.unwrap().status.unwrap().pod_ip.unwrap();
     assert_eq!(dump(&format!("{address}:2181")).await, expected);

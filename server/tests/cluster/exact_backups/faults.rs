@@ -25,7 +25,7 @@ fn is_running(operation: &Operation, is_step: fn(&RestoreStep) -> bool) -> bool 
 async fn restore_survives_a_killed_replica_at_every_step() {
     let fixture = Fixture::new(3).await;
     let expected = fixture.dump().await;
-    let intent = Intent::Restore { source: fixture.name(), at: back_up(&fixture.server, &fixture.name()).await.at };
+    let intent = Intent::Restore { source: fixture.name(), at: back_up(&fixture.server, &fixture.name()).await.at, zxid: None };
     fixture.run(&["zk.delete('/app/queue', recursive=True)"]).await;
     let id = start_operation(fixture.services(), &fixture.name(), intent).await.unwrap();
     let Fixture { server, ensemble, folder, database } = fixture;
@@ -49,7 +49,7 @@ async fn restore_that_ends_early_leaves_the_present_data() {
     let name = fixture.name();
     let services = fixture.services();
     let backup = back_up(&fixture.server, &name).await;
-    let intent = Intent::Restore { source: name.clone(), at: backup.at };
+    let intent = Intent::Restore { source: name.clone(), at: backup.at, zxid: None };
     fixture.run(&["zk.set('/app/null', b'after the backup')"]).await;
     let expected = fixture.dump().await;
     let file = fixture.folder.path().join(format!("{name}/exact/{}", file_name(backup.at, true)));
@@ -110,5 +110,5 @@ async fn damaged_member_is_passed_over_and_purged_logs_show_as_a_gap() {
     wait_until("a new range begins", 120, async || ranges().await.len() == 2).await;
     let [new, old] = &ranges().await[..] else { unreachable!() };
     assert!(new.is_open && !old.is_open && old.error.as_ref().unwrap().contains("in no log"), "{new:?} {old:?}");
-    assert!(fixture.services().plan(&admin(), &name, &Intent::Restore { source: name.clone(), at: in_gap }).await.is_err());
+    assert!(fixture.services().plan(&admin(), &name, &Intent::Restore { source: name.clone(), at: in_gap, zxid: None }).await.is_err());
 }

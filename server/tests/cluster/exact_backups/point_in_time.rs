@@ -19,12 +19,6 @@ async fn keep_writing(client: Client, stats: Arc<Mutex<Vec<Stat>>>) {
     }
 }
 
-async fn succeed(shell: &Shell, arguments: &[&str]) -> String {
-    let (code, output) = shell.run(arguments).await;
-    assert_eq!(code, 0, "{arguments:?}: {output}");
-    output
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn restored_second_equals_what_clients_recorded() {
     let fixture = Fixture::new(3).await;
@@ -46,6 +40,8 @@ async fn restored_second_equals_what_clients_recorded() {
     let has_new_epoch = async || stats.lock().unwrap().last().is_some_and(|stat| (stat.mzxid >> 32) as u32 > backup.zxid.epoch());
     wait_until("a new leader takes writes", 90, has_new_epoch).await;
     fixture.run(&["zk.set('/app/订单 a', b'after the backup'); zk.create('/secrets', b'hunter2')"]).await;
+    // The members log this user's first character as two.
+    fixture.run(&["zk.create('/rare', acl=[make_digest_acl('\u{20bb7}', 'x', all=True), make_acl('world', 'anyone', all=True)])"]).await;
     let expected = fixture.dump().await;
     let second = next_second().await;
     let time = second.rfc3339();
@@ -85,7 +81,7 @@ async fn restored_second_equals_what_clients_recorded() {
     // The restore was a mistake too.
     fixture.wait_until_shipped(next_second().await).await;
     let saved = fixture.backups().await.into_iter().find(|backup| backup.cause == BackupCause::Restore).unwrap();
-    assert_succeeded(&fixture.operate(Intent::Restore { source: name, at: saved.at }).await);
+    assert_succeeded(&fixture.operate(Intent::Restore { source: name, at: saved.at, zxid: None }).await);
     assert_eq!(fixture.dump().await, before_restore);
 }
 

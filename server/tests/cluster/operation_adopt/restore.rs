@@ -15,7 +15,7 @@ async fn backup_from_before_the_adoption_is_restored_onto_separate_log_volumes()
     kazoo(&address, "/app", &["zk.add_auth('digest', 'ann:secret'); zk.delete(root, recursive=True)"]).await;
 
     fixture.run(Intent::Adopt).await;
-    fixture.run(Intent::Restore { source: fixture.name.clone(), at }).await;
+    fixture.run(Intent::Restore { source: fixture.name.clone(), at, zxid: None }).await;
     assert_eq!(dump(&address).await, expected);
     let config = kazoo(&address, "/zookeeper/config", &["result = zk.get(root)[0].decode()"]).await.to_string();
     assert!(config.contains("server.11=zk-0.") && config.contains("server.13=zk-2."), "{config}");

@@ -76,7 +76,10 @@ fn cases_of(action: ActionKind, namespace: &str) -> Vec<Case> {
                 let source = EnsembleName::new("test", namespace, "zk");
                 case(needs, json!({"source": source.to_string(), "time": "2027-01-01"}), json!({"source": source, "at": 0}))
             };
-            vec![restore(TemporaryAdmin, namespace), restore(AdminOfCluster, "elsewhere")]
+            let source = EnsembleName::new("test", "elsewhere", "zk");
+            let body = json!({"source": source.to_string(), "time": "0x7", "backup": "2027-01-01"});
+            let to_zxid = case(AdminOfCluster, body, json!({"source": source, "at": 0, "zxid": 7}));
+            vec![restore(TemporaryAdmin, namespace), restore(AdminOfCluster, "elsewhere"), to_zxid]
         }
         ActionKind::Recover => vec![case(TemporaryAdmin, json!({"lost": [1]}), json!({"lost": [1]}))],
     }

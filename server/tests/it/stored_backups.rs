@@ -1,0 +1,192 @@
+//! Backups that no present ensemble has made: found in the store by a server with an empty database, or uploaded.
+
+use std::{fs, path::Path, process::Command};
+
+use futures::{StreamExt, stream};
+use menagerie_core::config::{BackupConfig, ExactBackupConfig};
+use menagerie_model::EnsembleName;
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::support::{
+    bucket::TestBucket,
+    ensemble::TestEnsemble,
+    environment::repository,
+    kube::offline_cluster,
+    operations::{wait_until, wait_until_healthy},
+    postgres::TestDatabase,
+    shell::Shell,
+    test_server::{TestServer, config, test_cluster},
+    users::{ApiClient, api_client},
+};
+
+const RELEASED: &str = "end2end/released/exact-b3e042b4/plain/beta/app-kafka/zk/exact";
+const BACKUP: &str = "20270101T152602Z.tar.gz";
+const GONE: &str = "beta/app-kafka/zk";
+
+/// Copies the released backup and its four segments to where an ensemble of this name has them.
+fn place_files(store: &Path, name: &str) {
+    let folder = store.join(name);
+    fs::create_dir_all(&folder).unwrap();
+    assert!(Command::new("cp").arg("-r").arg(repository(RELEASED)).arg(folder).status().unwrap().success());
+}
+
+struct Fixture {
+    server: TestServer,
+    admin: ApiClient,
+    shell: Shell,
+    database: TestDatabase,
+}
+
+impl Fixture {
+    async fn start(backup: BackupConfig, ensemble: Option<&TestEnsemble>) -> Self {
+        let database = TestDatabase::new().await;
+        let mut config = config(&database.url(), vec![ensemble.map_or_else(offline_cluster, TestEnsemble::cluster)]);
+        config.backup = BackupConfig { ensembles: Vec::new(), ..backup };
+        let server = TestServer::start(config).await;
+        server.sign_in().await;
+        if let Some(ensemble) = ensemble {
+            wait_until_healthy(&server.app.services, &ensemble.name()).await;
+        }
+        let admin = api_client(&server, "admin", "*").await;
+        Self { shell: Shell::new(&server.url, &admin.secret), admin, server, database }
+    }
+
+    async fn with_folder(store: &TempDir, ensemble: Option<&TestEnsemble>) -> Self {
+        Self::start(BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() }, ensemble).await
+    }
+
+    async fn run(&self, arguments: &[&str]) -> Value {
+        let (code, output) = self.shell.run(&[&["backups"], arguments, &["-o", "json"]].concat()).await;
+        assert_eq!(code, 0, "{arguments:?}: {output}");
+        serde_json::from_str(&output).unwrap_or(Value::String(output))
+    }
+
+    async fn fail(&self, arguments: &[&str]) -> String {
+        let (code, output) = self.shell.run(&[&["backups"], arguments].concat()).await;
+        assert_ne!(code, 0, "{arguments:?}: {output}");
+        output
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn empty_database_finds_the_backups_and_logs_in_a_bucket() {
+    let bucket = TestBucket::start().await;
+    let archive = menagerie_integrations::archive::from_config(&bucket.config).unwrap().unwrap();
+    let logs = fs::read_dir(repository(RELEASED).join("logs")).unwrap().map(|log| format!("logs/{}", log.unwrap().file_name().display()));
+    for file in logs.chain([BACKUP.to_owned()]) {
+        let content = stream::iter([Ok(fs::read(repository(RELEASED).join(&file)).unwrap().into())]).boxed();
+        archive.put(&format!("{GONE}/exact/{file}"), content).await.unwrap();
+    }
+    let exact = ExactBackupConfig { ensembles: vec!["*".parse().unwrap()], ..ExactBackupConfig::default() };
+    let fixture = Fixture::start(BackupConfig { exact, ..bucket.config.clone() }, None).await;
+    let is_scanned = async || fixture.admin.get("/backup-store/scans").await.1["items"][0]["state"] == "done";
+    wait_until("the server has scanned the store unasked", 120, is_scanned).await;
+
+    let backup = &fixture.run(&["list", GONE]).await[0];
+    let listed = ["cause", "ownership", "zxid", "znodes", "matchesDigest"].map(|field| backup[field].clone());
+    assert_eq!(listed, [json!("found"), json!("earlier"), json!("0x100000065"), json!(79), json!(true)]);
+    let range =
+        json!({"from": "2027-01-01T15:26:03Z", "until": "2027-01-01T15:30:03Z", "lastZxid": "0x200000103", "open": false, "error": null});
+    assert_eq!(fixture.run(&["ranges", GONE]).await, json!([range]));
+    // The recursive delete began late in the second before the one that the parent's history shows.
+    let history = fixture.run(&["history", GONE, "/kafka/brokers/topics", "--at", "2027-01-01T15:29:03Z"]).await;
+    let series = &history["series"][0];
+    assert_eq!(
+        (&history["writes"][0]["at"], &series["beganAt"]),
+        (&json!("2027-01-01T15:29:02Z"), &json!("2027-01-01T15:29:01Z")),
+        "{history}"
+    );
+    assert_eq!(series["before"], "0x2000000a5", "{history}");
+    let again = fixture.run(&["scan"]).await;
+    assert_eq!(["backups", "segments", "skipped"].map(|count| again[count].as_u64()), [Some(0); 3], "{again}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn scan_names_a_damaged_file_and_covers_nothing_behind_it() {
+    let store = tempfile::tempdir().unwrap();
+    place_files(store.path(), GONE);
+    let segment = store.path().join(GONE).join("exact/logs/20270101T152802Z.tar.gz");
+    let whole = fs::read(&segment).unwrap();
+    fs::write(&segment, &whole[..whole.len() - 5]).unwrap();
+    let fixture = Fixture::with_folder(&store, None).await;
+
+    let message = fixture.fail(&["scan"]).await;
+    assert!(message.contains("skipped files: 3") && message.contains("logs/20270101T152802Z.tar.gz: "), "{message}");
+    assert_eq!(fixture.run(&["ranges", GONE]).await[0]["until"], "2027-01-01T15:27:01Z");
+    fs::write(&segment, whole).unwrap();
+    assert_eq!(fixture.run(&["scan", "beta/app-kafka"]).await["segments"], 3);
+    let ranges = fixture.run(&["ranges", GONE]).await;
+    assert_eq!((ranges.as_array().unwrap().len(), &ranges[0]["lastZxid"]), (1, &json!("0x200000103")), "{ranges}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backups_of_a_deleted_ensemble_are_found_and_deleted_once_confirmed() {
+    let store = tempfile::tempdir().unwrap();
+    place_files(store.path(), GONE);
+    let fixture = Fixture::with_folder(&store, None).await;
+    fixture.run(&["scan"]).await;
+    assert_eq!(fixture.run(&["earlier"]).await[0]["ensemble"], GONE);
+    for page in ["/objects", "/search?q=app-kafka"] {
+        assert!(fixture.server.get(page).await.text().await.unwrap().contains(&format!("/ensembles/{GONE}/backups")), "{page}");
+    }
+
+    for count in ["0", "2"] {
+        assert!(fixture.fail(&["delete-earlier", GONE, "--count", count, "--reason", "CHG-1"]).await.contains("--count 1"));
+    }
+    assert!(store.path().join(GONE).join("exact").join(BACKUP).exists());
+    let deleted = fixture.server.post(&format!("/ensembles/{GONE}/backups/delete-earlier"), &[("count", " 1"), ("reason", "CHG-1")]).await;
+    assert_eq!(TestServer::location(&deleted), "/objects");
+    let left = Command::new("find").arg(store.path()).args(["-type", "f"]).output().unwrap().stdout;
+    assert_eq!((String::from_utf8(left).unwrap(), fixture.run(&["earlier"]).await), (String::new(), json!([])));
+    // Its clients may still be running.
+    assert_eq!(fixture.database.store.highest_epoch(&EnsembleName::new("beta", "app-kafka", "zk")).await.unwrap(), 2);
+    assert_eq!(fixture.admin.get("/audit?action=delete_backups").await.1["items"][0]["reason"], "CHG-1");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn found_backups_reach_a_new_ensemble_only_by_assignment() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let name = ensemble.name().to_string();
+    let store = tempfile::tempdir().unwrap();
+    place_files(store.path(), &name);
+    let fixture = Fixture::with_folder(&store, Some(&ensemble)).await;
+    fixture.run(&["scan"]).await;
+    let team = api_client(&fixture.server, "admin", &format!("test/{}", ensemble.namespace)).await;
+    let path = |rest: &str| format!("/ensembles/{name}/{rest}");
+
+    assert_eq!(team.get(&path("exact-backups")).await.1["items"], json!([]));
+    assert_eq!(team.get("/backup-store/earlier-backups").await.1["items"], json!([]));
+    assert_eq!(team.post(&path("earlier-backups/assign"), &json!({})).await.0, 403);
+    fixture.run(&["assign", &name]).await;
+    assert_eq!(team.get(&path("exact-backups")).await.1["items"][0]["ownership"], "assigned");
+    assert_eq!(team.get(&path("exact-backup/znode?path=/app")).await.1["childCount"], 9);
+    assert!(fixture.fail(&["delete-earlier", &name, "--count", "1", "--reason", "CHG-2"]).await.contains("no such backup"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let name = ensemble.name().to_string();
+    let store = tempfile::tempdir().unwrap();
+    let fixture = Fixture::with_folder(&store, Some(&ensemble)).await;
+    let recording = repository("server/datadir/fixtures/recorded/3.9.4");
+
+    let snapshot_only = tempfile::tempdir().unwrap();
+    fs::copy(recording.join("version-2/snapshot.35"), snapshot_only.path().join("snapshot.35")).unwrap();
+    // This one is whole, but must not stand in for the other.
+    fs::copy(recording.join("version-2/snapshot.0"), snapshot_only.path().join("snapshot.0")).unwrap();
+    let snapshot_only = snapshot_only.path().to_str().unwrap();
+    assert!(fixture.fail(&["upload", &name, snapshot_only]).await.contains("--without-logs"));
+    // Clients wrote while this snapshot was written.
+    assert!(fixture.fail(&["upload", &name, snapshot_only, "--without-logs"]).await.contains("the logs end at 0x35"));
+
+    let backup = fixture.run(&["upload", &name, recording.to_str().unwrap()]).await;
+    let znodes = fs::read_to_string(recording.join("client.tsv")).unwrap().lines().count();
+    let listed = ["cause", "ownership", "znodes", "matchesDigest"].map(|field| backup[field].clone());
+    assert_eq!(listed, [json!("upload"), json!("assigned"), json!(znodes), json!(true)]);
+    let at = backup["at"].as_str().unwrap();
+    assert_eq!(fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"], "s3cret");
+    fixture.run(&["delete-upload", &name, at]).await;
+    assert!(fixture.run(&["list", &name]).await.as_array().unwrap().iter().all(|listed| listed["state"] == "failed"));
+}
