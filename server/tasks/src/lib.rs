@@ -3,6 +3,9 @@
 //! [`start`] spawns them all. [`probe::Prober`] polls members, and [`engine`] runs operations. Each task is a supervised, cancellable loop
 //! that takes no requests, and each full pass is idempotent. This crate must not depend on the HTTP layer or the pages.
 
+// Proving that a rehearsal's future is `Send` descends through planning, down to the HTTP client.
+#![recursion_limit = "256"]
+
 pub mod access;
 pub mod actions;
 pub mod added_clusters;
