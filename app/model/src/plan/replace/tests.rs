@@ -83,7 +83,7 @@ fn difference_blocks_unless_those_that_stay_are_proven_to_be_an_agreeing_majorit
 fn leader_that_agrees_with_the_voters_is_kept_when_an_observer_differs() {
     let disputed = Finding::DataDisputed { members: vec![1, 4] };
     let example = ensemble(4).with_observers(&[4]).led_by(1).agreeing(&[1, 2, 3]).with_finding(disputed);
-    assert_eq!(example.status.outlier(), Some(4));
+    assert_eq!(example.status.outlier(), None, "the hint doesn't say which of the two is wrong");
     assert!(example.replace(1).blocker().is_some(), "{:?}", example.replace(1).guards);
 }
 

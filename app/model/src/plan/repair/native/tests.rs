@@ -59,10 +59,9 @@ fn failed_pods_are_replaced_together() {
 
 #[test]
 fn difference_blocks_repair_only_while_a_leader_could_clear_it() {
-    let mut failed = ensemble(3).with_revision("a").failing_on_revision(1, "b").with_finding(Finding::MemberDiverged { myid: 3 });
+    let mut failed = ensemble(3).with_revision("a").failing_on_revision(2, "b").with_finding(Finding::MemberDiverged { myid: 3 });
     assert_eq!(failed.repair().blocker(), Some(&GuardFact::DataDiffers { myid: 3 }));
-    failed = failed.failing_on_revision(2, "b");
-    failed.status.leader = None;
+    failed = failed.failing_on_revision(1, "b");
     assert_eq!(failed.repair().blocker(), None);
 }
 
