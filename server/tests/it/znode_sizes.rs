@@ -135,7 +135,9 @@ async fn assert_backup_within_memory_limit(database: &TestDatabase, ensemble: &T
     let folder = tempfile::tempdir().unwrap();
     let variables = [("MENAGERIE_BACKUP__FOLDER", folder.path().display().to_string())];
     let process = ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &variables);
-    process.address().await;
+    // The port opens before the server is built, and its start is no part of the backup. That is due 30 s later.
+    let ready = format!("http://{}/readyz", process.address().await);
+    wait_until("the replica is ready", 60, async || reqwest::get(&ready).await.is_ok_and(|response| response.status() == 200)).await;
     let newest = async || database.store.backups(&ensemble.name()).await.unwrap().into_iter().next();
     let ended = wait_until("a backup ends", 300, async || newest().await.is_some_and(|backup| backup.state.key() != "running"));
     process.with_memory_limit(MAX_ADDED_KB, "backup", ended).await;
