@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 76] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 81] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -42,6 +42,10 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 76] = [
     ("POST", "/ensembles/nothing/nothing/nothing/backups/restore"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/schedule"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/snapshot"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/upload"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/delete-upload"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/assign"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/delete-earlier"),
     ("POST", "/ensembles/nothing/nothing/nothing/status-links"),
     ("POST", "/ensembles/nothing/nothing/nothing/status-links/nothing/revoke"),
     ("POST", "/alerts/nothing/acknowledge"),
@@ -63,6 +67,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 76] = [
     ("POST", "/packages/nothing/operators/nothing/nothing/nothing"),
     ("POST", "/packages/nothing/nothing/nothing"),
     ("POST", "/objects/nothing/nothing/nothing/nothing"),
+    ("POST", "/objects/scan"),
     ("POST", "/findings/accept"),
     ("POST", "/findings/reopen"),
     ("POST", "/views"),
