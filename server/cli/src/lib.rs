@@ -26,6 +26,7 @@ mod wait;
 mod watch;
 mod words;
 mod znode;
+mod zone;
 
 use std::path::PathBuf;
 

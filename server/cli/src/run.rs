@@ -15,7 +15,7 @@ use super::{
     client::{ApiClient, Reply},
     clusters, declared, platform, progress, receiver, request, table, teams,
     wait::wait,
-    watch, words, znode,
+    watch, words, znode, zone,
 };
 
 impl ClientCommand {
@@ -94,6 +94,7 @@ impl ClientCommand {
                 actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
             }
             Self::Restore(args) | Self::Plan(Change::Restore(args)) => {
+                zone::note_if_assumed(&args.to);
                 let body = |reason, plan| wire::RestoreTo {
                     source: args.from.clone().unwrap_or_default(),
                     time: args.to.clone(),

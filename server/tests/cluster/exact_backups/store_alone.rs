@@ -23,7 +23,8 @@ async fn found_logs_are_restored_to_just_before_a_recursive_delete() {
     // An earlier ensemble of this name has reached that epoch.
     fixture.database.store.record_epoch(&fixture.name(), 411).await.unwrap();
 
-    let plan = succeed(&shell, &["plan", "restore", &ensemble, "--from", "beta/app-kafka/zk", "--to", "2027-01-01 15:29:02"]).await;
+    let without_zone = ["plan", "restore", &ensemble, "--from", "beta/app-kafka/zk", "--to", "'2027-01-01 15:29:02'", "2>&1"];
+    let (_, plan) = shell.run_piped(&without_zone, "cat").await;
     assert!(plan.contains("15:29:02 UTC") && plan.contains("began after zxid 0x2000000a5"), "{plan}");
     let restore = ["restore", &ensemble, "--from", "beta/app-kafka/zk", "--to", "0x2000000a5"];
     let plan = succeed(&shell, &[&["plan"], &restore[..]].concat()).await;
