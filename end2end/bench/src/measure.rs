@@ -62,6 +62,12 @@ pub struct Arguments {
     only: Vec<Suite>,
 }
 
+impl Arguments {
+    fn selects(&self, suite: Suite) -> bool {
+        self.only.is_empty() || self.only.contains(&suite)
+    }
+}
+
 /// A group of related measurements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Suite {
@@ -76,46 +82,46 @@ enum Suite {
     History,
     SelfService,
     Backups,
+    Restores,
 }
 
 /// Runs the selected measurements in order and prints the report.
 pub async fn run(arguments: Arguments) -> BenchResult {
     println!("one-minute load average: {}; Menagerie, the load generator and Kubernetes share this machine", process::load_average()?);
-    let is_selected = |suite| arguments.only.is_empty() || arguments.only.contains(&suite);
     let mut report = Report::default();
     // The first start isn't measured, because it creates the tables, the administrator and the token.
     let mut server = Server::start(&arguments, server::SLOW_POLLING)?;
     let api = ApiClient::sign_in(&server, &arguments).await?;
-    if is_selected(Suite::Start) {
+    if arguments.selects(Suite::Start) {
         server = startup::measure(server, &arguments, &api, &mut report).await?;
     }
-    if !arguments.only.is_empty() && arguments.only.iter().all(|suite| matches!(suite, Suite::Trees | Suite::Backups)) {
+    if !arguments.only.is_empty() && arguments.only.iter().all(|suite| matches!(suite, Suite::Trees | Suite::Backups | Suite::Restores)) {
         startup::wait_for_total(&api, "&health=serves", |total| total > 0).await
     } else {
         startup::wait_for_health(&api).await
     }?;
-    if is_selected(Suite::Rest) {
+    if arguments.selects(Suite::Rest) {
         idle::measure(&server, "every member polled every 10 s", Some([15.0, 128.0]), &mut report).await?;
     }
-    if is_selected(Suite::Lists) {
+    if arguments.selects(Suite::Lists) {
         lists::measure(&server, &arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::Changes) {
+    if arguments.selects(Suite::Changes) {
         changes::measure(&server, &arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::FirstLoad) {
+    if arguments.selects(Suite::FirstLoad) {
         first_load::measure(&arguments, &mut report).await?;
     }
-    if is_selected(Suite::Znodes) {
+    if arguments.selects(Suite::Znodes) {
         wide::measure(&arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::Trees) {
+    if arguments.selects(Suite::Trees) {
         trees::measure(&server, &arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::Logs) {
+    if arguments.selects(Suite::Logs) {
         logs::measure(&arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::Rest) {
+    if arguments.selects(Suite::Rest) {
         let settings = [
             (server::DEFAULT_SETTINGS, "default settings", Some([20.0, 160.0])),
             (server::UNIFORM_POLLING, "every member polled every 2 s", None),
@@ -128,13 +134,13 @@ pub async fn run(arguments: Arguments) -> BenchResult {
         }
     }
     drop(server);
-    if is_selected(Suite::History) {
+    if arguments.selects(Suite::History) {
         history::measure(&arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::SelfService) {
+    if arguments.selects(Suite::SelfService) {
         self_service::measure(&arguments, &api, &mut report).await?;
     }
-    if is_selected(Suite::Backups) {
+    if arguments.selects(Suite::Backups) || arguments.selects(Suite::Restores) {
         backups::measure(&arguments, &api, &mut report).await?;
     }
     println!("\n{report}");

@@ -10,11 +10,12 @@ use std::{
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::{process::Command, time::sleep};
 use zookeeper_client::Client;
 
 use super::{
-    Arguments, process,
+    Arguments, Suite, process,
     report::{Report, median, percentile},
     server::{ApiClient, Server},
 };
@@ -55,9 +56,15 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         let server = Server::start(arguments, &environment)?;
         wait_for(api, ENSEMBLE, |ensemble| ensemble["znodes"].as_u64() >= Some(znodes as u64)).await?;
         sleep(SETTLE).await;
-        let file = measure_backups(&server, arguments, api, &client, znodes, report).await?;
-        measure_reader(arguments, &file, znodes, report).await?;
-        measure_rehearsal(api, znodes, report).await?;
+        if arguments.selects(Suite::Backups) {
+            let file = measure_backups(&server, arguments, api, &client, znodes, report).await?;
+            measure_reader(arguments, &file, znodes, report).await?;
+        } else {
+            back_up(arguments, api, znodes).await?;
+        }
+        if arguments.selects(Suite::Restores) {
+            measure_rehearsal(&server, api, znodes, report).await?;
+        }
     }
     run(kubectl(arguments).args(["delete", "namespace", "backups"])).await.map(drop)
 }
@@ -132,14 +139,29 @@ async fn measure_reader(arguments: &Arguments, file: &Path, znodes: usize, repor
     Ok(std::fs::remove_dir_all(&folder)?)
 }
 
-async fn measure_rehearsal(api: &ApiClient, znodes: usize, report: &mut Report) -> BenchResult {
+async fn measure_rehearsal(server: &Server, api: &ApiClient, znodes: usize, report: &mut Report) -> BenchResult {
     let path = format!("{ENSEMBLE}/rehearsals");
+    // The allocator returns what the backup has freed.
+    sleep(SETTLE).await;
+    let resident_mb = process::resident_mb(server.pid())?;
+    process::reset_peak(server.pid())?;
     api.send_json(Method::POST, &path, &json!({})).await?;
     let listed = wait_for(api, &path, |listed| listed["items"][0]["stage"] == "ended").await?;
     let rehearsal = &listed["items"][0];
     let ms = rehearsal["durationMs"].as_f64().ok_or_else(|| format!("the restore wasn't proven: {rehearsal}"))?;
     report.add_value(&format!("restore of {znodes} znodes into one member, with its waits"), ms / 1_000.0, "s");
+    report.add_value("growth of memory meanwhile", process::peak_mb(server.pid())? - resident_mb, "MB");
+    let id = rehearsal["operation"].as_str().ok_or("the rehearsal names no operation")?;
+    let operation: Value = api.get_with_token(&format!("/api/v1/operations/{id}")).await?.json().await?;
+    for step in operation["progress"].as_array().ok_or("the operation has no steps")? {
+        let duration = parse_time(&step["endedAt"])? - parse_time(&step["startedAt"])?;
+        report.add_value(&format!("  {}", step["says"].as_str().unwrap_or_default()), duration.as_seconds_f64(), "s");
+    }
     Ok(())
+}
+
+fn parse_time(value: &Value) -> BenchResult<OffsetDateTime> {
+    Ok(OffsetDateTime::parse(value.as_str().ok_or("a step has no time")?, &Rfc3339)?)
 }
 
 /// Returns the backup's time once it is verified.
