@@ -18,7 +18,7 @@ use crate::{
     progress,
     run::{ensemble_path, fetch_all, print, show, show_list},
     table::{or_dash, table, yes_no},
-    words,
+    words, zone,
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -126,15 +126,15 @@ impl Backups {
                 await_backup(client, output, ensemble, started).await
             }
             Self::History { ensemble, path, at } => {
-                let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
+                let query = past_query(path, at.as_deref());
                 show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query).await?, history)
             }
             Self::Compare { ensemble, path, at } => {
-                let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
+                let query = past_query(path, at.as_deref());
                 show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "compare"])?, &query).await?, comparison)
             }
             Self::Export { ensemble, path, at } => {
-                let query = [("path", path.as_str()), ("at", at.as_deref().unwrap_or_default())];
+                let query = past_query(path, at.as_deref());
                 let mut lines = client.get_lines(&ensemble_path(ensemble, &["exact-backup", "export"])?, &query).await?;
                 while let Some(line) = lines.next().await? {
                     print(&line)?;
@@ -162,6 +162,12 @@ impl Backups {
             Self::Unpack(args) => unpack::run(args),
         }
     }
+}
+
+fn past_query<'a>(path: &'a str, at: Option<&'a str>) -> [(&'static str, &'a str); 2] {
+    let at = at.unwrap_or_default();
+    zone::note_if_assumed(at);
+    [("path", path), ("at", at)]
 }
 
 async fn await_backup(client: &ApiClient, output: Output, ensemble: &str, mut backup: Reply<ExactBackup>) -> Result<(), Failure> {

@@ -13,3 +13,4 @@ pub mod import_file;
 pub mod observed;
 pub mod recreation;
 pub mod time_zone;
+pub mod typed_time;

@@ -6,7 +6,7 @@ use menagerie_model::{
     time_range::{MAX_SPAN_MS, MIN_SPAN_MS, RANGES, TimeError, TimeQuery, TimeWindow, chart_step_ms},
 };
 
-use super::time_param::{bad_parameter, parse_time};
+use super::time_param::{bad_parameter, parse_typed_time};
 
 const DEFAULT_RANGE: &str = "1h";
 
@@ -59,8 +59,9 @@ fn clamp(first: Timestamp, second: Timestamp, latest: Timestamp) -> (Timestamp, 
 }
 
 fn parse_in_zone(field: &str, input: &str, zone: &Zone) -> Result<Option<[Timestamp; 2]>> {
-    let has_offset = input.trim().get("2026-12-25T".len()..).is_some_and(|time| time.contains(['Z', 'z', '+', '-', ' ', 'U']));
-    Ok(parse_time(field, input)?.map(Timestamp::from).map(|at| if has_offset { [at; 2] } else { zone.instants(at) }))
+    let Some(time) = parse_typed_time(field, input)? else { return Ok(None) };
+    let at = Timestamp::from(time.at);
+    Ok(Some(if time.has_zone { [at; 2] } else { zone.instants(at) }))
 }
 
 #[cfg(test)]
@@ -70,7 +71,7 @@ mod tests {
     use super::*;
 
     fn utc(time: &str) -> Timestamp {
-        parse_time("at", time).unwrap().unwrap().into()
+        parse_typed_time("at", time).unwrap().unwrap().at.into()
     }
 
     fn resolve(query: &TimeQuery) -> TimeWindow {

@@ -8,11 +8,10 @@ use std::{
 
 use clap::Args;
 use menagerie_backup::{Error, Keys, Manifest, Open, Point, Until, read_manifest};
-use menagerie_core::clock::Clock;
+use menagerie_core::{clock::Clock, typed_time::TypedTime};
 use menagerie_model::{Timestamp, Zxid};
-use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
-use crate::{Failure, run::print};
+use crate::{Failure, run::print, zone};
 
 const FOLDER: &str = "version-2";
 
@@ -26,9 +25,9 @@ pub struct UnpackArgs {
     /// The folder with the shipped log segments. Those that follow the backup are added.
     #[arg(long, value_name = "FOLDER")]
     logs: Option<PathBuf>,
-    /// Stop before this RFC 3339 time, or after this zxid, such as 0x300001a2f.
-    #[arg(long, value_name = "TIME|ZXID", value_parser = parse_until, requires = "logs")]
-    until: Option<Until>,
+    /// Stop before this time, or after this zxid, such as 0x300001a2f.
+    #[arg(long, value_name = "TIME|ZXID", requires = "logs")]
+    until: Option<String>,
     /// The file of `backup.exact.key_file`, if the backup is encrypted.
     #[arg(long, value_name = "FILE")]
     key_file: Option<PathBuf>,
@@ -37,9 +36,14 @@ pub struct UnpackArgs {
     epoch: Option<u32>,
 }
 
-fn parse_until(text: &str) -> Result<Until, String> {
-    let time = || OffsetDateTime::parse(text.trim(), &Rfc3339).ok().map(|time| Until::Time(time.into()));
-    Zxid::parse_hex(text).map(Until::Zxid).or_else(time).ok_or_else(|| "expected a time like 2027-01-01T09:13:58Z, or a zxid".into())
+fn parse_until(text: &str) -> Result<Until, Failure> {
+    if let Some(zxid) = Zxid::parse_hex(text) {
+        return Ok(Until::Zxid(zxid));
+    }
+    zone::note_if_assumed(text);
+    let time =
+        TypedTime::parse(text).ok_or_else(|| Failure::Usage("--until must be a time like 2027-01-01T09:13:58Z, or a zxid".into()))?;
+    Ok(Until::Time(time.at.into()))
 }
 
 pub fn run(args: &UnpackArgs) -> Result<(), Failure> {
@@ -47,6 +51,7 @@ pub fn run(args: &UnpackArgs) -> Result<(), Failure> {
 }
 
 fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
+    let until = args.until.as_deref().map_or(Ok(Until::End), parse_until)?;
     let target = args.to.join(FOLDER);
     if target.exists() {
         return Err(Failure::Usage(format!("{} exists already", target.display())));
@@ -56,8 +61,7 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     let segments = args.logs.as_deref().map(|folder| find_segments(folder, &backup, &keys)).transpose()?.unwrap_or_default();
     let shipped_at = segments.last().map_or(backup.taken_at, |(at, _)| *at);
     let segments = segments.into_iter().map(|(_, path)| open(path)).collect();
-    let point =
-        Point { backup: open(args.file.clone()), segments, until: args.until.unwrap_or(Until::End), keys, origin: None, appended: None };
+    let point = Point { backup: open(args.file.clone()), segments, until, keys, origin: None, appended: None };
     let survey = point.survey().map_err(|error| to_failure(&args.file, &error))?;
     let summary = survey.summary.clone();
     if args.epoch.is_some_and(|epoch| epoch <= summary.zxid.epoch()) {

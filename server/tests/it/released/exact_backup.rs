@@ -59,6 +59,7 @@ async fn released_logs_lead_to_each_recorded_point() {
     for (options, znodes, zxid) in [
         (&["--until", "0x100000065"][..], 79, "0x100000065"),
         (&["--until", "2027-01-01T15:29:02Z"], 244, "0x2000000a8"),
+        (&["--until", "2027-01-01 15:29:02"], 244, "0x2000000a8"),
         (&[], 270, "0x200000103"),
     ] {
         let report = unpack_plain(tempfile::tempdir().unwrap().path(), options).await;
