@@ -60,9 +60,18 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     let backup = manifest_of(&args.file, &keys)?;
     let segments = args.logs.as_deref().map(|folder| find_segments(folder, &backup, &keys)).transpose()?.unwrap_or_default();
     let shipped_at = segments.last().map_or(backup.taken_at, |(at, _)| *at);
+    // A gap after the first segment that was shipped after the time needn't stop it.
+    let covering = segments.iter().position(|(shipped_at, _)| matches!(until, Until::Time(until) if until <= *shipped_at));
     let segments = segments.into_iter().map(|(_, path)| open(path)).collect();
-    let point = Point { backup: open(args.file.clone()), segments, until, keys, origin: None, appended: None };
-    let survey = point.survey().map_err(|error| to_failure(&args.file, &error))?;
+    let mut point = Point { backup: open(args.file.clone()), segments, until, keys, origin: None, appended: None };
+    let mut survey = point.survey();
+    let mut gap = None;
+    if let (Err(Error::Gap { after, .. }), Some(covering)) = (&survey, covering) {
+        gap = Some(*after);
+        point.segments.truncate(covering + 1);
+        survey = point.survey();
+    }
+    let survey = survey.map_err(|error| to_failure(&args.file, &error))?;
     let summary = survey.summary.clone();
     if args.epoch.is_some_and(|epoch| epoch <= summary.zxid.epoch()) {
         return Err(Failure::Usage(format!("--epoch must be above {}, the epoch of the backup", summary.zxid.epoch())));
@@ -90,6 +99,7 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     if matches!(point.until, Until::Time(until) if until > shipped_at) {
         lines.push(format!("warning: the newest file is of {}, so later writes may be missing", shipped_at.rfc3339()));
     }
+    lines.extend(gap.map(|after| format!("warning: the logs have a gap after {after}. If the member lagged, earlier writes may be in it")));
     lines.extend(summary.contents.has_ttl.then(|| "The server needs extendedTypesEnabled=true, or it deletes the TTL znodes".into()));
     if summary.unknown_acls > 0 {
         lines.push(format!("warning: the files have no ACL for {} znodes, which now permit nothing", summary.unknown_acls));

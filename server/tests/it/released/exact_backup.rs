@@ -1,7 +1,7 @@
 //! The exact backups and log segments that commit b3e042b4 stored give the trees that kazoo read from their ensembles.
 
 use std::{
-    fs::File,
+    fs::{self, File},
     io::{BufRead, BufReader},
     path::Path,
 };
@@ -64,6 +64,22 @@ async fn released_logs_lead_to_each_recorded_point() {
     ] {
         let report = unpack_plain(tempfile::tempdir().unwrap().path(), options).await;
         assert!(report.contains(&format!("has {znodes} znodes of beta/app-kafka/zk, up to zxid {zxid}")), "{report}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn missing_segment_stops_only_the_times_that_need_it() {
+    let exact = repository(FOLDER).join("plain/beta/app-kafka/zk/exact");
+    let logs = tempfile::tempdir().unwrap();
+    for kept in ["20270101T152701Z.tar.gz", "20270101T152902Z.tar.gz"] {
+        fs::copy(exact.join("logs").join(kept), logs.path().join(kept)).unwrap();
+    }
+    for (until, is_reached) in [("2027-01-01T15:27:01Z", true), ("2027-01-01T15:27:30Z", false)] {
+        let (backup, to) = (exact.join("20270101T152602Z.tar.gz"), tempfile::tempdir().unwrap());
+        let [backup, to, logs] = [backup.as_path(), to.path(), logs.path()].map(|path| path.to_str().unwrap());
+        let arguments = ["backups", "unpack", backup, to, "--logs", logs, "--until", until];
+        let (code, report) = Shell::new("http://127.0.0.1:1", "").run(&arguments).await;
+        assert_eq!((code == 0, report.contains("Stop there with --until")), (is_reached, !is_reached), "{until}: {report}");
     }
 }
 
