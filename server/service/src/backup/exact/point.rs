@@ -10,7 +10,7 @@ use menagerie_model::{
     action::restore::LastWrite,
     backup::{
         BackupBlocker,
-        exact::{ExactBackup, RestoreRange},
+        exact::{BackupCause, ExactBackup, RestoreRange},
     },
 };
 use menagerie_store::{LogChain, LogSegment};
@@ -67,7 +67,7 @@ impl Services {
             return Err(blocked(wait_s.map_or(BackupBlocker::NotCovered, |wait_s| BackupBlocker::NotShippedYet { wait_s })));
         };
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
-        segments.truncate(segments.iter().take_while(|segment| segment.first_at < at).count());
+        segments.truncate(count_needed(&segments, Until::Time(at)));
         let last = LastWrite { zxid: backup.zxid, at: Some(at) };
         Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Time(at), last, ..StoredPoint::at_backup(name, backup) })
     }
@@ -84,7 +84,7 @@ impl Services {
         let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(blocked)?;
         let Some(chain) = chain else { return Ok(StoredPoint::at_backup(name, backup)) };
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
-        segments.truncate(segments.iter().take_while(|segment| segment.last_zxid < zxid).count() + 1);
+        segments.truncate(count_needed(&segments, Until::Zxid(zxid)));
         let last = LastWrite { zxid, at: segments.last().map(|segment| segment.first_at) };
         Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(zxid), last, ..StoredPoint::at_backup(name, backup) })
     }
@@ -122,12 +122,10 @@ impl Services {
 
     /// Finds the newest of `backups` that was taken while the ensemble served, with all logs that follow it.
     pub(super) async fn find_latest_point(&self, name: &EnsembleName, backups: &[ExactBackup]) -> Result<Option<StoredPoint>> {
-        let Some(backup) = backups.iter().find(|backup| backup.is_committed()) else { return Ok(None) };
-        let point = StoredPoint::at_backup(name, backup);
         let chains = self.store.log_chains(name).await?;
-        let Some(chain) = chains.iter().find(|chain| continues(chain, backup) && chain.last_zxid >= backup.zxid) else {
-            return Ok(Some(point));
-        };
+        let Some((backup, chain)) = find_latest_start(backups, &chains) else { return Ok(None) };
+        let point = StoredPoint::at_backup(name, backup);
+        let Some(chain) = chain else { return Ok(Some(point)) };
         let segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         let last = LastWrite { zxid: chain.last_zxid, at: Some(chain.covered_until) };
         Ok(Some(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(chain.last_zxid), last, ..point }))
@@ -135,9 +133,8 @@ impl Services {
 
     /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the newest backup.
     pub(super) async fn latest_time(&self, name: &EnsembleName, backups: &[ExactBackup]) -> Result<Timestamp> {
-        let backup = backups.iter().find(|backup| backup.is_committed()).ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
         let chains = self.store.log_chains(name).await?;
-        let chain = chains.iter().find(|chain| continues(chain, backup) && chain.last_zxid >= backup.zxid);
+        let (backup, chain) = find_latest_start(backups, &chains).ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
         Ok(chain.map(|chain| chain.covered_until).filter(|until| *until > backup.cut_at).unwrap_or(backup.at))
     }
 
@@ -162,6 +159,28 @@ pub(super) fn continues(chain: &LogChain, backup: &ExactBackup) -> bool {
         && backup.ensemble_uid == chain.ensemble_uid
         && backup.at >= chain.began_at
         && backup.cut_at <= chain.covered_until
+}
+
+/// Counts the segments up to the one in which `until` lies. `segments` is oldest first.
+pub(super) fn count_needed(segments: &[LogSegment], until: Until) -> usize {
+    match until {
+        Until::Time(at) => segments.iter().take_while(|segment| segment.first_at < at).count(),
+        Until::Zxid(zxid) => segments.iter().take_while(|segment| segment.last_zxid < zxid).count() + 1,
+        Until::End => segments.len(),
+    }
+}
+
+/// Returns the newest backup that was taken while the ensemble served, with its chain if it has one. `backups` is newest first.
+fn find_latest_start<'a>(backups: &'a [ExactBackup], chains: &'a [LogChain]) -> Option<(&'a ExactBackup, Option<&'a LogChain>)> {
+    let chain_of = |backup: &ExactBackup| chains.iter().find(|chain| continues(chain, backup) && chain.last_zxid >= backup.zxid);
+    let mut starts = backups.iter().filter(|backup| backup.is_committed()).map(|backup| (backup, chain_of(backup)));
+    let (newest, chain) = starts.next()?;
+    if chain.is_some() || newest.cause != BackupCause::Found {
+        return Some((newest, chain));
+    }
+    // The files of an earlier release don't say that a restore saved them, perhaps from a member that lagged behind the shipped logs.
+    let reaches_further = |chain: &LogChain| chain.ensemble_uid == newest.ensemble_uid && chain.last_zxid > newest.zxid;
+    starts.find(|(_, chain)| chain.is_some_and(reaches_further)).or(Some((newest, None)))
 }
 
 /// Returns the newest backup before `at` whose logs reach that time. `backups` is newest first.
@@ -206,7 +225,7 @@ pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<Restor
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::backup::{BackupState, exact::BackupCause};
+    use menagerie_model::backup::BackupState;
 
     use super::*;
 
@@ -252,6 +271,15 @@ mod tests {
         ] {
             let found = find_zxid_start(&backups, &chains, Zxid(zxid), of.map(at));
             assert_eq!(found.map(|(backup, _)| backup.at), expected.map(at), "{zxid} {of:?}");
+        }
+    }
+
+    #[test]
+    fn found_backup_without_logs_yields_to_logs_that_reach_further() {
+        let chains = [chain(10, 50)];
+        for (cause, zxid, expected) in [(BackupCause::Found, 8, 10), (BackupCause::Found, 9, 60), (BackupCause::Schedule, 8, 60)] {
+            let backups = [ExactBackup { zxid: Zxid(zxid), ..backup(60, cause, "now") }, backup(10, BackupCause::Found, "now")];
+            assert_eq!(find_latest_start(&backups, &chains).map(|(backup, _)| backup.at), Some(at(expected)), "{cause:?} {zxid}");
         }
     }
 

@@ -25,7 +25,7 @@ use super::{
     blocking,
     create::{Candidate, Source},
     member::MemberFiles,
-    point::{StoredPoint, continues, read_error},
+    point::{StoredPoint, read_error},
 };
 use crate::{Services, backup::blocked};
 
@@ -137,10 +137,6 @@ impl Services {
         let saved = backups.iter().filter(|backup| backup.cause == BackupCause::Restore).map(|backup| StoredPoint::at_backup(name, backup));
         let mut points: Vec<StoredPoint> = saved.collect();
         points.extend(self.find_latest_point(name, &backups).await?);
-        // A found backup of an earlier release may be what a restore saved from a member that lagged.
-        let chains = self.store.log_chains(name).await?;
-        backups.retain(|backup| chains.iter().any(|chain| continues(chain, backup)));
-        points.extend(self.find_latest_point(name, &backups).await?.filter(|point| point.backup.cause == BackupCause::Found));
         Ok(points.into_iter().max_by_key(|point| point.last.zxid))
     }
 

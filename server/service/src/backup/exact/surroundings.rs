@@ -9,7 +9,11 @@ use menagerie_store::LogSegment;
 use tokio::time::timeout;
 use tracing::warn;
 
-use super::{blocking, point::StoredPoint, segment_key};
+use super::{
+    blocking,
+    point::{StoredPoint, count_needed},
+    segment_key,
+};
 use crate::{Services, backup::blocked};
 
 /// The one with the point, and those before it. A series that began earlier is reported without its beginning.
@@ -24,11 +28,7 @@ impl Services {
         let Some(chain) = point.chain else { return Ok(Vec::new()) };
         let segments = self.store.log_segments(chain, Zxid(0), Zxid(i64::MAX.cast_unsigned())).await?;
         let until = point.until;
-        let next = match until {
-            Until::Time(at) => segments.iter().take_while(|segment| segment.first_at < at).count(),
-            Until::Zxid(zxid) => segments.iter().take_while(|segment| segment.last_zxid < zxid).count() + 1,
-            Until::End => segments.len(),
-        };
+        let next = count_needed(&segments, until);
         let first = next.saturating_sub(SEGMENTS_BEFORE);
         let key = |segment: &LogSegment| segment_key(&point.name, segment.shipped_at, segment.is_encrypted);
         let files: Vec<String> = segments.iter().take(next + 1).skip(first).map(key).collect();
