@@ -182,6 +182,8 @@ pub enum RestoreFact {
     },
     /// Writes after the point have times before it.
     ClockWentBack,
+    /// The log segments around the point couldn't be read, so neither of the last two can be ruled out.
+    LogsUnread,
     /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't recorded.
     TtlZnodes {
         count: u64,

@@ -26,6 +26,12 @@ async fn found_logs_are_restored_to_just_before_a_recursive_delete() {
     let without_zone = ["plan", "restore", &ensemble, "--from", "beta/app-kafka/zk", "--to", "'2027-01-01 15:29:02'", "2>&1"];
     let (_, plan) = shell.run_piped(&without_zone, "cat").await;
     assert!(plan.contains("15:29:02 UTC") && plan.contains("began after zxid 0x2000000a5"), "{plan}");
+    let segment = fixture.folder.path().join("beta/app-kafka/zk/exact/logs/20270101T152902Z.tar.gz");
+    let aside = segment.with_extension("aside");
+    fs::rename(&segment, &aside).unwrap();
+    let (_, plan) = shell.run_piped(&without_zone, "cat").await;
+    assert!(plan.contains("could not be read") && !plan.contains("began after"), "{plan}");
+    fs::rename(&aside, &segment).unwrap();
     let restore = ["restore", &ensemble, "--from", "beta/app-kafka/zk", "--to", "0x2000000a5"];
     let plan = succeed(&shell, &[&["plan"], &restore[..]].concat()).await;
     assert!(plan.contains("(zxid 0x2000000a5)") && !plan.contains("series"), "{plan}");

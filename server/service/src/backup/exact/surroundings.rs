@@ -23,7 +23,7 @@ const READ_TIMEOUT: Duration = Duration::from_secs(15);
 impl Services {
     /// Returns the warnings that the logs give. For a zxid, checks that it exists, and gives the point its time.
     ///
-    /// Segments that can't be read give no warning and no error: the restore may not need them, and verifies those that it does.
+    /// Segments that can't be read give a warning, but no error: the restore may not need them, and verifies those that it does.
     pub(super) async fn inspect_surroundings(&self, point: &mut StoredPoint) -> Result<Vec<RestoreFact>> {
         let Some(chain) = point.chain else { return Ok(Vec::new()) };
         let segments = self.store.log_segments(chain, Zxid(0), Zxid(i64::MAX.cast_unsigned())).await?;
@@ -39,7 +39,7 @@ impl Services {
             Ok(surroundings) => surroundings,
             Err(error) => {
                 warn!(ensemble = %point.name, %error, "could not read the logs around a restore's point");
-                return Ok(Vec::new());
+                return Ok(vec![RestoreFact::LogsUnread]);
             }
         };
         if let Until::Zxid(zxid) = until {
