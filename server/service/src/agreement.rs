@@ -9,7 +9,7 @@
 
 use std::{pin::pin, sync::Arc, time::Duration};
 
-use futures::future::{join_all, try_join_all};
+use futures::future::try_join_all;
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::{Cluster, PodPort};
 use menagerie_model::{EnsembleName, EnsembleStatus, Member, MyId, Zxid, ensemble::agreement::Comparison};
@@ -33,10 +33,39 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const BRIEF_TIMEOUT: Duration = Duration::from_secs(5);
 const RECENT_MS: i64 = 15_000;
 
-/// What the digests and the trees have shown. Each is `None` if it gave no result.
+/// The members' digests, and the comparison of their trees. Each is `None` if it couldn't be read.
 struct Results {
     digests: Option<Vec<i64>>,
     trees: Option<TreeComparison>,
+}
+
+/// The baseline from which a comparison holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Since {
+    Trees,
+    /// That of an earlier comparison, if it left the question open.
+    Digests,
+}
+
+impl Results {
+    /// Chooses the evidence. `reached` is the leader's zxid after the reads.
+    fn judge(self, members: &[MyId], reached: Zxid) -> (Comparison, Since) {
+        let by_trees = |trees: &TreeComparison, is_complete| Comparison { groups: group(members, &trees.classes), is_complete };
+        // Whole trees overrule the digests, which also depend on each server's charset.
+        if let Some(trees) = &self.trees
+            && trees.is_complete
+            && trees.highest_zxid <= reached
+        {
+            return (by_trees(trees, true), Since::Trees);
+        }
+        match (&self.trees, &self.digests) {
+            (Some(trees), Some(digests)) if !covers(digests, &trees.classes) => (by_trees(trees, false), Since::Trees),
+            (_, Some(digests)) => (Comparison { groups: group(members, digests), is_complete: true }, Since::Digests),
+            (Some(trees), None) => (by_trees(trees, false), Since::Digests),
+            // Members that weren't read don't count as compared, so no hint about them is withdrawn.
+            (None, None) => (Comparison { groups: Vec::new(), is_complete: false }, Since::Digests),
+        }
+    }
 }
 
 impl Services {
@@ -50,28 +79,22 @@ impl Services {
         let evidence = self.state.evidence_of(name, &status.uid);
         let unsettled_since = evidence.unsettled_since.filter(|since| members.iter().all(|member| since.holds_for(member, begin.zxid)));
         let digests_since = unsettled_since.unwrap_or(begin);
-        let Results { digests, trees } = Box::pin(self.read_members(name, &members, digests_since.zxid, begin.zxid)).await;
+        let results = Box::pin(self.read_members(name, &members, digests_since.zxid, begin.zxid)).await;
 
         let (after, end) = self.poll_baseline(name).await?;
         let has_stayed = |member: &&Member| after.members.iter().any(|now| now.myid == member.myid && begin.holds_for(now, end.zxid));
         if after.uid != status.uid || !members.iter().all(has_stayed) {
             return Err(Error::internal("could not compare the members").with_source("one of them has changed its role"));
         }
-        let is_new = !evidence.difference.is_confirmed;
-        if let Some(path) = trees.as_ref().and_then(|trees| trees.first_difference.as_ref()).filter(|_| is_new) {
+        if !evidence.difference.is_confirmed
+            && let Some(TreeComparison { first_difference: Some(path), .. }) = &results.trees
+        {
             warn!(ensemble = %name, znode.path = path.as_str(), "the members' data differs, first at this znode");
         }
-        // Whole trees overrule the digests, which also depend on each server's charset.
-        let (groups, is_complete, since) = match (trees, digests) {
-            (Some(trees), _) if trees.is_complete && trees.highest_zxid <= end.zxid => (group(&members, &trees.classes), true, begin),
-            (trees, Some(digests)) if trees.as_ref().is_none_or(|trees| covers(&digests, &trees.classes)) => {
-                (group(&members, &digests), true, digests_since)
-            }
-            (Some(trees), Some(_)) => (group(&members, &trees.classes), false, begin),
-            (Some(trees), None) => (group(&members, &trees.classes), false, digests_since),
-            (None, _) => (vec![members.iter().map(|member| member.myid).collect()], false, digests_since),
-        };
-        let finished = FinishedComparison { comparison: Comparison { groups, is_complete }, since, began_at: begin.at };
+        let ids: Vec<MyId> = members.iter().map(|member| member.myid).collect();
+        let (comparison, since) = results.judge(&ids, end.zxid);
+        let since = if since == Since::Trees { begin } else { digests_since };
+        let finished = FinishedComparison { comparison, since, began_at: begin.at };
         self.state.record_comparison(&after, &finished, self.clock.now());
         Ok(())
     }
@@ -157,13 +180,18 @@ impl Services {
             let ip = member.facts.as_ref()?.ip.clone();
             reads.push(read_digest_log(&cluster, PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port }));
         }
-        join_all(reads).await.into_iter().collect()
+        let logs = try_join_all(reads).await.inspect_err(|error| debug!(ensemble = %name, "{}", error.chain()));
+        logs.ok()?.into_iter().collect()
     }
 }
 
-async fn read_digest_log(cluster: &Cluster, target: PodPort) -> Option<DigestLog> {
-    let stream = timeout(DIGEST_TIMEOUT, cluster.open_stream(&target)).await.ok()?.ok()?;
-    admin_server::digests(stream, DIGEST_TIMEOUT).await.ok()?.filter(|log| !log.is_off())
+/// Returns `None` if the member keeps no digests.
+async fn read_digest_log(cluster: &Cluster, target: PodPort) -> Result<Option<DigestLog>> {
+    let failed = || Error::internal(format!("could not read the digests of {}", target.pod));
+    let opened = timeout(DIGEST_TIMEOUT, cluster.open_stream(&target)).await.map_err(|error| failed().with_source(error))?;
+    let stream = opened.map_err(|error| failed().with_source(error))?;
+    let log = admin_server::digests(stream, DIGEST_TIMEOUT).await.map_err(|error| failed().with_source(error))?;
+    Ok(log.filter(|log| !log.is_off()))
 }
 
 /// Members that run elsewhere count as serving on the leader's word, but can't be read.
@@ -172,8 +200,8 @@ const fn is_comparable(member: &Member) -> bool {
 }
 
 /// Groups the members that have equal values.
-fn group<T: PartialEq>(members: &[&Member], values: &[T]) -> Vec<Vec<MyId>> {
-    let with = |value: &T| members.iter().zip(values).filter(|(_, own)| *own == value).map(|(member, _)| member.myid).collect();
+fn group<T: PartialEq>(members: &[MyId], values: &[T]) -> Vec<Vec<MyId>> {
+    let with = |value: &T| members.iter().zip(values).filter(|(_, own)| *own == value).map(|(myid, _)| *myid).collect();
     values.iter().enumerate().filter(|(index, value)| !values[..*index].contains(value)).map(|(_, value)| with(value)).collect()
 }
 
@@ -181,4 +209,29 @@ fn group<T: PartialEq>(members: &[&Member], values: &[T]) -> Vec<Vec<MyId>> {
 fn covers(digests: &[i64], classes: &[usize]) -> bool {
     let pairs = || digests.iter().zip(classes);
     pairs().all(|(digest, class)| pairs().all(|(other_digest, other_class)| digest != other_digest || class == other_class))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_trees_or_current_digests_give_a_complete_comparison() {
+        let trees = |classes: [usize; 3], is_complete, highest| {
+            Some(TreeComparison { classes: classes.into(), is_complete, first_difference: None, highest_zxid: Zxid(highest) })
+        };
+        let (together, apart) = (vec![vec![1, 2, 3]], vec![vec![1, 2], vec![3]]);
+        let cases = [
+            ("whole trees overrule digests", trees([0, 0, 0], true, 9), Some([7, 7, 8]), &together, true, Since::Trees),
+            ("a stat is ahead of the leader", trees([0, 0, 0], true, 10), None, &together, false, Since::Digests),
+            ("digests see behind an ACL", trees([0, 0, 0], false, 9), Some([7, 7, 8]), &apart, true, Since::Digests),
+            ("digests predate the difference", trees([0, 0, 2], false, 9), Some([7, 7, 7]), &apart, false, Since::Trees),
+            ("digests alone", None, Some([7, 7, 7]), &together, true, Since::Digests),
+            ("nothing was read", None, None, &Vec::new(), false, Since::Digests),
+        ];
+        for (label, trees, digests, groups, is_complete, since) in cases {
+            let judged = Results { digests: digests.map(Vec::from), trees }.judge(&[1, 2, 3], Zxid(9));
+            assert_eq!(judged, (Comparison { groups: groups.clone(), is_complete }, since), "{label}");
+        }
+    }
 }

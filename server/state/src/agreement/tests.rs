@@ -83,6 +83,7 @@ fn incomplete_comparison_withdraws_only_hints_that_have_ceased() {
         (false, vec![1, 2, 3], true, false),
         (false, vec![1, 2, 3], false, true),
         (false, vec![2, 3], true, true),
+        (false, vec![], true, true),
         (true, vec![1, 2, 3], true, true),
     ] {
         let difference = Difference { disputed: [1, 2].into(), is_confirmed, ..Difference::default() };
