@@ -59,6 +59,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         receivers: ReceiverCache::new(&config.alerts.receivers, key.as_ref()),
         credentials: Credentials::new(key.as_ref()),
         backups: Default::default(),
+        comparison_slots: Default::default(),
         archive: archive.map(Arc::from),
         znode_caches: ZnodeCaches::default(),
         accounts: Arc::new(Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender)),

@@ -19,7 +19,10 @@ use menagerie_zookeeper::{
     digest::{self, DigestLog},
     znodes::{TreeComparison, compare_trees},
 };
-use tokio::time::{Instant, sleep, timeout};
+use tokio::{
+    sync::Semaphore,
+    time::{Instant, sleep, timeout},
+};
 use tracing::{debug, warn};
 
 use crate::Services;
@@ -32,6 +35,16 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a plan waits for a comparison, and for how long it relies on the last one.
 const BRIEF_TIMEOUT: Duration = Duration::from_secs(5);
 const RECENT_MS: i64 = 15_000;
+const PARALLEL_BRIEF_COMPARISONS: usize = 2;
+
+/// Limits the comparisons that requests start, because each walks the tree of every member.
+pub struct ComparisonSlots(Semaphore);
+
+impl Default for ComparisonSlots {
+    fn default() -> Self {
+        Self(Semaphore::new(PARALLEL_BRIEF_COMPARISONS))
+    }
+}
 
 /// The members' digests, and the comparison of their trees. Each is `None` if it couldn't be read.
 struct Results {
@@ -99,17 +112,33 @@ impl Services {
         Ok(())
     }
 
-    /// Compares the members for a caller that can't wait long, unless that was just done. Without a result, what was known stays.
+    /// Like [`Self::compare_members_briefly`], for a request. Gives up if too many others are waiting for one.
+    pub(crate) async fn compare_members_for_plan(&self, name: &EnsembleName) {
+        if self.find_due_status(name).is_some()
+            && let Ok(_permit) = timeout(BRIEF_TIMEOUT, self.comparison_slots.0.acquire()).await
+        {
+            self.compare_members_briefly(name).await;
+        }
+    }
+
+    /// Compares the members for a caller that can't wait long, unless that was just tried. Without a result, what was known stays.
     pub async fn compare_members_briefly(&self, name: &EnsembleName) {
-        let Ok(status) = self.status_of(name) else { return };
+        let Some(status) = self.find_due_status(name) else { return };
+        match timeout(BRIEF_TIMEOUT, Box::pin(self.compare_members(name))).await {
+            Ok(Ok(())) => {}
+            Ok(Err(error)) => debug!(ensemble = %name, "{}", error.chain()),
+            Err(_) => self.state.record_abandoned_comparison(&status, self.clock.now()),
+        }
+    }
+
+    /// Returns the status of an ensemble that has a leader, unless a recent attempt has covered its present members.
+    fn find_due_status(&self, name: &EnsembleName) -> Option<Arc<EnsembleStatus>> {
+        let status = self.state.statuses.find(name)?.status;
         let joined_at = status.members.iter().filter(|member| is_comparable(member)).filter_map(|member| member.since).max();
-        let compared_at = self.state.evidence_of(name, &status.uid).compared_at;
-        if status.leader.is_none() || compared_at.is_some_and(|at| at.plus_ms(RECENT_MS) > self.clock.now() && Some(at) >= joined_at) {
-            return;
-        }
-        if let Ok(Err(error)) = timeout(BRIEF_TIMEOUT, Box::pin(self.compare_members(name))).await {
-            debug!(ensemble = %name, "{}", error.chain());
-        }
+        let evidence = self.state.evidence_of(name, &status.uid);
+        let tried_at = evidence.compared_at.max(evidence.abandoned_at);
+        let is_recent = tried_at.is_some_and(|at| at.plus_ms(RECENT_MS) > self.clock.now() && Some(at) >= joined_at);
+        (status.leader.is_some() && !is_recent).then_some(status)
     }
 
     /// Polls the members now, so that the baseline includes every write that was acknowledged before the call.

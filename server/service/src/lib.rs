@@ -119,6 +119,7 @@ pub struct Components {
     pub archive: Option<Arc<dyn Archive>>,
     /// ZooKeeper sessions of users who browse znodes.
     pub znode_caches: ZnodeCaches,
+    pub comparison_slots: agreement::ComparisonSlots,
     /// Open event streams.
     pub streams: stream::Streams,
     /// Refreshed by `menagerie_tasks::open_operations`.

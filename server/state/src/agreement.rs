@@ -54,6 +54,8 @@ pub struct DataEvidence {
     pub unsettled_since: Option<Baseline>,
     /// When the latest comparison began.
     pub compared_at: Option<Timestamp>,
+    /// When a comparison was last given up because its caller couldn't wait.
+    pub abandoned_at: Option<Timestamp>,
 }
 
 impl DataEvidence {

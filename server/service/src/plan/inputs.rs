@@ -54,7 +54,7 @@ impl Services {
             Intent::Replace { myid } => {
                 let status = self.status_of(name)?;
                 if status.has_data_difference() || status.members.iter().any(|member| member.myid == *myid && !member.state.is_serving()) {
-                    self.compare_members_briefly(name).await;
+                    self.compare_members_for_plan(name).await;
                 }
                 Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() })
             }

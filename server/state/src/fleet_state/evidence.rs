@@ -29,6 +29,10 @@ impl FleetState {
         self.refresh_locked(&guard, &status.name, now);
     }
 
+    pub fn record_abandoned_comparison(&self, status: &EnsembleStatus, now: Timestamp) {
+        self.update_evidence(&status.name, &status.uid, |entry| entry.evidence.abandoned_at = Some(now));
+    }
+
     /// Records the difference that the counters hint at, so that it outlives them: they start anew with each server.
     pub fn keep_hinted_difference(&self, name: &EnsembleName) {
         // Without the lock, a status from before a comparison could bring back what that has cleared.
