@@ -59,8 +59,18 @@ pub struct DataEvidence {
 }
 
 impl DataEvidence {
-    pub(crate) fn with_difference(difference: Difference) -> Self {
-        Self { difference, ..Self::default() }
+    /// Takes over what another replica, or an earlier process, has stored. Returns `false` if this one's own evidence is better.
+    pub(crate) fn adopt(&mut self, stored: &Difference) -> bool {
+        let is_hint = !stored.is_empty() && !stored.is_confirmed;
+        if is_hint && (self.difference.is_confirmed || self.compared_at.is_some()) {
+            return false;
+        }
+        let known: Vec<MyId> = self.difference.members().collect();
+        if stored.members().any(|myid| !known.contains(&myid)) {
+            self.proof = None;
+        }
+        self.difference = stored.clone();
+        true
     }
 
     /// Takes a comparison into account, unless a later one has overtaken it.

@@ -18,6 +18,8 @@ use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
 use tracing::{debug, warn};
 
 const TICK: Duration = Duration::from_secs(1);
+/// How often the differences of other replicas are read.
+const FOLLOW_INTERVAL: Duration = Duration::from_secs(10);
 /// Only one of them may be a routine comparison, so that a suspected difference doesn't wait for the fleet.
 const MAX_RUNNING: usize = 2;
 /// The least pause between comparisons of members that differ. It is also at least ten times as long as the last one took.
@@ -66,12 +68,18 @@ enum Cause {
 /// Loads the differences that were seen before this process started. Operations must not run without them.
 pub(crate) async fn load_saved(services: &Services, stop: &CancellationToken) {
     while !stop.is_cancelled() {
-        match services.store.data_differences().await {
-            Ok(stored) => return services.state.restore_differences(stored, services.clock.now()),
-            Err(error) => warn!("{}", Error::from(error).chain()),
+        match follow_stored(services).await {
+            Ok(()) => return,
+            Err(error) => warn!("{}", error.chain()),
         }
         stop.run_until_cancelled(sleep(TICK * 5)).await;
     }
+}
+
+async fn follow_stored(services: &Services) -> Result<(), Error> {
+    let stored = services.store.data_differences().await?;
+    services.state.follow_stored_differences(stored, services.clock.now());
+    Ok(())
 }
 
 /// Compares members and saves their differences until cancelled.
@@ -81,6 +89,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     let mut running = FuturesUnordered::new();
     let mut tick = interval(TICK);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut followed_at = Instant::now();
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
@@ -104,7 +113,15 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
                 running.push(AbortOnDropHandle::new(tokio::spawn(compare(services.clone(), status))).map(|attempt| (name, attempt)));
             }
         }
-        stop.run_until_cancelled(save_differences(&services, &statuses)).await;
+        for status in statuses.iter().filter(|status| status.has_data_difference()) {
+            services.state.keep_hinted_difference(&status.name);
+        }
+        if followed_at.elapsed() >= FOLLOW_INTERVAL || !services.state.unsaved_differences().is_empty() {
+            followed_at = Instant::now();
+            if let Some(Err(error)) = stop.run_until_cancelled(exchange_differences(&services)).await {
+                debug!("{}", error.chain());
+            }
+        }
     }
 }
 
@@ -159,17 +176,14 @@ async fn compare(services: Arc<Services>, status: Arc<EnsembleStatus>) -> Attemp
     }
 }
 
-/// What can't be saved is tried again at the next tick.
-async fn save_differences(services: &Services, statuses: &[Arc<EnsembleStatus>]) {
-    for status in statuses.iter().filter(|status| status.has_data_difference()) {
-        services.state.keep_hinted_difference(&status.name);
-    }
+/// Reads the stored differences, and then saves those that this replica has changed. After a failure, the next tick tries again.
+async fn exchange_differences(services: &Services) -> Result<(), Error> {
+    follow_stored(services).await?;
     for unsaved in services.state.unsaved_differences() {
-        match services.store.save_data_difference(&unsaved).await {
-            Ok(()) => services.state.on_difference_saved(unsaved),
-            Err(error) => return debug!("{}", Error::from(error).chain()),
-        }
+        services.store.save_data_difference(&unsaved).await?;
+        services.state.on_difference_saved(unsaved);
     }
+    Ok(())
 }
 
 fn serving(status: &EnsembleStatus) -> impl Iterator<Item = &Member> {

@@ -11,10 +11,10 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, Patch, PatchParams, PostParams},
 };
-use menagerie_core::observed::Mode;
+use menagerie_core::observed::{Mode, StoredDifference};
 use menagerie_model::{
     MyId,
-    ensemble::finding::Finding,
+    ensemble::{agreement::Difference, finding::Finding},
     operation::FailureReason,
     plan::{Guard, GuardFact, Intent, replace::AgreementFact},
 };
@@ -119,6 +119,23 @@ async fn difference_outlives_restarts_and_guards_the_volume_of_a_member_that_is_
     let plan = wait_for_plan(fixture.services(), &fixture.ensemble.name(), &Intent::Replace { myid: victim }).await;
     assert!(plan.guards.contains(&Guard::passes(GuardFact::Agreement(AgreementFact::VolumesRetained { volumes: vec![volume.clone()] }))));
     volumes.delete(&volume, &DeleteParams::default()).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn running_replica_follows_the_difference_that_another_has_stored() {
+    let fixture = Fixture::start(3, "").await;
+    let victim = fixture.highest(Mode::Follower).await;
+    // This replica can't find the difference itself, or disprove it.
+    fixture.kill(victim);
+    wait_until("the member is down", 30, async || fixture.status().quorum.serving == 2).await;
+    let store = async |difference| {
+        let stored = StoredDifference { name: fixture.ensemble.name(), uid: fixture.status().uid.clone(), difference };
+        fixture.database.store.save_data_difference(&stored).await.unwrap();
+    };
+    store(Difference { diverged: [victim].into(), is_confirmed: true, ..Difference::default() }).await;
+    fixture.wait_until_named(victim).await;
+    store(Difference::default()).await;
+    wait_until("the difference has ended", 60, async || fixture.differences().is_empty()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

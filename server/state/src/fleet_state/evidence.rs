@@ -14,6 +14,21 @@ pub struct EvidenceEntry {
     saved: Difference,
 }
 
+impl EvidenceEntry {
+    fn follow(&mut self, stored: Difference) {
+        let has_unsaved_change = self.evidence.difference != self.saved;
+        // A hint, or its withdrawal, must not replace what another replica has confirmed meanwhile.
+        let is_overruled = stored.is_confirmed && !self.saved.is_confirmed && !self.evidence.difference.is_confirmed;
+        if has_unsaved_change && !is_overruled || stored == self.saved {
+            return;
+        }
+        // A confirmed difference that another replica's hint has overwritten is saved again.
+        if self.evidence.adopt(&stored) || self.evidence.difference.is_confirmed {
+            self.saved = stored;
+        }
+    }
+}
+
 impl FleetState {
     /// Returns what comparisons have shown about the ensemble with this UID.
     pub fn evidence_of(&self, name: &EnsembleName, uid: &str) -> DataEvidence {
@@ -45,12 +60,20 @@ impl FleetState {
         });
     }
 
-    /// Restores the differences that were seen before this replica started. What it has found itself since takes precedence.
-    pub fn restore_differences(&self, stored: Vec<StoredDifference>, now: Timestamp) {
+    /// Follows the differences that other replicas and earlier processes have stored or ended. `stored` must be all of them.
+    pub fn follow_stored_differences(&self, mut stored: Vec<StoredDifference>, now: Timestamp) {
+        let ended: Vec<StoredDifference> = (self.evidence.read().iter())
+            .filter(|(name, entry)| !entry.saved.is_empty() && stored.iter().all(|row| row.name != **name))
+            .map(|(name, entry)| StoredDifference { name: name.clone(), uid: entry.uid.clone(), difference: Difference::default() })
+            .collect();
+        stored.extend(ended);
         for StoredDifference { name, uid, difference } in stored {
-            let restored = || EvidenceEntry { uid, evidence: DataEvidence::with_difference(difference.clone()), saved: difference };
-            self.evidence.write().entry(name.clone()).or_insert_with(restored);
-            self.refresh(&name, now);
+            let guard = self.refresh_lock.lock();
+            let is_of_earlier_ensemble = self.statuses.find(&name).is_some_and(|row| row.status.uid != uid);
+            if !is_of_earlier_ensemble {
+                self.update_evidence(&name, &uid, |entry| entry.follow(difference));
+                self.refresh_locked(&guard, &name, now);
+            }
         }
     }
 
@@ -88,5 +111,33 @@ impl FleetState {
             *entry = EvidenceEntry { uid: uid.to_owned(), ..EvidenceEntry::default() };
         }
         update(entry);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stored_difference_is_followed_unless_this_replica_knows_better() {
+        let none = Difference::default();
+        let hint = Difference { disputed: [1, 2].into(), ..Difference::default() };
+        let named = Difference { diverged: [2].into(), is_confirmed: true, ..Difference::default() };
+        // The replica's own difference and the one that it has saved, before and after it reads the stored one.
+        let cases = [
+            ("another replica names a member", [&none, &none], &named, [&named, &named]),
+            ("another replica proves agreement", [&named, &named], &none, [&none, &none]),
+            ("a hint follows this replica's comparison", [&none, &none], &hint, [&none, &none]),
+            ("a hint has overwritten a named member", [&named, &named], &hint, [&named, &hint]),
+            ("a withdrawn hint meets a named member", [&none, &hint], &named, [&named, &named]),
+            ("this replica's result isn't saved yet", [&named, &hint], &none, [&named, &hint]),
+        ];
+        for (label, [own, saved], stored, expected) in cases {
+            let mut entry = EvidenceEntry { saved: saved.clone(), ..EvidenceEntry::default() };
+            entry.evidence.difference = own.clone();
+            entry.evidence.compared_at = Some(Timestamp::from_ms(0));
+            entry.follow(stored.clone());
+            assert_eq!([&entry.evidence.difference, &entry.saved], expected, "{label}");
+        }
     }
 }
