@@ -67,6 +67,9 @@ pub fn agreement(fact: &AgreementFact) -> String {
         AgreementFact::Disputed { members } => dispute(members),
         AgreementFact::VolumesRetained { volumes } => format!("The data that differs stays on {}.", list(volumes)),
         AgreementFact::DataUnkept { myid, .. } => format!("The data of member {myid} differs, and no copy of it would remain."),
+        AgreementFact::ReclaimPolicyUnread { myid } => {
+            format!("The data of member {myid} differs, and Menagerie can't read whether its volume would remain.")
+        }
         AgreementFact::SaveFailed { myid, reason } => format!("The data of member {myid} could not be saved: {reason}."),
     }
 }
@@ -86,6 +89,9 @@ pub fn agreement_note(fact: &AgreementFact) -> String {
         }
         AgreementFact::DataUnkept { volumes, .. } => {
             format!("Turn on backups to have a serving member exported, or keep its volume: {}", retain_command(volumes))
+        }
+        AgreementFact::ReclaimPolicyUnread { .. } => {
+            "Turn on backups to have a serving member exported, or grant Menagerie get on persistentvolumes.".into()
         }
         AgreementFact::SaveFailed { .. } => "Nothing was deleted. Fix the cause, or set the reclaim policy of its volume to Retain.".into(),
     }

@@ -63,6 +63,7 @@ pub fn agreement(fact: &AgreementFact) -> String {
         AgreementFact::Disputed { members } => dispute(members),
         AgreementFact::VolumesRetained { volumes } => format!("不一致的数据将保留在 {} 上。", list(volumes)),
         AgreementFact::DataUnkept { myid, .. } => format!("成员 {myid} 的数据不同，替换后不会留下任何副本。"),
+        AgreementFact::ReclaimPolicyUnread { myid } => format!("成员 {myid} 的数据不同，且 Menagerie 无法读取其存储卷是否会保留。"),
         AgreementFact::SaveFailed { myid, reason } => format!("无法保存成员 {myid} 的数据：{reason}。"),
     }
 }
@@ -79,6 +80,9 @@ pub fn agreement_note(fact: &AgreementFact) -> String {
         }
         AgreementFact::DataUnkept { volumes, .. } => {
             format!("请启用备份以导出仍在服务的成员，或保留它的存储卷：{}", retain_command(volumes))
+        }
+        AgreementFact::ReclaimPolicyUnread { .. } => {
+            "请启用备份以导出仍在服务的成员，或授予 Menagerie 对 persistentvolumes 的 get 权限。".into()
         }
         AgreementFact::SaveFailed { .. } => "未删除任何内容。请排除原因，或将其存储卷的回收策略设为 Retain。".into(),
     }

@@ -4,7 +4,7 @@
 
 mod agreement;
 
-pub use agreement::{AgreementFact, Safeguard};
+pub use agreement::{AgreementFact, Safeguard, VolumeFate};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -88,8 +88,8 @@ pub struct MemberResources {
     pub node_is_lost: bool,
     /// The PersistentVolumes of its claims. This field and the next are only read if its data differs.
     pub volumes: Vec<String>,
-    /// Whether each of them is known to outlive its claim.
-    pub are_volumes_retained: bool,
+    /// The worst fate among them.
+    pub volume_fate: VolumeFate,
     /// Whether there is backup storage for an export of its znodes.
     pub can_export: bool,
 }
@@ -148,7 +148,9 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
             guards.extend(
                 cx.status.is_scaled_away(member).then(|| Guard::blocks(GuardFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
             );
-            guards.extend(check_not_serving(member).filter(|_| !cx.status.differs(myid)));
+            if !cx.status.differs(myid) {
+                guards.extend(check_not_serving(member));
+            }
             // With an unverified template the data may be intact, and a replacement would fail the same way. Only block if a repair can
             // restore the template, or a lost member could never be replaced.
             let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();

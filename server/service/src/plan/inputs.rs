@@ -24,7 +24,7 @@ use menagerie_model::{
         repair,
         repair::RollbackTarget,
         replace,
-        replace::{MemberResources, PlannedClaim},
+        replace::{MemberResources, PlannedClaim, VolumeFate},
         restore::RestoreInputs,
         security::SecurityInputs,
     },
@@ -144,15 +144,19 @@ impl Services {
         let mut resources = MemberResources { claim_uid, log_claim, node_is_lost, ..MemberResources::default() };
         if status.differs(myid) {
             resources.can_export = self.can_export_member(name);
-            resources.are_volumes_retained = true;
+            resources.volume_fate = VolumeFate::Retained;
             let data_claim = member.volume.as_ref().map(|volume| &volume.claim);
             for claim in data_claim.into_iter().chain(replace::log_claim(member)) {
                 let volume = cluster.volume_name(&name.namespace, claim);
                 let is_retained = match &volume {
                     Some(volume) => ignore_refusal(name, cluster.is_volume_retained(volume).await)?,
-                    None => None,
+                    None => Some(false),
                 };
-                resources.are_volumes_retained &= is_retained == Some(true);
+                resources.volume_fate = resources.volume_fate.min(match is_retained {
+                    Some(true) => VolumeFate::Retained,
+                    Some(false) => VolumeFate::Deleted,
+                    None => VolumeFate::Unknown,
+                });
                 resources.volumes.extend(volume);
             }
         }

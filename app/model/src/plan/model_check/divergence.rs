@@ -10,7 +10,7 @@ use crate::{
     plan::{
         GuardFact, GuardOutcome, Step,
         example::{Example, ensemble},
-        replace::{self, AgreementFact, MemberResources},
+        replace::{self, AgreementFact, MemberResources, VolumeFate},
     },
 };
 
@@ -124,8 +124,8 @@ impl World {
 
     /// Returns what replacing this member violates, or `None` if that is blocked.
     fn replace(&self, example: &Example, myid: MyId, are_volumes_retained: bool, product: Product) -> Option<Vec<Violation>> {
-        let resources =
-            MemberResources { claim_uid: Some("claim".into()), are_volumes_retained, can_export: true, ..MemberResources::default() };
+        let volume_fate = if are_volumes_retained { VolumeFate::Retained } else { VolumeFate::Deleted };
+        let resources = MemberResources { claim_uid: Some("claim".into()), volume_fate, can_export: true, ..MemberResources::default() };
         let plan = replace::plan(&example.context(), myid, &resources);
         if plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Blocks && !(product.ignores_guard)(&guard.fact)) {
             return None;

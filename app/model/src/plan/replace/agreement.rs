@@ -9,7 +9,7 @@ use crate::{
     plan::{Guard, GuardFact, guards},
 };
 
-/// What is known about the data of the members that stay, and what becomes of the data of the one that is replaced.
+/// A fact about the agreement of the members that stay, or about the data of the one that is replaced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AgreementFact {
     /// No difference was seen, but nothing proves that the members that stay agree.
@@ -22,6 +22,8 @@ pub enum AgreementFact {
     VolumesRetained { volumes: Vec<String> },
     /// The member's data differs, and would be neither saved nor retained. `volumes` are its PersistentVolumes.
     DataUnkept { myid: MyId, volumes: Vec<String> },
+    /// Like `DataUnkept`, but Menagerie may not read whether the volumes are retained.
+    ReclaimPolicyUnread { myid: MyId },
     /// The member's data couldn't be saved.
     SaveFailed { myid: MyId, reason: String },
 }
@@ -46,6 +48,16 @@ pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard>
     blocker.or(Some(Guard::blocks(GuardFact::Agreement(AgreementFact::Unproven))))
 }
 
+/// The effect of a claim's deletion on its PersistentVolume, worst first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum VolumeFate {
+    #[default]
+    Deleted,
+    /// Menagerie may not read the volume, as when it is limited to one namespace.
+    Unknown,
+    Retained,
+}
+
 /// How the data of the member that is replaced is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Safeguard {
@@ -63,7 +75,7 @@ impl Safeguard {
         let has_volume = resources.claim_uid.is_some() && member.volume.as_ref().is_some_and(|volume| volume.phase == "Bound");
         if !status.differs(member.myid) || !is_serving && !has_volume {
             Self::NotNeeded
-        } else if has_volume && resources.are_volumes_retained {
+        } else if has_volume && resources.volume_fate == VolumeFate::Retained {
             Self::RetainedVolumes
         } else if is_serving && resources.can_export {
             Self::Export
@@ -77,6 +89,9 @@ impl Safeguard {
         match self {
             Self::NotNeeded | Self::Export => None,
             Self::RetainedVolumes => Some(Guard::passes(GuardFact::Agreement(AgreementFact::VolumesRetained { volumes }))),
+            Self::Missing if resources.volume_fate == VolumeFate::Unknown => {
+                Some(Guard::blocks(GuardFact::Agreement(AgreementFact::ReclaimPolicyUnread { myid })))
+            }
             Self::Missing => Some(Guard::blocks(GuardFact::Agreement(AgreementFact::DataUnkept { myid, volumes }))),
         }
     }

@@ -100,26 +100,29 @@ fn unknown_agreement_only_warns_if_no_difference_was_seen() {
 fn data_that_differs_is_exported_or_retained_unless_it_is_gone() {
     let serving = diverged(3, 3).agreeing(&[1, 2]);
     let down = diverged(3, 3).agreeing(&[1, 2]).down(3);
-    let resources = |are_volumes_retained, can_export| MemberResources {
+    let resources = |volume_fate, can_export| MemberResources {
         claim_uid: Some("claim".into()),
         volumes: vec!["pv-3".into()],
-        are_volumes_retained,
+        volume_fate,
         can_export,
         ..MemberResources::default()
     };
     let cases = [
-        (&serving, resources(true, true), Safeguard::RetainedVolumes),
-        (&serving, resources(false, true), Safeguard::Export),
-        (&serving, resources(false, false), Safeguard::Missing),
+        (&serving, resources(VolumeFate::Retained, true), Safeguard::RetainedVolumes),
+        (&serving, resources(VolumeFate::Deleted, true), Safeguard::Export),
+        (&serving, resources(VolumeFate::Deleted, false), Safeguard::Missing),
         (&serving, MemberResources::default(), Safeguard::Missing),
-        (&down, resources(true, false), Safeguard::RetainedVolumes),
-        (&down, resources(false, true), Safeguard::Missing),
+        (&down, resources(VolumeFate::Retained, false), Safeguard::RetainedVolumes),
+        (&down, resources(VolumeFate::Deleted, true), Safeguard::Missing),
+        (&down, resources(VolumeFate::Unknown, true), Safeguard::Missing),
         (&down, MemberResources::default(), Safeguard::NotNeeded),
     ];
     for (example, resources, expected) in cases {
         assert_eq!(Safeguard::choose(&example.status, &example.status.members[2], &resources), expected, "{resources:?}");
         let plan = plan(&example.context(), 3, &resources);
         assert_eq!(plan.blocker().is_some(), expected == Safeguard::Missing, "{resources:?}");
+        let is_unread = plan.blocker() == Some(&GuardFact::Agreement(AgreementFact::ReclaimPolicyUnread { myid: 3 }));
+        assert_eq!(is_unread, resources.volume_fate == VolumeFate::Unknown, "{resources:?}");
         assert_eq!(step_labels(&plan).len() == 4, expected == Safeguard::Export, "{resources:?}");
     }
 }
