@@ -6,7 +6,7 @@ use clap::Parser;
 
 use crate::runner::Kind;
 
-const ACTIONS: [&str; 19] = [
+const ACTIONS: [&str; 20] = [
     "restart",
     "scale",
     "observers",
@@ -16,6 +16,7 @@ const ACTIONS: [&str; 19] = [
     "expand-volumes",
     "upgrade",
     "repair",
+    "replace",
     "adopt",
     "undo-adoption",
     "security",
