@@ -6,6 +6,7 @@ use strum::IntoStaticStr;
 use crate::{Timestamp, Zxid};
 
 mod acl;
+mod cesu8;
 pub mod change;
 pub mod compare;
 pub mod explorer;
@@ -19,6 +20,7 @@ pub mod usage;
 pub mod usage_page;
 
 pub use acl::{Acl, AclPermission, ParseAclError};
+pub use cesu8::join_surrogates;
 pub use format::DataFormat;
 pub use pasted::extract_path;
 pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, escape_invisible};
