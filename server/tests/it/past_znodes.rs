@@ -24,6 +24,7 @@ use crate::support::{
     members::{Members, connector},
     operations::{admin, wait_until_healthy},
     postgres::TestDatabase,
+    shell::Shell,
     test_server::{TestServer, config},
     users::{ApiClient, api_client, signed_in_user},
 };
@@ -176,6 +177,22 @@ async fn history_lists_only_the_start_of_a_large_acl() {
     let version = &history["version"];
     assert_eq!(version["acl"][0], "world:anyone:cdrwa");
     assert_eq!(version["acl"].as_array().unwrap().len() as u64 + version["moreAcl"].as_u64().unwrap(), 2_002);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn acl_with_a_character_above_u_ffff_is_read_live_and_from_a_backup() {
+    let fixture = Fixture::start(Vec::new()).await;
+    let reader = Acl::new(Permission::READ, AuthId::new("digest", "\u{20bb7}田:xQJmxLMiHGwaqBvst5y6rkB6HQs="));
+    fixture.create("/shared", b"", Acls::new(&[Acl::new(Permission::ALL, AuthId::anyone()), reader])).await;
+    fixture.back_up().await;
+
+    let editor = api_client(&fixture.server, "editor", "*").await;
+    let shell = Shell::new(&fixture.server.url, &editor.secret);
+    // An export is what a portable backup holds.
+    let (code, export) = shell.run(&["znodes", "export", &fixture.name.to_string(), "/"]).await;
+    assert!(code == 0 && export.contains("digest:\u{20bb7}田:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r"), "{export}");
+    let (_, history) = fixture.history(&editor, "/shared").await;
+    assert_eq!(history["version"]["acl"][1], "digest:\u{20bb7}田:x:r", "{history}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

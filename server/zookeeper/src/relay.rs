@@ -1,4 +1,4 @@
-//! A loopback relay that each session goes through. It adds three features that zookeeper-client 0.11 lacks, and forwards everything else
+//! A loopback relay that each session goes through. It adds four features that zookeeper-client 0.11 lacks, and forwards everything else
 //! unchanged.
 //!
 //! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null.
@@ -7,7 +7,9 @@
 //!   reply of any size. Data beyond a [`DataBudget`] is omitted, but the stat keeps its length. Child names beyond
 //!   the budget become empty.
 //! - **Long lists of children**, which are streamed to the caller: see [`listing`].
+//! - **Any text in an ACL.** The library refuses the encoding that ZooKeeper uses above U+FFFF, so it becomes UTF-8.
 
+mod acl;
 mod frame;
 mod listing;
 
@@ -34,6 +36,7 @@ use self::{
 
 /// Operation codes of `ZooDefs.OpCode`.
 const GET_DATA: i32 = 4;
+const GET_ACL: i32 = 6;
 const GET_CHILDREN: i32 = 8;
 const GET_CHILDREN_AND_STAT: i32 = 12;
 const MULTI_READ: i32 = 22;
@@ -120,6 +123,7 @@ enum PendingRead {
     /// A read with this operation code, whose reply must fit a [`DataBudget`].
     Limited(i32),
     Listing(OnName),
+    Acl,
 }
 
 /// The reads that await a reply, by xid.
@@ -157,6 +161,7 @@ async fn forward_requests(
         from.read_exact(&mut request).await?;
         let read = match int_at(&request, 4).filter(|_| has_header) {
             Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => Some(PendingRead::Limited(operation)),
+            Some(GET_ACL) => Some(PendingRead::Acl),
             Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),
             _ => None,
         };
@@ -186,6 +191,7 @@ async fn forward_replies(
         let read = pending.lock().remove(&xid);
         match read {
             Some(PendingRead::Listing(on_name)) => listing::forward_reply(xid, body, &mut to, on_name).await?,
+            Some(PendingRead::Acl) if length as usize <= MAX_REQUEST_BYTES => acl::forward_reply(xid, body, &mut to).await?,
             Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {
                 // The length comes first, and is known only at the end.
                 let mut shortened = xid.to_be_bytes().to_vec();
@@ -262,6 +268,23 @@ mod tests {
             forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut to_client, &pending).await.unwrap_err();
             assert_eq!(to_client, reply(&[]), "{capacity}");
             assert!(ticket.into_sink().unwrap().finish().iter().eq(["a", "b ", "名字"]), "{capacity}");
+        }
+    }
+
+    #[tokio::test]
+    async fn surrogates_in_an_acl_become_utf_8() {
+        let string = |text: &[u8]| [&ints(&[text.len() as i32]), text].concat();
+        let reply = |id: &[u8]| frame(&[&ints(&[9, 0, 0, 0, 1, 31]), &string(b"digest"), &string(id), &[0xed; STAT_BYTES]]);
+        let refusal = frame(&[&ints(&[9, 0, 0, -102])]);
+        for (sent, expected) in [
+            (reply(b"\xed\xa1\x82\xed\xbe\xb7:x"), reply("\u{20bb7}:x".as_bytes())),
+            (reply("田:x".as_bytes()), reply("田:x".as_bytes())),
+            (refusal.clone(), refusal),
+        ] {
+            let mut received = Vec::new();
+            let pending = Mutex::new(HashMap::from([(9, PendingRead::Acl)]));
+            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            assert_eq!(received, expected);
         }
     }
 
