@@ -156,6 +156,7 @@ pub fn guard(fact: &RestoreFact) -> String {
         }
         RestoreFact::ClockWentBack => "The leader's clock went back, so some writes with earlier times are left out.".into(),
         RestoreFact::LogsUnread => "The logs around this point could not be read. It may lie within a series of changes.".into(),
+        RestoreFact::MembersDiffer { members } => format!("The data differs on these members: {}.", list(members)),
         RestoreFact::TtlZnodes { count: 0 } => "The backup has TTL znodes.".into(),
         RestoreFact::TtlZnodes { count: znodes } => format!("The backup has {}.", count(*znodes, "TTL znode", "TTL znodes")),
         RestoreFact::NotLoadable { pod, message } => format!("ZooKeeper in {pod} can't load the restored files: {message}"),
@@ -202,6 +203,9 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
             "Its subtree comes back partly changed. To leave out the whole series, restore to the zxid before it, which the znode history shows."
         }
         RestoreFact::ClockWentBack => "To choose the last write exactly, restore to a zxid.",
+        RestoreFact::MembersDiffer { .. } => {
+            "One volume is saved: that of a diverged member only if no other has data. The present files stay on the volumes that are kept, in version-2.before-ID."
+        }
         RestoreFact::LogsUnread => "Plan again to retry. The restore verifies the logs that it needs before it stops a member.",
         RestoreFact::TtlZnodes { .. } => {
             "Their time has kept running. ZooKeeper deletes the expired ones that have no children within a minute, and containers that become empty."

@@ -150,6 +150,7 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::WithinSeries { session, before: None } => format!("此恢复点位于会话 {session} 持续较久的一连串变更之中。"),
         RestoreFact::ClockWentBack => "Leader 的时钟曾经回拨，部分时间更早的写入不会恢复。".into(),
         RestoreFact::LogsUnread => "无法读取此恢复点前后的日志，它可能位于一连串变更之中。".into(),
+        RestoreFact::MembersDiffer { members } => format!("以下成员的数据不一致：{}。", list(members)),
         RestoreFact::TtlZnodes { count: 0 } => "备份中有 TTL znode。".into(),
         RestoreFact::TtlZnodes { count: znodes } => format!("备份中有 {}。", count(*znodes, "个 TTL znode")),
         RestoreFact::NotLoadable { pod, message } => format!("{pod} 中的 ZooKeeper 无法加载恢复的文件：{message}"),
@@ -190,6 +191,9 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
             "相关子树会恢复成只改了一部分的状态。要排除整串变更，请恢复到它之前的 zxid，可在 znode 历史中查到。"
         }
         RestoreFact::ClockWentBack => "要精确指定最后一次写入，请恢复到某个 zxid。",
+        RestoreFact::MembersDiffer { .. } => {
+            "只保存一个存储卷：仅当其他成员都没有数据时，才保存数据不同的成员。现有文件会留在所保留存储卷的 version-2.before-ID 中。"
+        }
         RestoreFact::LogsUnread => "重新生成计划即可重试。恢复会在停止成员之前校验所需的日志。",
         RestoreFact::TtlZnodes { .. } => "它们一直在计时。ZooKeeper 会在一分钟内删除已过期且没有子节点的 znode，以及变空的容器节点。",
         RestoreFact::NotLoadable { .. } => "没有数据被替换。请为集群配置这些数据所需的堆内存和参数，然后重试。",

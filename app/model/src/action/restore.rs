@@ -184,6 +184,10 @@ pub enum RestoreFact {
     ClockWentBack,
     /// The log segments around the point couldn't be read, so neither of the last two can be ruled out.
     LogsUnread,
+    /// The data of these members was seen to differ, so one saved copy doesn't stand for all.
+    MembersDiffer {
+        members: Vec<MyId>,
+    },
     /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't recorded.
     TtlZnodes {
         count: u64,

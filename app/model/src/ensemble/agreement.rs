@@ -55,6 +55,11 @@ impl Difference {
         self.diverged.union(&self.disputed).copied()
     }
 
+    /// Returns whether this member is known to have the wrong data.
+    pub fn names(&self, myid: MyId) -> bool {
+        self.diverged.contains(&myid) && !self.disputed.contains(&myid)
+    }
+
     /// Takes a comparison into account. What is known of members that weren't in it stays.
     pub fn update(&mut self, comparison: &Comparison, voters: &[MyId]) {
         match comparison.groups.iter().find(|group| is_majority(group, voters)) {
@@ -91,7 +96,7 @@ impl Difference {
 
     /// Reports those of `members` that are concerned.
     pub fn findings(&self, members: &[MyId]) -> Vec<Finding> {
-        let named = self.diverged.difference(&self.disputed).filter(|myid| members.contains(myid));
+        let named = self.diverged.iter().filter(|myid| self.names(**myid) && members.contains(myid));
         let disputed: Vec<MyId> = self.disputed.iter().copied().filter(|myid| members.contains(myid)).collect();
         let dispute = (!disputed.is_empty()).then_some(Finding::DataDisputed { members: disputed });
         named.map(|myid| Finding::MemberDiverged { myid: *myid }).chain(dispute).collect()

@@ -16,7 +16,10 @@ use crate::{
         setting::{SettingKey, SettingValues},
     },
     backup::exact::Contents,
-    ensemble::driver::{DriverKind, ScalingMethod},
+    ensemble::{
+        driver::{DriverKind, ScalingMethod},
+        finding::Finding,
+    },
 };
 
 /// Runs commands in a member's container. It has a role of its own.
@@ -95,6 +98,7 @@ pub fn plan(
         let schemes: Vec<String> = backup.contents.schemes.iter().cloned().collect();
         guards.extend((!backup.is_own && !schemes.is_empty()).then(|| warns(RestoreFact::AclSchemes { schemes })));
         guards.extend((backup.matches_digest == Some(false)).then(|| warns(RestoreFact::DigestDiffers)));
+        guards.extend(check_difference(cx.status));
         guards.extend(guards::clients(cx));
         guards.extend(effects_on_clients(inputs));
         simulate(&mut sim, cx, Vec::new(), inputs);
@@ -114,6 +118,7 @@ pub fn plan_recovery(cx: &PlanContext<'_>, lost: &[MyId], has_store: bool, input
         guards.extend(lost.iter().filter(is_no_member).map(|myid| Guard::blocks(GuardFact::NoSuchMember { myid: *myid })));
         guards.extend(check_members(cx, &lost, inputs));
         guards.extend(describe_copies(cx, &lost, inputs));
+        guards.extend(check_difference(cx.status));
         // Members that Menagerie can't poll may be serving.
         let is_unknown = |member: &Member| member.state == MemberState::Unknown && is_available(member, &resources_of(member, inputs));
         guards.extend(cx.status.desired_members().any(is_unknown).then(|| Guard::blocks(GuardFact::StateUnknown)));
@@ -219,6 +224,11 @@ fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) ->
     cx.status.desired_members().filter_map(check).collect()
 }
 
+fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
+    let members: Vec<MyId> = status.members.iter().map(|member| member.myid).filter(|myid| status.differs(*myid)).collect();
+    (!members.is_empty()).then(|| warns(RestoreFact::MembersDiffer { members }))
+}
+
 /// Says what each surviving volume and the newest backup hold, and so which writes may be lost.
 fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) -> Vec<Guard> {
     let content_of = |member: &Member| inputs.volumes.iter().find(|(myid, _)| *myid == member.myid).map(|(_, content)| *content);
@@ -226,8 +236,12 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
     let volumes: Vec<(&Member, VolumeContent)> =
         survivors.map(|member| (member, content_of(member).unwrap_or(VolumeContent::Unread))).collect();
     let in_backup = inputs.backup.as_ref().map(|backup| backup.last);
-    let on_volumes = volumes.iter().filter_map(|(_, content)| if let VolumeContent::Data(last) = content { Some(*last) } else { None });
-    let on_volumes = on_volumes.max();
+    let with_data = volumes.iter().filter_map(|(member, content)| match content {
+        // A member that has diverged counts only if no other has data.
+        VolumeContent::Data(last) => Some((!cx.status.findings.contains(&Finding::MemberDiverged { myid: member.myid }), *last)),
+        VolumeContent::Empty | VolumeContent::Unread => None,
+    });
+    let on_volumes = with_data.max().map(|(_, last)| last);
     let is_doubtful = inputs.backup.as_ref().is_some_and(|backup| backup.matches_digest == Some(false)) && in_backup > on_volumes;
     let verdict = match on_volumes.max(in_backup) {
         Some(after) => Some(warns(RestoreFact::WritesMayBeLost { after })),

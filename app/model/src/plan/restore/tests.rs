@@ -53,6 +53,18 @@ fn restore_warns_of_ttl_znodes_and_of_what_the_logs_show() {
 }
 
 #[test]
+fn recovery_promises_the_writes_of_a_diverged_member_only_if_no_other_has_data() {
+    let stop = |member: &mut Member| member.state = MemberState::NotServing;
+    let example = ensemble(3).update_members(|_| true, stop).with_finding(Finding::MemberDiverged { myid: 1 });
+    for (second, expected) in [(VolumeContent::Data(write(8)), 8), (VolumeContent::Empty, 9)] {
+        let volumes = vec![(1, VolumeContent::Data(write(9))), (2, second), (3, VolumeContent::Empty)];
+        let plan = plan_recovery(&example.context(), &[], true, &RestoreInputs { volumes, ..RestoreInputs::default() });
+        assert_eq!(promised_write(&plan), Some(write(expected)));
+        assert!(facts(&plan, GuardOutcome::Warns).contains(&RestoreFact::MembersDiffer { members: vec![1] }));
+    }
+}
+
+#[test]
 fn restore_to_a_zxid_names_its_last_write() {
     let example = ensemble(3);
     let plan = plan(&example.context(), &example.status.name, AT, Some(Zxid(7)), true, &with_backup(7, Contents::default()));

@@ -41,15 +41,23 @@ impl MemberFiles {
 }
 
 impl Services {
-    /// Returns the files of the serving members, with the leader last.
+    /// Returns the files of the serving members, with the leader last. Leaves out those that have diverged.
+    ///
+    /// A diverged leader logs the digests of its own tree, so its copy would be the only one that passes verification.
     pub(super) fn serving_files(&self, name: &EnsembleName) -> Result<Vec<MemberFiles>, String> {
         if self.lacks_exec(name) {
             return Err("Menagerie lacks permission to run commands in the pods: bind the role menagerie-files".into());
         }
-        let mut members = self.status_of(name).map_err(|error| error.chain())?.members.clone();
+        let status = self.status_of(name).map_err(|error| error.chain())?;
+        let mut members = status.members.clone();
         members.retain(Member::keeps_serving);
         if members.is_empty() {
             return Err("no member is serving".into());
+        }
+        let difference = self.state.evidence_of(name, &status.uid).difference;
+        members.retain(|member| !difference.names(member.myid));
+        if members.is_empty() {
+            return Err("the data of every serving member differs from that of the majority".into());
         }
         // An observer may keep no log.
         members.sort_by_key(|member| (member.state == MemberState::Leader, member.state == MemberState::Observer));

@@ -54,7 +54,7 @@ impl RestoreMember {
 
 /// The result of saving the data on the volumes.
 pub struct Saved {
-    /// Whether a backup has its newest write, or there was none. Otherwise the files must stay on the volumes.
+    /// Whether a backup has the newest write, or there was none, and no member had other data. Otherwise the files must stay on the volumes.
     pub is_complete: bool,
     pub evidence: String,
 }
@@ -168,7 +168,11 @@ impl Services {
         let (archive, _) = self.exact_store()?;
         archive.check().await.map_err(|error| Error::internal("could not write to the folder or bucket").with_source(error))?;
         if let Intent::Recover { .. } = intent {
-            let (backup, volumes) = self.recovery_sources(name).await?;
+            let (backup, mut volumes) = self.recovery_sources(name).await?;
+            let difference = self.state.evidence_of(name, &self.status_of(name)?.uid).difference;
+            if volumes.iter().any(|(myid, content)| !difference.names(*myid) && matches!(content, VolumeContent::Data(_))) {
+                volumes.retain(|(myid, _)| !difference.names(*myid));
+            }
             let is_as_recent = |last: &LastWrite| backup.as_ref().is_none_or(|backup| last.zxid >= backup.last.zxid);
             if backup.is_none() || volumes.iter().any(|(_, content)| matches!(content, VolumeContent::Data(last) if is_as_recent(last))) {
                 return Ok(("–".into(), Contents::default()));
@@ -193,13 +197,21 @@ impl Services {
     }
 
     /// Backs up the held member with the newest write. If its files are damaged, takes the next one.
+    ///
+    /// Takes a member that has diverged only if no other has data.
     pub async fn save_before_restore(&self, name: &EnsembleName, members: &[RestoreMember]) -> Result<Saved> {
         let lasts = try_join_all(members.iter().map(RestoreMember::last_write)).await;
         let lasts = lasts.map_err(|error| Error::internal("could not read a volume").with_source(error))?;
-        let candidate = |(last, member): (Option<LastWrite>, &RestoreMember)| {
-            Some(Candidate { source: Source::Member(member.own_files()), last_write: last?.zxid })
-        };
-        let mut with_data: Vec<Candidate> = lasts.into_iter().zip(members).filter_map(candidate).collect();
+        let difference = self.state.evidence_of(name, &self.status_of(name)?.uid).difference;
+        let mut with_data = Vec::new();
+        let mut diverged = Vec::new();
+        for (last, member) in lasts.into_iter().zip(members) {
+            let candidate = last.map(|last| Candidate { source: Source::Member(member.own_files()), last_write: last.zxid });
+            if difference.names(member.myid) { diverged.extend(candidate) } else { with_data.extend(candidate) }
+        }
+        if with_data.is_empty() {
+            with_data = diverged;
+        }
         with_data.sort_by_key(|candidate| std::cmp::Reverse(candidate.last_write));
         let Some(newest) = with_data.first().map(|candidate| candidate.last_write) else {
             return Ok(Saved { is_complete: true, evidence: "–".into() });
@@ -214,7 +226,7 @@ impl Services {
         match self.complete_exact_backup(name, started, Ok(with_data)).await {
             Ok(backup) => {
                 let evidence = format!("{}: {}, zxid {} of {newest}", backup.at.format_utc(), backup.member, backup.zxid);
-                Ok(Saved { is_complete: backup.zxid >= newest && !backup.is_doubtful(), evidence })
+                Ok(Saved { is_complete: backup.zxid >= newest && !backup.is_doubtful() && difference.is_empty(), evidence })
             }
             Err(failure) if failure.is_in_data => Ok(Saved { is_complete: false, evidence: failure.reason }),
             Err(failure) => Err(Error::internal("could not save the present data").with_source(failure.reason)),
