@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use menagerie_datadir::{LogReader, Transaction};
+use menagerie_datadir::{FileName, LogReader, Transaction};
 use menagerie_model::{Timestamp, Zxid};
 
 use crate::{Error, Keys, Manifest, Open, container};
@@ -26,14 +26,18 @@ pub fn verify_segment(open: &Open<'_>, keys: &Keys) -> Result<Option<Segment>, E
         first_at.get_or_insert(at);
         last = Some((transaction.zxid, at));
     })?;
+    if manifest.has_snapshot {
+        return Err(Error::Format("it is a backup, not a log segment".into()));
+    }
     Ok(first_at.zip(last).map(|(first_at, (last_zxid, last_at))| Segment { manifest, first_at, last_at, last_zxid }))
 }
 
-/// Visits a segment's transactions, each with the zxid after which the segment begins.
+/// Visits the transactions of a segment or a backup, each with the zxid after which the file's logs begin.
 pub fn read_transactions(open: &Open<'_>, keys: &Keys, mut visit: impl FnMut(Zxid, Transaction)) -> Result<Manifest, Error> {
     container::read(open()?, keys, |entry| {
-        if entry.manifest.has_snapshot {
-            return Err(Error::Format("it is a backup, not a log segment".into()));
+        // It follows a backup's logs.
+        if let FileName::Snapshot(_) = entry.kind {
+            return Ok(ControlFlow::Break(()));
         }
         let damaged = |error| Error::in_file(entry.name, error);
         for transaction in LogReader::new(entry.content).map_err(damaged)? {

@@ -51,8 +51,11 @@ impl<K: Eq + Hash> SeriesFinder<K> {
         let at = Timestamp::from_ms(transaction.time_ms);
         let has_ended = |series: &Series| at.ms() - series.found.ended_at.ms() > MAX_PAUSE_MS;
         for change in &transaction.changes {
+            let Some(path) = self.lasting_path(change) else { continue };
             // Session 0 is the server, which removes containers and TTL znodes.
-            let Some(path) = self.lasting_path(change).filter(|_| transaction.session.0 != 0) else { continue };
+            if transaction.session.0 == 0 {
+                continue;
+            }
             let Some(root) = root_of(path) else { continue };
             let begin = || {
                 let session = format!("{:#x}", transaction.session.0);
@@ -111,7 +114,7 @@ pub struct Surroundings {
     pub has_earlier_times: bool,
 }
 
-/// Reads consecutive segments around a point.
+/// Reads consecutive segments around a point. The first file may be the backup that they follow.
 pub fn read_surroundings(segments: &[Open<'_>], keys: &Keys, until: Until) -> Result<Surroundings, Error> {
     let mut surroundings = Surroundings::default();
     let mut finder = SeriesFinder::new();

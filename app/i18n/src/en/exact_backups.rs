@@ -157,7 +157,7 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::ClockWentBack => "The leader's clock went back, so some writes with earlier times are left out.".into(),
         RestoreFact::LogsUnread => "The logs around this point could not be read. It may lie within a series of changes.".into(),
         RestoreFact::MembersDiffer { members } => format!("The data differs on these members: {}.", list(members)),
-        RestoreFact::TtlZnodes { count: 0 } => "The backup has TTL znodes.".into(),
+        RestoreFact::TtlZnodes { count: 0 } => "The restored tree may have TTL znodes.".into(),
         RestoreFact::TtlZnodes { count: znodes } => format!("The backup has {}.", count(*znodes, "TTL znode", "TTL znodes")),
         RestoreFact::NotLoadable { pod, message } => format!("ZooKeeper in {pod} can't load the restored files: {message}"),
     }

@@ -151,7 +151,7 @@ pub fn guard(fact: &RestoreFact) -> String {
         RestoreFact::ClockWentBack => "Leader 的时钟曾经回拨，部分时间更早的写入不会恢复。".into(),
         RestoreFact::LogsUnread => "无法读取此恢复点前后的日志，它可能位于一连串变更之中。".into(),
         RestoreFact::MembersDiffer { members } => format!("以下成员的数据不一致：{}。", list(members)),
-        RestoreFact::TtlZnodes { count: 0 } => "备份中有 TTL znode。".into(),
+        RestoreFact::TtlZnodes { count: 0 } => "恢复后的数据中可能有 TTL znode。".into(),
         RestoreFact::TtlZnodes { count: znodes } => format!("备份中有 {}。", count(*znodes, "个 TTL znode")),
         RestoreFact::NotLoadable { pod, message } => format!("{pod} 中的 ZooKeeper 无法加载恢复的文件：{message}"),
     }

@@ -188,7 +188,7 @@ pub enum RestoreFact {
     MembersDiffer {
         members: Vec<MyId>,
     },
-    /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't recorded.
+    /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't recorded, or the logs add some.
     TtlZnodes {
         count: u64,
     },

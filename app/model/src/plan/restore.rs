@@ -93,7 +93,7 @@ pub fn plan(
         guards.extend((!backup.is_own && !is_empty).then(|| warns(RestoreFact::DataReplaced { source: source.clone() })));
         guards.extend(zxid.map(|_| warns(RestoreFact::StopsAt { last: backup.last })));
         guards.extend(inputs.log_warnings.iter().cloned().map(warns));
-        guards.extend(backup.contents.has_ttl.then(|| warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes })));
+        guards.extend(check_ttl_znodes(backup));
         guards.extend(check_settings(&backup.contents, &inputs.settings).map(blocks));
         let schemes: Vec<String> = backup.contents.schemes.iter().cloned().collect();
         guards.extend((!backup.is_own && !schemes.is_empty()).then(|| warns(RestoreFact::AclSchemes { schemes })));
@@ -151,11 +151,15 @@ pub fn promised_write(plan: &Plan) -> Option<LastWrite> {
     })
 }
 
+/// Returns whether a server keeps TTL znodes. Otherwise it takes them for ephemeral ones, and deletes them.
+pub fn allows_ttl(settings: &SettingValues) -> bool {
+    settings.get(&SettingKey::ExtendedTypes).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+}
+
 /// Returns the first setting that the ensemble lacks for this data.
 pub fn check_settings(contents: &Contents, settings: &SettingValues) -> Option<RestoreFact> {
     let value = |key| settings.get(&key).map(|value| value.trim());
-    // Without it, a server takes TTL znodes for ephemeral ones, and deletes them.
-    if contents.has_ttl && !value(SettingKey::ExtendedTypes).is_some_and(|value| value.eq_ignore_ascii_case("true")) {
+    if contents.has_ttl && !allows_ttl(settings) {
         return Some(RestoreFact::NeedsSetting { key: SettingKey::ExtendedTypes, value: "true".into() });
     }
     let parse = |value: &str| value.strip_prefix("0x").map_or_else(|| value.parse().ok(), |hex| u64::from_str_radix(hex, 16).ok());
@@ -224,6 +228,10 @@ fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) ->
     cx.status.desired_members().filter_map(check).collect()
 }
 
+fn check_ttl_znodes(backup: &BackupFacts) -> Option<Guard> {
+    backup.contents.has_ttl.then(|| warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
+}
+
 fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
     let members: Vec<MyId> = status.members.iter().map(|member| member.myid).filter(|myid| status.differs(*myid)).collect();
     (!members.is_empty()).then(|| warns(RestoreFact::MembersDiffer { members }))
@@ -242,7 +250,8 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
         VolumeContent::Empty | VolumeContent::Unread => None,
     });
     let on_volumes = with_data.max().map(|(_, last)| last);
-    let is_doubtful = inputs.backup.as_ref().is_some_and(|backup| backup.matches_digest == Some(false)) && in_backup > on_volumes;
+    let used_backup = if in_backup > on_volumes { inputs.backup.as_ref() } else { None };
+    let is_doubtful = used_backup.is_some_and(|backup| backup.matches_digest == Some(false));
     let verdict = match on_volumes.max(in_backup) {
         Some(after) => Some(warns(RestoreFact::WritesMayBeLost { after })),
         None if volumes.iter().any(|(_, content)| *content == VolumeContent::Unread) => None,
@@ -253,6 +262,7 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
         .chain([RestoreFact::BackupHolds { last: in_backup }])
         .map(|fact| Guard::passes(GuardFact::Restore(fact)))
         .chain(verdict)
+        .chain(used_backup.and_then(check_ttl_znodes))
         .chain(is_doubtful.then(|| warns(RestoreFact::DigestDiffers)))
         .collect()
 }

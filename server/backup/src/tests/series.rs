@@ -48,6 +48,22 @@ fn point_within_a_recursive_delete_names_the_zxid_before_it() {
 }
 
 #[test]
+fn backup_within_a_recursive_delete_divides_it() {
+    let mut volume = FakeVolume::recorded("3.9.4");
+    let mut log = LogFile::new(Zxid(1));
+    for (zxid, (session, time_ms, path)) in (1..).zip(RECURSIVE_DELETE) {
+        log.push_delete(Zxid(zxid), time_ms, SessionId(session), path);
+    }
+    volume.files.retain(|name, _| name == "snapshot.0");
+    volume.files.insert(log.name, log.bytes);
+    let (backup, copied) = volume.back_up(0, 4);
+    let (segment, _) = volume.ship(&copied.last, 6).unwrap();
+    let Point { backup, mut segments, until, keys, .. } = point(&[&backup, &segment], Until::Zxid(Zxid(4)));
+    segments.insert(0, backup);
+    assert_eq!(read_surroundings(&segments, &keys, until).unwrap().divided.map(|series| series.before), Some(Zxid(2)));
+}
+
+#[test]
 fn writes_to_one_znode_are_no_series() {
     assert_eq!(surroundings(&[(7, 1, "/beat"), (7, 2, "/beat"), (7, 3, "/beat")], Until::Zxid(Zxid(2))).divided, None);
 }

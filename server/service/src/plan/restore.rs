@@ -82,10 +82,10 @@ impl Services {
             return Ok(inputs);
         }
         if let Intent::Restore { source, at, zxid } = intent {
-            let (backup, log_warnings) = self.restore_source(cx, name, source, *at, *zxid).await?;
+            inputs.settings = self.own_settings(name).await?;
+            let (backup, log_warnings) = self.restore_source(cx, name, source, *at, *zxid, &inputs.settings).await?;
             inputs.backup = Some(backup);
             inputs.log_warnings = log_warnings;
-            inputs.settings = self.own_settings(name).await?;
         } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
             (inputs.backup, inputs.volumes) = self.recovery_sources(name).await?;
         }

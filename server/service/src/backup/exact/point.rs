@@ -36,6 +36,10 @@ impl StoredPoint {
         Self { name: name.clone(), backup: backup.clone(), chain: None, segments: Vec::new(), until: Until::Zxid(backup.zxid), last }
     }
 
+    pub const fn has_segments(&self) -> bool {
+        !self.segments.is_empty()
+    }
+
     /// Returns a function that opens the files on a blocking thread.
     pub fn opener(&self, archive: Arc<dyn Archive>, keys: Keys) -> impl FnOnce(&Runtime) -> Point<'static> + Send + use<> {
         let backup = backup_key(&self.name, &self.backup);

@@ -12,12 +12,18 @@ use menagerie_datadir::{FileName, has_reached};
 use menagerie_kubernetes::{LoadResult, StagedFiles};
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb, Zxid,
-    action::restore::{LastWrite, RestoreFact, VolumeContent},
+    action::{
+        restore::{LastWrite, RestoreFact, VolumeContent},
+        setting::SettingValues,
+    },
     backup::{
         BackupBlocker,
         exact::{BackupCause, Contents},
     },
-    plan::{Intent, restore::BackupFacts},
+    plan::{
+        Intent,
+        restore::{BackupFacts, allows_ttl},
+    },
 };
 use tokio::time::{sleep, timeout};
 
@@ -87,10 +93,15 @@ impl Services {
         source: &EnsembleName,
         at: Timestamp,
         zxid: Option<Zxid>,
+        settings: &SettingValues,
     ) -> Result<(BackupFacts, Vec<RestoreFact>)> {
         cx.authorize(Verb::Admin, source)?;
         let mut point = self.find_restore_point(source, &self.visible_exact_backups(&cx.rights(), source).await?, at, zxid).await?;
-        let warnings = self.inspect_surroundings(&mut point).await?;
+        let mut warnings = self.inspect_surroundings(&mut point).await?;
+        // The logs may create some, and reading a day of them would take too long. Without the setting, the verification refuses them.
+        if point.has_segments() && allows_ttl(settings) && !point.backup.contents.has_ttl {
+            warnings.push(RestoreFact::TtlZnodes { count: 0 });
+        }
         Ok((self.describe_point(target, point), warnings))
     }
 

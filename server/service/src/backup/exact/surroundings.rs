@@ -1,8 +1,10 @@
-//! Reads the log segments around a restore's point, for what its plan should say about that choice.
+//! Reads the logs around a restore's point, for what its plan should say about that choice.
+//!
+//! Logs that can't be read give a warning, but no error: the restore may not need them, and verifies those that it does.
 
-use std::time::Duration;
+use std::{io, time::Duration};
 
-use menagerie_backup::{Surroundings, Until, read_surroundings};
+use menagerie_backup::{Error as FileError, Surroundings, Until, read_surroundings};
 use menagerie_core::error::Result;
 use menagerie_model::{Zxid, action::restore::RestoreFact, backup::BackupBlocker};
 use menagerie_store::LogSegment;
@@ -10,8 +12,9 @@ use tokio::time::timeout;
 use tracing::warn;
 
 use super::{
-    blocking,
-    point::{StoredPoint, count_needed},
+    backup_key,
+    blocking::{self, Runtime},
+    point::{StoredPoint, continues, count_needed},
     segment_key,
 };
 use crate::{Services, backup::blocked};
@@ -22,33 +25,47 @@ const READ_TIMEOUT: Duration = Duration::from_secs(15);
 
 impl Services {
     /// Returns the warnings that the logs give. For a zxid, checks that it exists, and gives the point its time.
-    ///
-    /// Segments that can't be read give a warning, but no error: the restore may not need them, and verifies those that it does.
     pub(super) async fn inspect_surroundings(&self, point: &mut StoredPoint) -> Result<Vec<RestoreFact>> {
-        let Some(chain) = point.chain else { return Ok(Vec::new()) };
+        let Some(chain) = self.find_chain(point).await? else { return Ok(Vec::new()) };
         let segments = self.store.log_segments(chain, Zxid(0), Zxid(i64::MAX.cast_unsigned())).await?;
         let until = point.until;
         let next = count_needed(&segments, until);
         let first = next.saturating_sub(SEGMENTS_BEFORE);
+        // No segment has the transactions before a chain's first backup.
+        let begins_at_backup = first == 0 && segments.first().is_some_and(|segment| segment.last_zxid > point.backup.zxid);
+        let backup = begins_at_backup.then(|| backup_key(&point.name, &point.backup));
         let key = |segment: &LogSegment| segment_key(&point.name, segment.shipped_at, segment.is_encrypted);
-        let files: Vec<String> = segments.iter().take(next + 1).skip(first).map(key).collect();
+        let files: Vec<String> = backup.into_iter().chain(segments.iter().take(next + 1).skip(first).map(key)).collect();
         let (archive, keys) = self.exact_store()?;
-        let read = blocking::run(move |runtime| read_surroundings(&runtime.open_series(&archive, files), &keys, until));
-        let surroundings = timeout(READ_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(std::io::Error::from(elapsed).into()));
-        let Surroundings { last, divided, may_begin_earlier, has_earlier_times } = match surroundings {
-            Ok(surroundings) => surroundings,
-            Err(error) => {
-                warn!(ensemble = %point.name, %error, "could not read the logs around a restore's point");
-                return Ok(vec![RestoreFact::LogsUnread]);
-            }
+        let read = read_in_time(point, move |runtime| read_surroundings(&runtime.open_series(&archive, files), &keys, until));
+        let Some(Surroundings { last, divided, may_begin_earlier, has_earlier_times }) = read.await else {
+            return Ok(vec![RestoreFact::LogsUnread]);
         };
-        if let Until::Zxid(zxid) = until {
+        if let (Until::Zxid(zxid), Some(_)) = (until, point.chain) {
             point.last = last.filter(|last| last.zxid == zxid).ok_or_else(|| blocked(BackupBlocker::NotCovered))?;
         }
-        let is_beginning_seen = first == 0 || !may_begin_earlier;
-        let series =
-            divided.map(|series| RestoreFact::WithinSeries { session: series.session, before: is_beginning_seen.then_some(series.before) });
+        let series = divided.map(|series| {
+            let is_beginning_seen = !may_begin_earlier || first == 0 && series.before >= point.backup.zxid;
+            RestoreFact::WithinSeries { session: series.session, before: is_beginning_seen.then_some(series.before) }
+        });
         let has_earlier_segment = matches!(until, Until::Time(at) if segments.iter().skip(next).any(|segment| segment.first_at < at));
         Ok(series.into_iter().chain((has_earlier_times || has_earlier_segment).then_some(RestoreFact::ClockWentBack)).collect())
     }
+
+    /// Returns the chain that leads to the point, or that continues it if it is a backup.
+    async fn find_chain(&self, point: &StoredPoint) -> Result<Option<i64>> {
+        if point.chain.is_some() {
+            return Ok(point.chain);
+        }
+        let chains = self.store.log_chains(&point.name).await?;
+        Ok(chains.iter().find(|chain| continues(chain, &point.backup)).map(|chain| chain.id))
+    }
+}
+
+async fn read_in_time<T: Send + 'static>(
+    point: &StoredPoint,
+    work: impl FnOnce(Runtime) -> Result<T, FileError> + Send + 'static,
+) -> Option<T> {
+    let result = timeout(READ_TIMEOUT, blocking::run(work)).await.unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
+    result.inspect_err(|error| warn!(ensemble = %point.name, %error, "could not read the logs of a restore's point")).ok()
 }
