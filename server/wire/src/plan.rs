@@ -34,6 +34,10 @@ pub struct Plan {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub values_to_deploy: Option<String>,
+    /// For a restore to a time: that time as it was understood, in UTC.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    pub restores_to: Option<String>,
     /// Send it back as `plan` to apply only this exact plan.
     pub fingerprint: String,
     #[schema(format = DateTime)]
@@ -72,6 +76,7 @@ impl From<plan::Plan> for Plan {
             action: plan.intent.action().key().into(),
             verdict: variant_name(&plan.verdict),
             values_to_deploy: plan.values_to_deploy(),
+            restores_to: if let plan::Intent::Restore { at, zxid: None, .. } = plan.intent { Some(at.rfc3339()) } else { None },
             guards: plan.guards.into_iter().map(GuardResult::from).collect(),
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
             writes: plan.writes.into_iter().map(ObjectDiff::from).collect(),

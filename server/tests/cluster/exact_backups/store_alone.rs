@@ -26,6 +26,8 @@ async fn found_logs_are_restored_to_just_before_a_recursive_delete() {
     let without_zone = ["plan", "restore", &ensemble, "--from", "beta/app-kafka/zk", "--to", "'2027-01-01 15:29:02'", "2>&1"];
     let (_, plan) = shell.run_piped(&without_zone, "cat").await;
     assert!(plan.contains("15:29:02 UTC") && plan.contains("began after zxid 0x2000000a5"), "{plan}");
+    let (_, plan) = shell.run_piped(&[&without_zone[..7], &["-o", "json"]].concat(), "cat").await;
+    assert_eq!(serde_json::from_str::<Value>(&plan).unwrap()["restoresTo"], "2027-01-01T15:29:02Z", "{plan}");
     let segment = fixture.folder.path().join("beta/app-kafka/zk/exact/logs/20270101T152902Z.tar.gz");
     let aside = segment.with_extension("aside");
     fs::rename(&segment, &aside).unwrap();

@@ -6,7 +6,7 @@ use menagerie_backup::{Error as FileError, Keys, Origin, Point, Until};
 use menagerie_core::error::{Error, Result};
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
-    EnsembleName, Timestamp, Zxid,
+    EnsembleName, Member, Timestamp, Zxid,
     action::restore::LastWrite,
     backup::{
         BackupBlocker,
@@ -85,12 +85,21 @@ impl Services {
         of: Option<Timestamp>,
     ) -> Result<StoredPoint> {
         let chains = self.store.log_chains(name).await?;
-        let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(blocked)?;
+        let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(|blocker| {
+            let unshipped = self.shipping_chain(backups, &chains).filter(|chain| chain.last_zxid < zxid && self.has_applied(name, zxid));
+            blocked(unshipped.map_or(blocker, |chain| BackupBlocker::NotShippedYet { wait_s: self.next_segment_s(chain) }))
+        })?;
         let Some(chain) = chain else { return Ok(StoredPoint::at_backup(name, backup)) };
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         segments.truncate(count_needed(&segments, Until::Zxid(zxid)));
         let last = LastWrite { zxid, at: segments.last().map(|segment| segment.first_at) };
         Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(zxid), last, ..StoredPoint::at_backup(name, backup) })
+    }
+
+    /// Returns whether a member had reached this zxid at its last poll.
+    fn has_applied(&self, name: &EnsembleName, zxid: Zxid) -> bool {
+        let has_reached = |member: &Member| member.srvr.as_ref().is_some_and(|srvr| srvr.value.zxid >= zxid);
+        self.state.statuses.find(name).is_some_and(|row| row.status.members.iter().any(has_reached))
     }
 
     /// Finds the point that the fields of a restore's intent name.
