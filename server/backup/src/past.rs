@@ -97,6 +97,13 @@ impl Edit {
         })
     }
 
+    /// Shares the memory of an equal ACL, because the limit counts each distinct one once.
+    fn share_acl<'a>(&mut self, mut others: impl Iterator<Item = &'a Self>) {
+        if let Some(other) = others.find(|other| other.acl == self.acl) {
+            self.acl.clone_from(&other.acl);
+        }
+    }
+
     fn extend(&mut self, later: Self) {
         *self = Self { is_deleted: later.is_deleted, data: later.data.or(self.data.take()), acl: later.acl.or(self.acl.take()) };
     }
@@ -113,7 +120,7 @@ impl Point<'_> {
         let mut overlay = Overlay::<Excerpt>::default();
         // The writes that aren't listed. The snapshot is too fuzzy to tell what came before those within the backup.
         let mut earlier = Edit::default();
-        let mut listed = VecDeque::new();
+        let mut listed: VecDeque<(Zxid, i64, SessionId, Edit)> = VecDeque::new();
         let mut has_earlier_writes = false;
         let mut finder = SeriesFinder::new();
         let mut series = Vec::new();
@@ -130,8 +137,9 @@ impl Point<'_> {
                     *data = None;
                 }
             }
-            for edit in transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted)) {
+            for mut edit in transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted)) {
                 if logged.is_after_backup {
+                    edit.share_acl(listed.iter().map(|(.., edit)| edit));
                     listed.push_back((transaction.zxid, transaction.time_ms, transaction.session, edit));
                 } else {
                     earlier.extend(edit);
