@@ -3,8 +3,14 @@
 use std::{fs, path::Path, process::Command};
 
 use futures::{StreamExt, stream};
+use menagerie_backup::{Copied, Files, Folder, Keys, Manifest, Volume, write_backup, write_segment};
 use menagerie_core::config::{BackupConfig, ExactBackupConfig};
-use menagerie_model::EnsembleName;
+use menagerie_model::{
+    EnsembleName, Timestamp, Zxid,
+    backup::exact::{BackupCause, ExactBackup, file_name},
+    timestamp::{HOUR, MINUTE},
+};
+use menagerie_store::LogChain;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -29,6 +35,23 @@ fn place_files(store: &Path, name: &str) {
     let folder = store.join(name);
     fs::create_dir_all(&folder).unwrap();
     assert!(Command::new("cp").arg("-r").arg(repository(RELEASED)).arg(folder).status().unwrap().success());
+}
+
+fn recorded_files() -> Folder {
+    Folder(repository("server/datadir/fixtures/recorded/3.9.4/version-2"))
+}
+
+fn create_file(store: &TempDir, folder: &str, at: Timestamp) -> fs::File {
+    fs::create_dir_all(store.path().join(folder)).unwrap();
+    fs::File::create(store.path().join(folder).join(file_name(at, false))).unwrap()
+}
+
+/// Writes an unencrypted backup of a recording's first transactions.
+fn place_backup(store: &TempDir, name: &EnsembleName, uid: &str, at: Timestamp) -> Copied {
+    let files = Files::from(recorded_files().list().unwrap());
+    let manifest = (Manifest::new(name.to_string(), uid.into(), "zk-0".into(), at), &Keys::default());
+    let file = create_file(store, &format!("{name}/exact"), at);
+    write_backup(&mut recorded_files(), &files, &files.snapshots[0], Some(Zxid(5)), manifest, file).unwrap()
 }
 
 struct Fixture {
@@ -118,6 +141,44 @@ async fn scan_names_a_damaged_file_and_covers_nothing_behind_it() {
     assert_eq!(fixture.run(&["scan", "beta/app-kafka"]).await["segments"], 3);
     let ranges = fixture.run(&["ranges", GONE]).await;
     assert_eq!((ranges.as_array().unwrap().len(), &ranges[0]["lastZxid"]), (1, &json!("0x200000103")), "{ranges}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let name = ensemble.name();
+    let store = tempfile::tempdir().unwrap();
+    let fixture = Fixture::with_folder(&store, Some(&ensemble)).await;
+    let services = &fixture.server.app.services;
+    let uid = services.status_of(&name).unwrap().uid.clone();
+    let now = services.clock.now().floor_to_second();
+    let dumped_at = now.plus_ms(-HOUR);
+    let last = place_backup(&store, &name, &uid, dumped_at).last;
+    let manifest = (Manifest::new(name.to_string(), uid.clone(), "zk-0".into(), now.plus_ms(-2 * MINUTE)), &Keys::default());
+    let file = create_file(&store, &format!("{name}/exact/logs"), manifest.0.taken_at);
+    write_segment(&mut recorded_files(), last.clone(), Zxid(9), manifest, file).unwrap();
+    // The dump has the backup as running, and a chain that is still open.
+    services.store.begin_exact_backup(&name, &ExactBackup::started(dumped_at, BackupCause::Schedule, uid.clone()), None).await.unwrap();
+    services.store.sweep_backups(now).await.unwrap();
+    let chain = LogChain {
+        id: 0,
+        ensemble: name.clone(),
+        ensemble_uid: uid,
+        began_at: dumped_at,
+        covered_until: dumped_at,
+        last_zxid: last.zxid,
+        last_at: last.at,
+        last_member: "zk-0".into(),
+        last_record: None,
+        is_open: true,
+        error: None,
+    };
+    services.store.open_log_chain(&chain).await.unwrap();
+
+    let scan = fixture.run(&["scan"]).await;
+    assert_eq!(["backups", "segments"].map(|count| scan[count].as_u64()), [Some(1); 2], "{scan}");
+    assert_eq!(services.store.log_chains(&name).await.unwrap()[0].last_zxid, Zxid(9));
+    assert_eq!(fixture.run(&["list", &name.to_string()]).await[0]["state"], "done");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -22,8 +22,9 @@ use menagerie_model::{
         exact::{BackupCause, ExactBackup, file_name},
         stored::StoreScan,
     },
+    timestamp::MINUTE,
 };
-use menagerie_store::{AuditIntent, AuditOutcome, LogChain, LogSegment};
+use menagerie_store::{AuditIntent, AuditOutcome, INTERRUPTED, LogChain, LogSegment};
 use parking_lot::Mutex;
 use serde_json::json;
 use tokio::time::sleep;
@@ -40,6 +41,8 @@ use crate::{
 };
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+/// The age up to which a segment is left to the replica that may still be recording it.
+const SHIPMENT_MS: i64 = MINUTE;
 
 impl Services {
     /// Lists the last scan of each scope, newest first.
@@ -184,11 +187,18 @@ impl EnsembleScan<'_> {
         // In this order, because a backup has its row before its file.
         let files = list_files(&*self.archive, &folder).await.map_err(unlisted)?;
         let listed = self.services.store.exact_backups(&self.name).await?;
-        let known: HashSet<String> = listed.iter().map(|backup| file_name(backup.at, backup.is_encrypted)).collect();
+        // A backup that ran while the database was dumped may have finished since. An upload may have been refused.
+        let (interrupted, settled): (Vec<ExactBackup>, Vec<ExactBackup>) = listed
+            .into_iter()
+            .partition(|backup| backup.state.failure_reason() == Some(INTERRUPTED) && backup.cause != BackupCause::Upload);
+        let known: HashSet<String> = settled.iter().map(|backup| file_name(backup.at, backup.is_encrypted)).collect();
         for (file, bytes) in files.into_iter().rev().filter(|(file, _)| !known.contains(file)) {
             let key = format!("{folder}/{file}");
             match self.verify_backup(key.clone(), file, bytes).await {
                 Ok(backup) => {
+                    if interrupted.iter().any(|row| row.at == backup.at) {
+                        self.services.store.remove_exact_backup(&self.name, backup.at).await?;
+                    }
                     let is_added = self.services.store.add_exact_backup(&self.name, &backup).await?;
                     self.progress.lock().backups += u64::from(is_added);
                 }
@@ -235,9 +245,19 @@ impl EnsembleScan<'_> {
             files.retain(|(file, _)| !known.contains(file));
         }
         let mut segments = self.verify_segments(&folder, files).await?;
-        // The replica that ships a chain stores a file before its row, and removes the file if the chain has changed meanwhile.
-        segments.retain(|segment| !chains.iter().any(|chain| self.services.is_shipping(chain) && may_belong_to(segment, chain)));
+        // The replica that ships a chain stores a file before its row. Older files are from before the database was restored from a dump.
+        let recent = self.services.clock.now().plus_ms(-SHIPMENT_MS);
+        let is_being_shipped = |segment: &Segment| {
+            segment.manifest.taken_at > recent
+                && chains.iter().any(|chain| self.services.is_shipping(chain) && may_belong_to(segment, chain))
+        };
+        segments.retain(|segment| !is_being_shipped(segment));
         let backups = store.exact_backups(&self.name).await?;
+        // A replay refuses these, so one that anyone has put there would end the chain's use.
+        for Segment { manifest, .. } in segments.extract_if(.., |segment| !self.keys.is_empty() && lacks_encryption(segment, &backups)) {
+            let file = file_name(manifest.taken_at, manifest.is_encrypted);
+            self.progress.lock().skip(1, format!("{folder}/{file}: it isn't encrypted, unlike the backup before it"));
+        }
         for run in link(segments) {
             match to_chain(&self.name, &run, &backups, &chains) {
                 Some((chain, continues_from)) => {
@@ -269,8 +289,13 @@ impl EnsembleScan<'_> {
         let verified = verified.await.map_err(|error| Error::internal("could not read log segments").with_source(error))?;
         let mut segments = Vec::new();
         for ((file, _), result) in files.iter().zip(verified) {
-            match result.and_then(|found| found.map(|segment| check_name(file, &segment.manifest).map(|()| segment)).transpose()) {
-                Ok(segment) => segments.extend(segment),
+            let checked = match result {
+                Ok(Some(segment)) => check_name(file, &segment.manifest).map(|()| segment),
+                Ok(None) => continue,
+                Err(error) => Err(error),
+            };
+            match checked {
+                Ok(segment) => segments.push(segment),
                 Err(error) => self.progress.lock().skip(1, format!("{folder}/{file}: {error}")),
             }
         }
@@ -282,6 +307,12 @@ impl EnsembleScan<'_> {
 fn check_name(file: &str, manifest: &Manifest) -> Result<(), FileError> {
     let expected = file_name(manifest.taken_at, manifest.is_encrypted);
     if file == expected { Ok(()) } else { Err(FileError::Format(format!("its name must be {expected}"))) }
+}
+
+/// `backups` is newest first.
+fn lacks_encryption(Segment { manifest, .. }: &Segment, backups: &[ExactBackup]) -> bool {
+    let precedes = |backup: &&ExactBackup| backup.ensemble_uid == manifest.ensemble_uid && backup.at <= manifest.taken_at;
+    !manifest.is_encrypted && backups.iter().find(precedes).is_some_and(|backup| backup.is_encrypted)
 }
 
 fn may_belong_to(segment: &Segment, chain: &LogChain) -> bool {
@@ -342,6 +373,18 @@ mod tests {
     use menagerie_model::Timestamp;
 
     use super::*;
+
+    #[test]
+    fn plain_segment_may_follow_only_a_plain_backup() {
+        let at = Timestamp::from_ms;
+        let backup = |(ms, is_encrypted)| ExactBackup { is_encrypted, ..ExactBackup::started(at(ms), BackupCause::Found, "uid".into()) };
+        let backups = [(20, true), (10, false)].map(backup);
+        for (ms, is_encrypted, expected) in [(15, false, false), (25, false, true), (25, true, false)] {
+            let manifest = Manifest { is_encrypted, ..Manifest::new(String::new(), "uid".into(), String::new(), at(ms)) };
+            let segment = Segment { manifest, first_at: at(ms), last_at: at(ms), last_zxid: Zxid(1) };
+            assert_eq!(lacks_encryption(&segment, &backups), expected, "{ms} {is_encrypted}");
+        }
+    }
 
     #[test]
     fn segments_are_linked_only_without_a_gap_and_within_one_ensemble() {

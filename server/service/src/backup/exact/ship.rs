@@ -101,9 +101,15 @@ impl Services {
         extended.covered_until = covered_until(&extended, asked_at, committed, on_leader);
         let failed = |error: menagerie_store::Error| WriteFailure::Store(std::io::Error::other(error));
         let is_extended = self.store.extend_log_chain(&extended, chain.last_zxid, segment).await.map_err(failed)?;
-        // Another replica was faster, or the chain was closed. Retention would never find a file without a row.
-        if let Some((segment, archive)) = segment.filter(|_| !is_extended).zip(self.archive.as_ref()) {
-            archive.remove(&segment_key(&chain.ensemble, shipped_at, segment.is_encrypted)).await.map_err(WriteFailure::Store)?;
+        if is_extended {
+            return Ok(());
+        }
+        // Another replica or a scan was faster, or the chain was closed. Retention would never find a file without a row.
+        if let (Some(segment), Some(archive)) = (segment, &self.archive) {
+            let listed = self.store.log_segments(chain.id, chain.last_zxid, Zxid(i64::MAX.cast_unsigned())).await.map_err(failed)?;
+            if listed.iter().all(|listed| listed.shipped_at != shipped_at) {
+                archive.remove(&segment_key(&chain.ensemble, shipped_at, segment.is_encrypted)).await.map_err(WriteFailure::Store)?;
+            }
         }
         Ok(())
     }
