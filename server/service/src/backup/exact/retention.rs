@@ -25,7 +25,7 @@ impl Services {
             return Ok(());
         }
         let keep = self.load_schedule(name).await?.effective().keep.into();
-        for at in retention::before_drops(&self.counted_exact_backups(name).await?, keep) {
+        for at in before_drops(&self.current_exact_backups(name).await?, keep) {
             self.store.mark_exact_backup_before_drop(name, at).await?;
         }
         let backups = self.current_exact_backups(name).await?;
@@ -69,17 +69,36 @@ fn is_counted(backup: &&ExactBackup) -> bool {
     backup.is_done() && matches!(backup.cause, BackupCause::Schedule | BackupCause::Request)
 }
 
+fn is_found(backup: &&ExactBackup) -> bool {
+    backup.is_done() && backup.cause == BackupCause::Found
+}
+
 /// The size is left out, because it also depends on how much log has followed the snapshot.
-fn counted(all: &[ExactBackup]) -> Vec<Backup> {
-    let convert = |backup: &ExactBackup| Backup {
+fn to_portable(backup: &ExactBackup) -> Backup {
+    Backup {
         state: BackupState::Done,
         znodes: backup.znodes,
         // It then counts as incomplete, so the last verified backup stays.
         hidden_digests: backup.is_doubtful().into(),
         precedes_drop: backup.precedes_drop,
         ..Backup::started(backup.at)
-    };
-    all.iter().filter(is_counted).map(convert).collect()
+    }
+}
+
+fn counted(all: &[ExactBackup]) -> Vec<Backup> {
+    all.iter().filter(is_counted).map(to_portable).collect()
+}
+
+fn counted_and_found(all: &[ExactBackup]) -> Vec<Backup> {
+    all.iter().filter(|backup| is_counted(backup) || is_found(backup)).map(to_portable).collect()
+}
+
+/// Returns the backups to mark. Found ones have lost their marks with the database, so each is compared with its successor again.
+fn before_drops(all: &[ExactBackup], keep: usize) -> Vec<Timestamp> {
+    let mut marked = retention::before_drops(&counted_and_found(all), all.len());
+    marked.retain(|at| all.iter().filter(is_found).any(|found| found.at == *at));
+    marked.extend(retention::before_drops(&counted(all), keep));
+    marked
 }
 
 /// Returns the oldest of the newest `keep` backups, once there are that many.
@@ -90,6 +109,7 @@ fn oldest_retained(all: &[ExactBackup], keep: usize) -> Option<&ExactBackup> {
 /// `all` is newest first.
 fn expired(all: &[ExactBackup], keep: usize) -> Vec<&ExactBackup> {
     let old: Vec<Timestamp> = retention::expired(&counted(all), keep, &[]);
+    let unprotected = retention::expired(&counted_and_found(all), keep, &[]);
     let cutoff = oldest_retained(all, keep).map(|backup| backup.at);
     let saved = all.iter().filter(|backup| backup.is_done() && backup.cause == BackupCause::Restore);
     let old_saved: Vec<Timestamp> = saved.skip(keep).map(|backup| backup.at).collect();
@@ -99,7 +119,8 @@ fn expired(all: &[ExactBackup], keep: usize) -> Vec<&ExactBackup> {
         (BackupState::Failed { reason }, _) if reason == INTERRUPTED => Some(backup.at) < cutoff,
         (BackupState::Failed { .. }, _) => *index > 0,
         (BackupState::Done, BackupCause::Schedule | BackupCause::Request) => old.contains(&backup.at),
-        (BackupState::Done, BackupCause::Gap | BackupCause::Found) => Some(backup.at) < cutoff,
+        (BackupState::Done, BackupCause::Gap) => Some(backup.at) < cutoff,
+        (BackupState::Done, BackupCause::Found) => Some(backup.at) < cutoff && unprotected.contains(&backup.at),
         (BackupState::Done, BackupCause::Upload) => false,
         (BackupState::Done, BackupCause::Restore) => old_saved.contains(&backup.at),
     };
@@ -131,6 +152,22 @@ mod tests {
     fn found_backups_stay_until_enough_new_ones_exist() {
         assert_eq!(removed(&[Schedule, Found, Found, Found].map(Some)), [0; 0]);
         assert_eq!(removed(&[Schedule, Schedule, Found].map(Some)), [2]);
+    }
+
+    #[test]
+    fn found_backup_before_a_drop_outlives_the_new_ones() {
+        let newest_first = [(Schedule, 5), (Schedule, 5), (Found, 5), (Found, 5), (Found, 5), (Found, 900), (Found, 900)];
+        let backup = |(position, (cause, znodes)): (i64, _)| ExactBackup {
+            state: BackupState::Done,
+            znodes,
+            ..ExactBackup::started(Timestamp::from_ms(-position), cause, String::new())
+        };
+        let mut all: Vec<ExactBackup> = (0..).zip(newest_first).map(backup).collect();
+        let marked = before_drops(&all, 2);
+        for backup in &mut all {
+            backup.precedes_drop = marked.contains(&backup.at);
+        }
+        assert_eq!(expired(&all, 2).into_iter().map(|backup| -backup.at.ms()).collect::<Vec<_>>(), [2, 3, 4, 6]);
     }
 
     #[test]
