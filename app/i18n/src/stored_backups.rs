@@ -12,6 +12,7 @@ pub struct StoredBackupMessages {
     pub assigned: &'static str,
     /// Takes their number.
     pub earlier: fn(u32) -> String,
+    pub may_still_run: &'static str,
     pub backup: &'static str,
     pub assign: &'static str,
     pub assign_hint: &'static str,

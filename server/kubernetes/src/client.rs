@@ -154,6 +154,16 @@ impl Cluster {
         self.state().unreachable_since
     }
 
+    /// Returns whether the caches would have the objects of this namespace.
+    pub fn watches(&self, namespace: &str) -> bool {
+        self.namespace.as_deref().is_none_or(|only| only == namespace)
+    }
+
+    /// Returns whether a StatefulSet exists, also one that doesn't count as ZooKeeper.
+    pub fn has_stateful_set(&self, namespace: &str, name: &str) -> bool {
+        self.stateful_set(namespace, name).is_some()
+    }
+
     /// Returns the usable namespaces. A configured namespace is included even without permission to read its object.
     pub(super) fn namespaces(&self) -> Vec<String> {
         if let Some(only) = self.namespace.as_ref().filter(|_| self.objects.namespaces.status().forbidden.is_some()) {

@@ -177,6 +177,7 @@ impl Services {
         let earlier = self.select_earlier(name, &backups, &exact.backups);
         Ok(BackupsPage {
             earlier: earlier.count(),
+            may_still_run: self.may_run_unseen(name),
             can_assign: earlier.has_exact() && self.status_of(name).is_ok() && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
             ensemble: name.clone(),
             schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },

@@ -187,7 +187,8 @@ async fn backups_of_a_deleted_ensemble_are_found_and_deleted_once_confirmed() {
     place_files(store.path(), GONE);
     let fixture = Fixture::with_folder(&store, None).await;
     fixture.run(&["scan"]).await;
-    assert_eq!(fixture.run(&["earlier"]).await[0]["ensemble"], GONE);
+    let listed = &fixture.run(&["earlier"]).await[0];
+    assert_eq!((&listed["ensemble"], &listed["mayStillRun"]), (&json!(GONE), &json!(true)), "its cluster isn't configured");
     for page in ["/objects", "/search?q=app-kafka"] {
         assert!(fixture.server.get(page).await.text().await.unwrap().contains(&format!("/ensembles/{GONE}/backups")), "{page}");
     }
@@ -203,6 +204,29 @@ async fn backups_of_a_deleted_ensemble_are_found_and_deleted_once_confirmed() {
     // Its clients may still be running.
     assert_eq!(fixture.database.store.highest_epoch(&EnsembleName::new("beta", "app-kafka", "zk")).await.unwrap(), 2);
     assert_eq!(fixture.admin.get("/audit?action=delete_backups").await.1["items"][0]["reason"], "CHG-1");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn scan_tells_running_and_unseen_ensembles_from_deleted_ones() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let store = tempfile::tempdir().unwrap();
+    let exact = ExactBackupConfig { key: Some("dGhpcyBpcyBvbmx5IGZvciB0aGUgdGVzdHMgaGVyZQ==".into()), ..ExactBackupConfig::default() };
+    let fixture =
+        Fixture::start(BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() }, Some(&ensemble)).await;
+    let services = &fixture.server.app.services;
+    let uid = services.status_of(&ensemble.name()).unwrap().uid.clone();
+    let deleted = EnsembleName::new("test", &ensemble.namespace, "deleted");
+    for name in [&ensemble.name(), &deleted, &EnsembleName::new("test", "unwatched", "zk"), &EnsembleName::new("unknown", "orders", "zk")] {
+        place_backup(&store, name, &uid, services.clock.now().floor_to_second());
+    }
+
+    let message = fixture.fail(&["scan"]).await;
+    assert!(message.contains("skipped files: 1") && message.contains("names the ensemble that runs now"), "{message}");
+    let listed = fixture.run(&["earlier"]).await;
+    assert_eq!(listed.as_array().unwrap().len(), 3, "{listed}");
+    for earlier in listed.as_array().unwrap() {
+        assert_eq!(earlier["mayStillRun"], earlier["ensemble"] != deleted.to_string(), "{earlier}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -6,7 +6,8 @@ use utoipa::ToSchema;
 
 /// The backups of the deleted ensembles of one name, exact and portable.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"ensemble": "alpha/orders/zk", "count": 14, "bytes": 5852000, "newest": "2027-01-01T00:00:31Z", "recreated": false}))]
+#[schema(example = json!({"ensemble": "alpha/orders/zk", "count": 14, "bytes": 5852000, "newest": "2027-01-01T00:00:31Z", "recreated": false,
+    "mayStillRun": false}))]
 pub struct EarlierBackups {
     /// `cluster/namespace/name`.
     pub ensemble: String,
@@ -16,11 +17,14 @@ pub struct EarlierBackups {
     pub newest: String,
     /// Whether another ensemble has the name now.
     pub recreated: bool,
+    /// Whether its deletion isn't proven, because Menagerie doesn't watch or can't reach the place where it would run.
+    #[serde(default, rename = "mayStillRun")]
+    pub may_still_run: bool,
 }
 
 impl From<stored::EarlierBackups> for EarlierBackups {
-    fn from(stored::EarlierBackups { name, count, bytes, newest, is_recreated }: stored::EarlierBackups) -> Self {
-        Self { ensemble: name.to_string(), count, bytes, newest: newest.rfc3339(), recreated: is_recreated }
+    fn from(stored::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run }: stored::EarlierBackups) -> Self {
+        Self { ensemble: name.to_string(), count, bytes, newest: newest.rfc3339(), recreated: is_recreated, may_still_run }
     }
 }
 

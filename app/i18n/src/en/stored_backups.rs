@@ -12,6 +12,7 @@ pub const STORED_BACKUPS: StoredBackupMessages = StoredBackupMessages {
     of_earlier: "Of a deleted ensemble of this name.",
     assigned: "Of a deleted ensemble, and assigned to this one.",
     earlier: |backups| format!("Only the cluster's administrators see the {} of deleted ensembles.", count(backups, "backup", "backups")),
+    may_still_run: "The ensemble may still run: its cluster, namespace or StatefulSet isn't watched, or can't be reached.",
     backup: "A backup of the deleted ensemble",
     assign: "Assign to this ensemble",
     assign_hint: "This ensemble's users can then read all exact backups of that one, and its administrators can restore them. That can't be taken back.",

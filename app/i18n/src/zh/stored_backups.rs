@@ -12,6 +12,7 @@ pub const STORED_BACKUPS: StoredBackupMessages = StoredBackupMessages {
     of_earlier: "属于已删除的同名集群。",
     assigned: "属于已删除的集群，已分配给此集群。",
     earlier: |backups| format!("只有 Kubernetes 集群的管理员能看到已删除集群的 {}。", count(backups, "个备份")),
+    may_still_run: "该集群可能仍在运行：它所在的 Kubernetes 集群、命名空间或 StatefulSet 未被监视，或无法访问。",
     backup: "已删除集群的任意一个备份",
     assign: "分配给此集群",
     assign_hint: "此后，此集群的用户可以读取该集群的所有精确备份，其管理员可以恢复它们。此操作无法撤销。",

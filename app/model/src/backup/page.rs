@@ -30,6 +30,8 @@ pub struct BackupsPage {
     pub has_snapshots: bool,
     /// The number of listed backups that are of deleted ensembles.
     pub earlier: u32,
+    /// Whether their ensemble could be running where Menagerie doesn't see it.
+    pub may_still_run: bool,
     /// Whether the viewer can give those to the ensemble that has the name now.
     pub can_assign: bool,
     pub read_at: Timestamp,

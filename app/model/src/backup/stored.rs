@@ -14,6 +14,8 @@ pub struct EarlierBackups {
     pub newest: Timestamp,
     /// Whether another ensemble has the name now.
     pub is_recreated: bool,
+    /// Whether Menagerie can't see the place where the ensemble would run, so that its deletion isn't proven.
+    pub may_still_run: bool,
 }
 
 /// A search of the store for exact backups and log segments that the database doesn't list.
@@ -45,7 +47,7 @@ impl StoreScan {
     }
 }
 
-/// What a cluster's administrator sees of the store.
+/// The store, as a cluster's administrator sees it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct StoreOverview {
     pub earlier: Vec<EarlierBackups>,

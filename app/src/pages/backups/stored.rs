@@ -16,6 +16,7 @@ use crate::{
 pub fn earlier_forms(page: &BackupsPage) -> AnyView {
     let text = &messages().stored_backups;
     let summary = (text.earlier)(page.earlier);
+    let doubt = page.may_still_run.then(|| view! { <p><strong>{text.may_still_run}</strong></p> });
     let count_hint = (text.count_hint)(page.earlier);
     let reason = use_form_error().get_untracked().reason;
     let assign = page.can_assign.then(|| {
@@ -34,6 +35,7 @@ pub fn earlier_forms(page: &BackupsPage) -> AnyView {
         <Panel id="earlier" title=text.title>
             <div class="body stack">
                 <p>{summary}</p>
+                {doubt}
                 {assign}
                 <form class="stack tight" method="post" action=delete>
                     <Field name="count" label=text.count value="" hint=count_hint/>

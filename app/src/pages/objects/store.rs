@@ -36,9 +36,10 @@ pub fn store_overview(StoreOverview { earlier, scans }: StoreOverview, now: Time
 
 fn earlier_row(earlier: &EarlierBackups) -> AnyView {
     let text = &messages().stored_backups;
+    let doubt = earlier.may_still_run.then(|| view! { <p class="soft">{text.may_still_run}</p> });
     erased(view! {
         <li>
-            <div><strong>{earlier.name.to_string()}</strong> <p class="soft">{(text.summary)(earlier)}</p></div>
+            <div><strong>{earlier.name.to_string()}</strong> <p class="soft">{(text.summary)(earlier)}</p>{doubt}</div>
             <div class="row"><a class="btn s" href=routes::backups(&earlier.name).to_string()>{text.open}</a></div>
         </li>
     })

@@ -35,9 +35,16 @@ pub async fn delete_earlier(client: &ApiClient, args: &DeleteArgs) -> Result<(),
 }
 
 pub fn earlier(items: &[EarlierBackups]) -> String {
-    let mut table = table(&["ENSEMBLE", "BACKUPS", "BYTES", "NEWEST", "RECREATED"]);
+    let mut table = table(&["ENSEMBLE", "BACKUPS", "BYTES", "NEWEST", "RECREATED", "MAY STILL RUN"]);
     for item in items {
-        table.add_row([item.ensemble.clone(), item.count.to_string(), item.bytes.to_string(), item.newest.clone(), yes_no(item.recreated)]);
+        table.add_row([
+            item.ensemble.clone(),
+            item.count.to_string(),
+            item.bytes.to_string(),
+            item.newest.clone(),
+            yes_no(item.recreated),
+            yes_no(item.may_still_run),
+        ]);
     }
     table.trim_fmt()
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
@@ -57,7 +58,10 @@ impl Services {
                     last.bytes += bytes;
                     last.newest = last.newest.max(newest);
                 }
-                None => all.push(EarlierBackups { is_recreated: self.status_of(&name).is_ok(), name, count, bytes, newest }),
+                None => {
+                    let (is_recreated, may_still_run) = (self.status_of(&name).is_ok(), self.may_run_unseen(&name));
+                    all.push(EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run });
+                }
             }
         }
         Ok(all)
@@ -104,7 +108,7 @@ impl Services {
     ) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Cluster(name.cluster.clone()))?;
         self.archive()?;
-        if !self.knows_ensembles_of(name) {
+        if self.clusters.find(&name.cluster).is_some_and(|cluster| !self.is_current(&cluster)) {
             return Err(blocked(BackupBlocker::ClusterUnlisted));
         }
         // A StatefulSet is briefly missing while an operation recreates it.
@@ -131,9 +135,10 @@ impl Services {
         self.store.record_epoch(name, self.store.highest_epoch(name).await?).await?;
         let all = self.store.exact_backups(name).await?;
         for chain in self.store.log_chains(name).await? {
-            let count = |backups: &[ExactBackup]| backups.iter().filter(|backup| backup.ensemble_uid == chain.ensemble_uid).count();
-            // Some backups of that ensemble may be assigned, and need the logs.
-            if count(&earlier.exact) > 0 && count(&earlier.exact) == count(&all) {
+            let is_removed = |backup: &ExactBackup| earlier.exact.iter().any(|removed| removed.at == backup.at);
+            let of_chain: Vec<&ExactBackup> = all.iter().filter(|backup| backup.ensemble_uid == chain.ensemble_uid).collect();
+            // Only some backups of that ensemble may be assigned, and those that stay need the logs.
+            if !of_chain.is_empty() && of_chain.into_iter().all(is_removed) {
                 self.store.close_log_chain(&chain.ensemble_uid).await?;
                 self.store.shorten_log_chain(chain.id, self.clock.now()).await?;
                 self.remove_segments(&chain, chain.last_zxid).await?;
@@ -161,8 +166,19 @@ impl Services {
         Earlier { portable: portable.cloned().collect(), exact: exact.cloned().collect() }
     }
 
-    /// Until a cluster is listed, all its ensembles would pass for deleted. One that isn't configured has none.
+    /// Until a cluster is listed or has failed to answer, all its ensembles would pass for deleted.
     fn knows_ensembles_of(&self, name: &EnsembleName) -> bool {
-        self.clusters.find(&name.cluster).is_none() || self.state.is_listed(&name.cluster)
+        self.clusters.find(&name.cluster).is_none_or(|cluster| self.state.is_listed(&name.cluster) || cluster.unreachable_since().is_some())
+    }
+
+    /// Returns whether an ensemble could have this name without being listed, so that its absence doesn't prove a deletion.
+    pub(super) fn may_run_unseen(&self, name: &EnsembleName) -> bool {
+        let Some(cluster) = self.clusters.find(&name.cluster) else { return true };
+        let is_hidden = self.status_of(name).is_err() && cluster.has_stateful_set(&name.namespace, &name.name);
+        !self.is_current(&cluster) || !cluster.watches(&name.namespace) || is_hidden
+    }
+
+    fn is_current(&self, cluster: &Cluster) -> bool {
+        self.state.is_listed(cluster.name()) && cluster.unreachable_since().is_none()
     }
 }
