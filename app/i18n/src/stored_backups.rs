@@ -20,6 +20,7 @@ pub struct StoredBackupMessages {
     pub count_hint: fn(u32) -> String,
     pub reason: &'static str,
     pub delete: &'static str,
+    pub assigned_title: &'static str,
     pub scan_title: &'static str,
     pub scan_hint: &'static str,
     pub scope: &'static str,

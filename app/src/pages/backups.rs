@@ -21,7 +21,7 @@ use self::{
     rehearsals::{RehearsalFormPanel, rehearsal_panel},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
-    stored::{earlier_forms, upload_form},
+    stored::{assigned_form, earlier_forms, upload_form},
 };
 use crate::{
     components::{PageTitle, figures, provide_submit_input},
@@ -141,7 +141,7 @@ fn Body(
     let rehearsals = page.exact.is_on.then(|| rehearsal_panel(&page));
     let rehearsal_form = (page.can_manage && page.exact.is_on)
         .then(|| view! { <RehearsalFormPanel name=page.ensemble.clone() schedule=page.rehearsals.schedule.clone()/> });
-    let earlier = (page.earlier > 0).then(|| earlier_forms(&page));
+    let earlier = if page.earlier > 0 { Some(earlier_forms(&page)) } else { (page.assigned > 0).then(|| assigned_form(&page)) };
     let upload = page.exact.can_upload.then(|| upload_form(&page.ensemble));
     let has_forms = schedule_form.is_some() || rehearsal_form.is_some() || earlier.is_some() || upload.is_some();
     let forms = has_forms.then(|| view! { <div class="stack">{schedule_form}{rehearsal_form}{earlier}{upload}</div> });

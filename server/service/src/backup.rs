@@ -177,6 +177,7 @@ impl Services {
         let earlier = self.select_earlier(name, &backups, &exact.backups);
         Ok(BackupsPage {
             earlier: earlier.count(),
+            assigned: if may_see_deleted(&rights, name) { earlier::select_assigned(&exact.backups).count() } else { 0 },
             may_still_run: self.may_run_unseen(name),
             can_assign: earlier.has_exact() && self.status_of(name).is_ok() && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
             ensemble: name.clone(),

@@ -247,6 +247,13 @@ async fn found_backups_reach_a_new_ensemble_only_by_assignment() {
     assert_eq!(team.get(&path("exact-backups")).await.1["items"][0]["ownership"], "assigned");
     assert_eq!(team.get(&path("exact-backup/znode?path=/app")).await.1["childCount"], 9);
     assert!(fixture.fail(&["delete-earlier", &name, "--count", "1", "--reason", "CHG-2"]).await.contains("no such backup"));
+
+    let deletion = json!({"count": 1, "assigned": true, "reason": "CHG-2"});
+    assert_eq!(team.post(&path("earlier-backups/delete"), &deletion).await.0, 403);
+    assert!(fixture.server.get(&path("backups")).await.text().await.unwrap().contains(r#"name="assigned""#));
+    fixture.run(&["delete-earlier", &name, "--assigned", "--count", "1", "--reason", "CHG-2"]).await;
+    let left = Command::new("find").arg(store.path()).args(["-type", "f"]).output().unwrap().stdout;
+    assert_eq!(String::from_utf8(left).unwrap(), "");
 }
 
 #[tokio::test(flavor = "multi_thread")]

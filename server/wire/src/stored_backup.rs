@@ -35,6 +35,9 @@ impl From<stored::EarlierBackups> for EarlierBackups {
 pub struct DeleteEarlierBackups {
     /// The `count` from `listEarlierBackups`, as confirmation.
     pub count: u32,
+    /// Deletes the backups that were assigned to the present ensemble, instead of the others. `count` is then their number.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub assigned: bool,
     #[schema(example = "CHG-88: the service is retired")]
     pub reason: String,
 }

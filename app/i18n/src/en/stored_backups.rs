@@ -20,6 +20,7 @@ pub const STORED_BACKUPS: StoredBackupMessages = StoredBackupMessages {
     count_hint: |backups| format!("Type {backups} to confirm. Their shipped logs are deleted too, and nothing can be brought back."),
     reason: "Reason",
     delete: "Delete these backups",
+    assigned_title: "Assigned backups",
     scan_title: "Scan the store",
     scan_hint: "Verifies and lists the exact backups that the database lacks",
     scope: "Scope",

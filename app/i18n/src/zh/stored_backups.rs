@@ -20,6 +20,7 @@ pub const STORED_BACKUPS: StoredBackupMessages = StoredBackupMessages {
     count_hint: |backups| format!("输入 {backups} 以确认。归档的日志会一并删除，且无法找回。"),
     reason: "原因",
     delete: "删除这些备份",
+    assigned_title: "已分配的备份",
     scan_title: "扫描存储",
     scan_hint: "校验并列出数据库中缺少的精确备份",
     scope: "范围",

@@ -34,6 +34,8 @@ pub struct BackupsPage {
     pub may_still_run: bool,
     /// Whether the viewer can give those to the ensemble that has the name now.
     pub can_assign: bool,
+    /// The number of backups that were given to it, if the viewer can delete them.
+    pub assigned: u32,
     pub read_at: Timestamp,
 }
 

@@ -61,6 +61,8 @@ pub struct StoreOverview {
 pub struct DeleteEarlierForm {
     /// The number of backups, as confirmation.
     pub count: String,
+    /// Deletes the assigned backups instead of the others, unless it is empty.
+    pub assigned: String,
     pub reason: String,
 }
 

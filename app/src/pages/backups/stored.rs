@@ -17,8 +17,6 @@ pub fn earlier_forms(page: &BackupsPage) -> AnyView {
     let text = &messages().stored_backups;
     let summary = (text.earlier)(page.earlier);
     let doubt = page.may_still_run.then(|| view! { <p><strong>{text.may_still_run}</strong></p> });
-    let count_hint = (text.count_hint)(page.earlier);
-    let reason = use_form_error().get_untracked().reason;
     let assign = page.can_assign.then(|| {
         let earlier = page.exact.backups.iter().filter(|backup| backup.is_done() && backup.ownership == Ownership::Earlier);
         let times: Vec<String> = earlier.map(|backup| backup.at.rfc3339()).collect();
@@ -30,20 +28,37 @@ pub fn earlier_forms(page: &BackupsPage) -> AnyView {
             </form>
         }
     });
-    let delete = routes::delete_earlier_backups(&page.ensemble).to_string();
+    let delete = delete_form(&page.ensemble, page.earlier, false);
     erased(view! {
         <Panel id="earlier" title=text.title>
             <div class="body stack">
                 <p>{summary}</p>
                 {doubt}
                 {assign}
-                <form class="stack tight" method="post" action=delete>
-                    <Field name="count" label=text.count value="" hint=count_hint/>
-                    <Field name="reason" label=text.reason value=reason/>
-                    <div class="row"><button class="btn danger">{text.delete}</button></div>
-                </form>
+                {delete}
             </div>
         </Panel>
+    })
+}
+
+/// Offers to delete the assigned backups, once no others are left. Both forms have the same fields.
+pub fn assigned_form(page: &BackupsPage) -> AnyView {
+    let title = messages().stored_backups.assigned_title;
+    let delete = delete_form(&page.ensemble, page.assigned, true);
+    erased(view! { <Panel id="assigned" title><div class="body">{delete}</div></Panel> })
+}
+
+fn delete_form(name: &EnsembleName, backups: u32, are_assigned: bool) -> AnyView {
+    let text = &messages().stored_backups;
+    let reason = use_form_error().get_untracked().reason;
+    let assigned = are_assigned.then(|| view! { <input type="hidden" name="assigned" value="yes"/> });
+    erased(view! {
+        <form class="stack tight" method="post" action=routes::delete_earlier_backups(name).to_string()>
+            {assigned}
+            <Field name="count" label=text.count value="" hint=(text.count_hint)(backups)/>
+            <Field name="reason" label=text.reason value=reason/>
+            <div class="row"><button class="btn danger">{text.delete}</button></div>
+        </form>
     })
 }
 

@@ -23,13 +23,16 @@ pub struct DeleteArgs {
     /// The number of backups, as `backups earlier` shows it. Without it, nothing is deleted.
     #[arg(long, default_value_t = 0)]
     count: u32,
+    /// Delete those that were assigned to the present ensemble, instead of the others.
+    #[arg(long)]
+    assigned: bool,
     /// Why, for the audit.
     #[arg(long)]
     reason: String,
 }
 
 pub async fn delete_earlier(client: &ApiClient, args: &DeleteArgs) -> Result<(), Failure> {
-    let body = DeleteEarlierBackups { count: args.count, reason: args.reason.clone() };
+    let body = DeleteEarlierBackups { count: args.count, assigned: args.assigned, reason: args.reason.clone() };
     client.post_without_reply(&ensemble_path(&args.ensemble, &["earlier-backups", "delete"])?, &[], &body).await?;
     print(&format!("Deleted the earlier backups of {}: {}", args.ensemble, args.count))
 }

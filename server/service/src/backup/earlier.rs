@@ -10,7 +10,7 @@ use menagerie_model::{
     audit::AuditAction,
     backup::{
         Backup, BackupBlocker, BackupState,
-        exact::{ExactBackup, Ownership},
+        exact::{BackupCause, ExactBackup, Ownership},
         stored::{EarlierBackups, StoreOverview},
     },
 };
@@ -36,6 +36,12 @@ impl Earlier {
     pub fn has_exact(&self) -> bool {
         self.exact.iter().any(ExactBackup::is_done)
     }
+}
+
+/// Leaves out uploads, which no ensemble has left.
+pub(super) fn select_assigned(exact: &[ExactBackup]) -> Earlier {
+    let assigned = exact.iter().filter(|backup| backup.ownership == Ownership::Assigned && backup.cause != BackupCause::Upload);
+    Earlier { portable: Vec::new(), exact: assigned.cloned().collect() }
 }
 
 impl Services {
@@ -99,10 +105,13 @@ impl Services {
     }
 
     /// Deletes the backups and shipped logs of the deleted ensembles of a name, if `count` is the number of those backups.
+    ///
+    /// `ownership` chooses between those that are assigned to the present ensemble, and the others.
     pub async fn delete_earlier_backups(
         self: &Arc<Self>,
         cx: &RequestContext,
         name: &EnsembleName,
+        ownership: Ownership,
         count: u32,
         reason: &str,
     ) -> Result<()> {
@@ -115,7 +124,10 @@ impl Services {
         if self.running_operation(name).is_some() || self.store.are_exact_backups_in_use(name).await? {
             return Err(blocked(BackupBlocker::InUse));
         }
-        let earlier = self.find_earlier(cx, name).await?;
+        let earlier = match ownership {
+            Ownership::Assigned => select_assigned(&self.visible_exact_backups(&cx.rights(), name).await?),
+            Ownership::Earlier | Ownership::Own => self.find_earlier(cx, name).await?,
+        };
         match earlier.count() {
             0 => return Err(blocked(BackupBlocker::NoBackup)),
             actual if actual != count => return Err(blocked(BackupBlocker::DeletionUnconfirmed { count: actual })),
@@ -123,7 +135,8 @@ impl Services {
         }
         let intent =
             AuditIntent::new(cx, AuditAction::DeleteBackups, self.clock.now()).with_ensemble(name).with_reason(validate_reason(reason)?);
-        let number = self.store.begin_audit(&intent.with_change(Some(json!({ "backups": count })), None)).await?;
+        let number =
+            self.store.begin_audit(&intent.with_change(Some(json!({ "backups": count, "ownership": ownership.key() })), None)).await?;
         let services = self.clone();
         let name = name.clone();
         self.run_and_record(cx, number, async move { services.remove_earlier(&name, earlier).await }, |(), now| AuditOutcome::done(now))
