@@ -120,7 +120,7 @@ pub(super) async fn upload(
     ApiQuery(params): ApiQuery<UploadParams>,
     body: Body,
 ) -> Result<(StatusCode, Json<ExactBackup>), ApiError> {
-    let mut upload = services.begin_upload(&cx, &ensemble.into())?;
+    let mut upload = services.begin_upload(&cx, &ensemble.into()).await?;
     upload.add_archive(body.into_data_stream().map_err(io::Error::other).boxed()).await?;
     Ok((StatusCode::CREATED, Json(services.finish_upload(&cx, upload, params.without_logs).await?.into())))
 }

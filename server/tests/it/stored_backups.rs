@@ -272,6 +272,7 @@ async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
     assert!(fixture.fail(&["upload", &name, snapshot_only]).await.contains("--without-logs"));
     // Clients wrote while this snapshot was written.
     assert!(fixture.fail(&["upload", &name, snapshot_only, "--without-logs"]).await.contains("the logs end at 0x35"));
+    assert_eq!(fs::read_dir(store.path().join(&name).join("exact")).unwrap().count(), 0, "a scan would accept the file");
 
     let backup = fixture.run(&["upload", &name, recording.to_str().unwrap()]).await;
     let znodes = fs::read_to_string(recording.join("client.tsv")).unwrap().lines().count();
@@ -279,6 +280,11 @@ async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
     assert_eq!(listed, [json!("upload"), json!("assigned"), json!(znodes), json!(true)]);
     let at = backup["at"].as_str().unwrap();
     assert_eq!(fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"], "s3cret");
+    let upload = ["upload", &name, recording.to_str().unwrap()];
+    fixture.run(&upload).await;
+    fixture.run(&upload).await;
+    assert!(fixture.fail(&upload).await.contains("can have 3 uploads"));
     fixture.run(&["delete-upload", &name, at]).await;
-    assert!(fixture.run(&["list", &name]).await.as_array().unwrap().iter().all(|listed| listed["state"] == "failed"));
+    let listed = fixture.run(&["list", &name]).await;
+    assert!(listed.as_array().unwrap().len() == 2 && !listed.to_string().contains(at), "{listed}");
 }

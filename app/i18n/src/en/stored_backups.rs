@@ -54,6 +54,7 @@ pub fn upload_fault(fault: UploadFault) -> (String, String) {
             let advice = "Leave out older snapshots and the logs before them, or raise backup.max_mib.";
             return (format!("The files have more than {max_mib} MiB."), advice.into());
         }
+        UploadFault::TooMany { max } => return (format!("An ensemble can have {max} uploads."), "Delete one of them first.".into()),
         UploadFault::NoSnapshot => (
             "The files include no snapshot.",
             "Choose the version-2 folder in the server's dataDir. ZooKeeper 3.4 writes its first snapshot when it restarts.",

@@ -57,6 +57,7 @@ pub fn upload_fault(fault: UploadFault) -> (String, String) {
         UploadFault::TooLarge { max_mib } => {
             return (format!("文件超过了 {max_mib} MiB。"), "请去掉较早的快照及其之前的日志，或调高 backup.max_mib。".into());
         }
+        UploadFault::TooMany { max } => return (format!("每个集群最多保留 {max} 个上传的备份。"), "请先删除其中一个。".into()),
         UploadFault::NoSnapshot => {
             ("文件中没有快照。", "请选择服务器 dataDir 中的 version-2 目录。ZooKeeper 3.4 会在重启时写入第一个快照。")
         }

@@ -78,6 +78,10 @@ pub enum UploadFault {
     TooLarge {
         max_mib: u32,
     },
+    /// The ensemble has this many uploads already.
+    TooMany {
+        max: u8,
+    },
     /// The request isn't a tar archive or a form, or it broke off.
     Unreadable,
 }

@@ -84,7 +84,7 @@ pub(crate) async fn upload(
 }
 
 async fn receive_upload(services: &Arc<Services>, cx: &RequestContext, name: &EnsembleName, request: Request) -> Result<()> {
-    let mut upload = services.begin_upload(cx, name)?;
+    let mut upload = services.begin_upload(cx, name).await?;
     // The parser holds whatever precedes a field's content, so only that content counts as consumed.
     let buffered = Arc::new(AtomicUsize::new(0));
     let request = request.map(|body| limit_buffered(body, buffered.clone()));

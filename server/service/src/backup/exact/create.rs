@@ -251,7 +251,12 @@ pub(super) fn finish(started: ExactBackup, member: &str, bytes: u64, complete_at
     }
 }
 
-/// An older snapshot stands in for a faulty one only with the logs that lead there. No running server tells how far an upload must reach.
+/// Fails if files from outside have an epoch that leaves too few for later restores.
+pub(super) fn check_epoch(zxid: Zxid) -> Result<(), FileError> {
+    if zxid.epoch() <= MAX_EPOCH { Ok(()) } else { Err(FileError::Format(format!("its epoch {} is implausible", zxid.epoch()))) }
+}
+
+/// Returns whether the replay has reached the newest uploaded snapshot. If not, an older one was used, and writes are missing.
 fn is_whole_upload(files: &Files, reached: Zxid) -> bool {
     files.snapshots.last().is_some_and(|(newest, _)| has_reached(reached, *newest))
 }
@@ -348,10 +353,10 @@ impl BackupCopy<'_> {
         for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {
             match self.try_snapshot(member, &files, snapshot, committed.map(|(zxid, _)| zxid)).await {
                 Ok((_, summary)) if self.started.cause == BackupCause::Upload && !is_whole_upload(&files, summary.zxid) => break,
-                Ok((_, summary)) if summary.zxid.epoch() > MAX_EPOCH => {
-                    return Err(WriteFailure::Source(FileError::Format(format!("its epoch {} is implausible", summary.zxid.epoch()))));
-                }
                 Ok((copied, summary)) => {
+                    if self.started.cause == BackupCause::Upload {
+                        check_epoch(summary.zxid).map_err(WriteFailure::Source)?;
+                    }
                     let asked_at = committed.map_or(self.started.at, |(_, at)| at);
                     let backup = finish(self.started.clone(), member.name(), self.size.bytes(), asked_at, summary);
                     return Ok((backup, copied));

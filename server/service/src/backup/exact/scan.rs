@@ -32,7 +32,7 @@ use tracing::{debug, info};
 
 use super::{
     blocking,
-    create::{UPLOAD_SOURCE, finish},
+    create::{UPLOAD_SOURCE, check_epoch, finish},
 };
 use crate::{
     Services,
@@ -229,7 +229,9 @@ impl EnsembleScan<'_> {
             let point = Point { backup, segments: Vec::new(), until: Until::End, keys, origin: None, appended: None };
             let started = ExactBackup::started(manifest.taken_at, cause, manifest.ensemble_uid);
             let started = ExactBackup { is_encrypted: manifest.is_encrypted, ..started };
-            Ok(finish(started, &manifest.member, bytes, manifest.taken_at, point.summarize_backup()?))
+            let summary = point.summarize_backup()?;
+            check_epoch(summary.zxid)?;
+            Ok(finish(started, &manifest.member, bytes, manifest.taken_at, summary))
         })
         .await
     }

@@ -11,7 +11,7 @@ use std::{
 };
 
 use flate2::bufread::MultiGzDecoder;
-use futures::{SinkExt, StreamExt, channel::mpsc};
+use futures::{SinkExt, StreamExt, TryStreamExt, channel::mpsc, stream};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -23,7 +23,7 @@ use menagerie_model::{
     audit::AuditAction,
     backup::{
         BackupBlocker, BackupState,
-        exact::{BackupCause, ExactBackup},
+        exact::{BackupCause, ExactBackup, Ownership},
         rehearsal::is_temporary,
         stored::UploadFault,
     },
@@ -33,11 +33,11 @@ use serde_json::json;
 use tempfile::TempDir;
 use tokio::{
     sync::OwnedSemaphorePermit,
-    time::{Instant, sleep, timeout_at},
+    time::{Instant, sleep, timeout, timeout_at},
 };
 
 use super::{
-    blocking,
+    backup_key, blocking,
     create::{Candidate, Source},
 };
 use crate::{Services, backup::blocked, time_param::parse_time};
@@ -49,6 +49,10 @@ const MAX_FILES: usize = 40_000;
 const MAX_LONG_NAME_BYTES: u64 = 4 << 10;
 /// How often to try again, once a second, while another backup of the ensemble runs.
 const BEGIN_ATTEMPTS: u8 = 60;
+/// Retention removes none, and all teams share the store.
+const MAX_UPLOADS: u8 = 3;
+/// A client that sends nothing for this long loses the replica's only slot.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// An upload whose files are arriving.
 pub struct Upload {
@@ -71,9 +75,9 @@ impl Upload {
         self.receive(content, Spool::add_archive).await
     }
 
-    /// Waits for a part of the request, within `backup.max_minutes` from its start. A stalled client would block other uploads.
+    /// Waits for a small part of the request. A stalled client would block other uploads.
     pub async fn in_time<T>(&self, part: impl Future<Output = T>) -> Result<T> {
-        timeout_at(self.deadline, part).await.map_err(|elapsed| unreadable(elapsed.into()))
+        timeout_at(self.deadline.min(Instant::now() + IDLE_TIMEOUT), part).await.map_err(|elapsed| unreadable(elapsed.into()))
     }
 
     /// Passes `content` to `work`, which runs on a thread.
@@ -84,17 +88,27 @@ impl Upload {
     ) -> Result<()> {
         let mut spool = self.spool.take().ok_or_else(|| refused(UploadFault::Unreadable))?;
         let (mut sender, receiver) = mpsc::channel(1);
-        let mut chunks = content.map(Ok);
+        let mut chunks = end_when_idle(content, IDLE_TIMEOUT).map(Ok);
         // Only a failure of `work` closes the channel, and that is the one to report.
         let send = async move { drop(sender.send_all(&mut chunks).await) };
         let work = blocking::run(move |runtime| Ok(work(&mut spool, runtime.reader(receiver.boxed())).map(|()| spool)));
-        let ((), result) = self.in_time(async { tokio::join!(send, work) }).await?;
+        let both = timeout_at(self.deadline, async { tokio::join!(send, work) });
+        let ((), result) = both.await.map_err(|elapsed| unreadable(elapsed.into()))?;
         self.spool = Some(result.map_err(|error| Error::internal("could not receive an upload").with_source(error))??);
         Ok(())
     }
 }
 
-/// The temporary folder, and what has arrived in it.
+/// Makes the content fail once a chunk is overdue.
+fn end_when_idle(content: Content<'_>, limit: Duration) -> Content<'_> {
+    let chunks = stream::try_unfold(content, move |mut content| async move {
+        let chunk = timeout(limit, content.try_next()).await??;
+        Ok(chunk.map(|chunk| (chunk, content)))
+    });
+    chunks.boxed()
+}
+
+/// The temporary folder with the files that have arrived.
 struct Spool {
     folder: TempDir,
     max_mib: u32,
@@ -161,7 +175,7 @@ impl Spool {
         self.copy(content, &mut File::create(target).map_err(unwritable)?)
     }
 
-    /// Counts skipped files too, so that no archive unpacks without end.
+    /// Counts skipped files too, because unpacking them takes time.
     fn copy(&mut self, content: &mut dyn Read, target: &mut dyn io::Write) -> Result<()> {
         let mut content = BufReader::with_capacity(256 << 10, content);
         loop {
@@ -194,16 +208,32 @@ fn unwritable(error: io::Error) -> Error {
 
 impl Services {
     /// Prepares an upload for an ensemble. A replica takes one at a time.
-    pub fn begin_upload(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Upload> {
+    pub async fn begin_upload(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Upload> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
         if self.archive.is_none() || is_temporary(name) {
             return Err(blocked(BackupBlocker::Off));
         }
+        self.check_upload_count(name).await?;
         let permit = self.backups.exact.uploads.clone().try_acquire_owned().map_err(|_| blocked(BackupBlocker::Running))?;
         let config = &self.config.backup;
         let deadline = Instant::now() + Duration::from_secs(u64::from(config.max_minutes) * 60);
         Ok(Upload { name: name.clone(), spool: Some(Spool::new(config.max_mib).map_err(unwritable)?), deadline, permit })
+    }
+
+    /// Fails if the ensemble has all the uploads that it may have. Removes those that have failed.
+    async fn check_upload_count(&self, name: &EnsembleName) -> Result<()> {
+        let mut count = 0;
+        for backup in self.store.exact_backups(name).await? {
+            if backup.cause != BackupCause::Upload || self.ownership(name, &backup) != Ownership::Assigned {
+                continue;
+            }
+            match backup.state {
+                BackupState::Failed { .. } => self.remove_exact_backup(name, &backup).await?,
+                BackupState::Running | BackupState::Done => count += 1,
+            }
+        }
+        if count < usize::from(MAX_UPLOADS) { Ok(()) } else { Err(refused(UploadFault::TooMany { max: MAX_UPLOADS })) }
     }
 
     /// Starts the backup of the uploaded files, and returns without waiting for its verification.
@@ -222,7 +252,12 @@ impl Services {
         let copy = async move {
             let _permit = permit;
             let candidate = Candidate { source: Source::Uploaded(Arc::new(spool.folder)), last_write: Zxid(0) };
+            let key = backup_key(&name, &started);
             let result = services.complete_exact_backup(&name, started, Ok(vec![candidate])).await;
+            // A scan can't tell that it was refused.
+            if result.is_err() {
+                services.remove_file(&key).await?;
+            }
             result.map(drop).map_err(|failure| Error::internal("could not make a backup of uploaded files").with_source(failure.reason))
         };
         self.spawn_and_record(cx, number, copy, |(), now| AuditOutcome::done(now));
@@ -300,6 +335,13 @@ mod tests {
         for archive in [plain, gzip.finish().unwrap()] {
             assert_eq!(unpack(archive), Ok(vec!["log.1".into(), "snapshot.0".into()]));
         }
+    }
+
+    #[tokio::test]
+    async fn content_fails_once_its_client_stalls() {
+        let mut content = end_when_idle(stream::iter([Ok("a".into())]).chain(stream::pending()).boxed(), Duration::from_millis(1));
+        assert_eq!(content.try_next().await.unwrap().unwrap(), "a");
+        assert_eq!(content.try_next().await.unwrap_err().kind(), io::ErrorKind::TimedOut);
     }
 
     #[test]
