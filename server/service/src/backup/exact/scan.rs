@@ -13,6 +13,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_integrations::archive::Archive;
+use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Verb, Zxid,
     access::{Scope, ScopeError},
@@ -27,7 +28,7 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, AuditOutcome, INTERRUPTED, LogChain, LogSegment};
 use parking_lot::Mutex;
 use serde_json::json;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 use tracing::{debug, info};
 
 use super::{
@@ -41,6 +42,9 @@ use crate::{
 };
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+const CLUSTER_TIMEOUT: Duration = Duration::from_secs(30);
+const LIST_ATTEMPTS: u8 = 20;
+const LIST_RETRY_DELAY: Duration = Duration::from_secs(30);
 /// The age up to which a segment is left to the replica that may still be recording it.
 const SHIPMENT_MS: i64 = MINUTE;
 
@@ -73,13 +77,27 @@ impl Services {
         if self.config.backup.exact.ensembles.is_empty() || self.store.has_exact_backups().await? {
             return Ok(());
         }
-        match has_exact_files(self.archive()?).await {
+        let mut listing = has_exact_files(self.archive()?).await;
+        // The store may start later than Menagerie. A key that may not list it looks the same.
+        for _ in 1..LIST_ATTEMPTS {
+            if listing.is_err() {
+                sleep(LIST_RETRY_DELAY).await;
+                listing = has_exact_files(self.archive()?).await;
+            }
+        }
+        match listing {
             Ok(true) => {}
             Ok(false) => return Ok(()),
             Err(error) => {
                 info!(%error, "could not list the backup store, which only a scan for earlier backups needs");
                 return Ok(());
             }
+        }
+        // Until a cluster has answered, it is unknown which of its ensembles run.
+        let is_pending = |cluster: Arc<Cluster>| !self.state.is_listed(cluster.name()) && cluster.unreachable_since().is_none();
+        let deadline = Instant::now() + CLUSTER_TIMEOUT;
+        while self.clusters.iter().any(is_pending) && Instant::now() < deadline {
+            sleep(PROGRESS_INTERVAL).await;
         }
         let scan = StoreScan::started(Scope::Everything, self.clock.now());
         let Some(number) = self.begin_scan(&scan, self.internal_intent(AuditAction::ScanBackups)).await? else { return Ok(()) };
