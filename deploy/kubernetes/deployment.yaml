@@ -52,6 +52,11 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        # An uploaded backup waits here while it is checked.
+        - {name: tmp, emptyDir: {}}
 ---
 apiVersion: v1
 kind: Service

@@ -11,6 +11,7 @@ trap 'rm -rf "$work"' EXIT
 
 root=$work/root
 mkdir -p "$root/etc/ssl/certs"
+mkdir -m 1777 "$root/tmp"
 # What the program is linked against, each where it lies on this machine.
 ldd "$program" | grep -o '/[^ ]*' | while read -r file; do install -D "$(readlink -f "$file")" "$root$file"; done
 cp /etc/ssl/certs/ca-certificates.crt "$root/etc/ssl/certs/"
