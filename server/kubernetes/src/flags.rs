@@ -10,6 +10,8 @@ pub const LOG_DIR_VAR: &str = "DATA_LOG_DIR";
 pub const JVM_FLAG_VARS: [&str; 3] = ["SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS"];
 /// Flags that the JVM applies before those of the script.
 pub const TOOL_OPTIONS_VAR: &str = "JAVA_TOOL_OPTIONS";
+/// Flags that Confluent's start script passes on, usually for SASL.
+pub const KAFKA_OPTIONS_VAR: &str = "KAFKA_OPTS";
 /// Lines that the official image writes into `zoo.cfg`.
 pub const EXTRA_CONFIG_VAR: &str = "ZOO_CFG_EXTRA";
 
@@ -24,7 +26,7 @@ pub const JAAS_FLAG: &str = "-Djava.security.auth.login.config=";
 
 /// Returns whether the variable holds JVM flags or settings.
 pub fn is_flag_var(name: &str) -> bool {
-    name == TOOL_OPTIONS_VAR || name == EXTRA_CONFIG_VAR || JVM_FLAG_VARS.contains(&name)
+    [TOOL_OPTIONS_VAR, KAFKA_OPTIONS_VAR, EXTRA_CONFIG_VAR].contains(&name) || JVM_FLAG_VARS.contains(&name)
 }
 
 /// Removes everything but the heap size, the JAAS file and the known settings from a value.

@@ -76,7 +76,9 @@ impl Services {
         match intent {
             Intent::Restart { by } => Ok(plan::restart::plan(&context, *by)),
             Intent::RestartMember { myid } => Ok(plan::restart::member::plan(&context, *myid)),
-            Intent::Upgrade { version, .. } => Ok(plan::upgrade::plan(&context, &self.upgrade_target(&status, version))),
+            Intent::Upgrade { version, .. } => {
+                Ok(plan::upgrade::plan(&context, &self.upgrade_target(&status, version, inputs.has_sasl_in_fips_mode)))
+            }
             Intent::Scale { to } => Ok(plan::scale::plan(&context, *to)),
             Intent::ScaleWithObservers { to, observers } => Ok(plan::scale::plan_with_observers(&context, *to, *observers)),
             Intent::Stop => Ok(plan::stop::plan(&context)),

@@ -245,7 +245,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::NotWatched { .. } => "Without an operator there, no pods will be created.".into(),
         GuardFact::ImagePull { .. } => "The first start waits until it is pulled.".into(),
         GuardFact::FipsRefusesSasl { .. } => {
-            "Set fips-mode=false in zoo.cfg first, unless it is there. Otherwise the members stay healthy, but every login with a password fails.".into()
+            "Set fips-mode=false in zoo.cfg first; an adopted ensemble has that in its ConfigMap NAME-start. Otherwise the members stay healthy, but every login with a password fails.".into()
         }
         GuardFact::DataDiffers { .. } => "Changes are blocked: either member may hold the only correct copy.".into(),
         GuardFact::NotGranted { .. } => "Ask an administrator for a role that allows it.".into(),

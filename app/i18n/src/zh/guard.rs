@@ -226,7 +226,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::NotWatched { .. } => "除非另有 Operator 作用于那里，否则不会创建 Pod。".into(),
         GuardFact::ImagePull { .. } => "首次启动要等镜像拉取完成。".into(),
         GuardFact::FipsRefusesSasl { .. } => {
-            "如果 zoo.cfg 中还没有 fips-mode=false，请先设置。否则成员保持健康，但所有密码登录都会失败。".into()
+            "请先在 zoo.cfg 中设置 fips-mode=false；已接管的集群将该文件保存在 ConfigMap NAME-start 中。否则成员保持健康，但所有密码登录都会失败。".into()
         }
         GuardFact::DataDiffers { .. } => "数据不一致时不做任何自动操作：其中之一可能是唯一的副本。".into(),
         GuardFact::NotGranted { .. } => "此集群的管理员可以绑定有此权限的角色。".into(),

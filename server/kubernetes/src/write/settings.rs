@@ -97,6 +97,12 @@ impl Cluster {
         Ok(text.map(|text| are_snapshots_open(&text)))
     }
 
+    /// Checks whether the `zoo.cfg` that members read turns FIPS mode off.
+    pub async fn is_fips_mode_off(&self, namespace: &str, object: &SettingsObject) -> Result<bool, WriteError> {
+        let map = self.config_map(namespace, &object.config_map).await?;
+        Ok(map.and_then(|map| map.data?.remove(ZOO_CFG)).is_some_and(|text| turns_fips_mode_off(&text)))
+    }
+
     /// Applies the changes if the resource version still matches. An older start script learns `jute.maxbuffer` in the same write.
     pub async fn write_settings(
         &self,
@@ -166,8 +172,17 @@ fn written_at(at: Timestamp) -> Patch<Value> {
 }
 
 fn are_snapshots_open(zoo_cfg: &str) -> bool {
-    let lines: Vec<String> = zoo_cfg.lines().map(|line| line.split_whitespace().collect()).collect();
-    !flags::are_snapshots_disabled(lines.iter().filter_map(|line| flags::parse_setting(line)))
+    !flags::are_snapshots_disabled(without_spaces(zoo_cfg).iter().filter_map(|line| flags::parse_setting(line)))
+}
+
+fn turns_fips_mode_off(zoo_cfg: &str) -> bool {
+    let lines = without_spaces(zoo_cfg);
+    let last = lines.iter().filter_map(|line| flags::parse_setting(line)).rfind(|(key, _)| *key == flags::FIPS_MODE);
+    last.is_some_and(|(_, value)| value.eq_ignore_ascii_case("false"))
+}
+
+fn without_spaces(zoo_cfg: &str) -> Vec<String> {
+    zoo_cfg.lines().map(|line| line.split_whitespace().collect()).collect()
 }
 
 /// Reads the settings in a custom resource, where values may be numbers, booleans or strings.

@@ -1,6 +1,6 @@
 //! Fetches the planning inputs that are not in memory: the previous template and settings for a repair, a member's resources for a
-//! replacement, quotas and the claim template for an expansion, the whole layout for an adoption, the certificate for TLS, and the
-//! backup for a restore.
+//! replacement, quotas and the claim template for an expansion, the whole layout for an adoption, the certificate for TLS, the
+//! backup for a restore, and FIPS mode for an upgrade.
 
 use menagerie_core::{
     context::RequestContext,
@@ -44,6 +44,7 @@ pub(super) struct PlanInputs {
     pub security: SecurityInputs,
     pub restore: RestoreInputs,
     pub deployed: Option<Result<DeployedInputs, DeploymentFact>>,
+    pub has_sasl_in_fips_mode: bool,
 }
 
 impl Services {
@@ -70,6 +71,9 @@ impl Services {
             }
             Intent::Restore { .. } | Intent::Recover { .. } => {
                 Ok(PlanInputs { restore: Box::pin(self.restore_inputs(cx, name, intent)).await?, ..PlanInputs::default() })
+            }
+            Intent::Upgrade { .. } => {
+                Ok(PlanInputs { has_sasl_in_fips_mode: self.has_sasl_in_fips_mode(name).await?, ..PlanInputs::default() })
             }
             _ => Ok(PlanInputs::default()),
         }

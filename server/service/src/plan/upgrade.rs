@@ -4,13 +4,14 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
     access::Rights,
-    action::{ActionKind, create::VersionOffer, forms::UpgradePage},
+    action::{ActionKind, create::VersionOffer, forms::UpgradePage, setting::SettingsObject},
     plan::{
         GuardFact, remedy, upgrade,
         upgrade::{Target, UpgradeChoice, deployed},
     },
 };
 
+use super::inputs::ignore_refusal;
 use crate::Services;
 
 impl Services {
@@ -31,15 +32,25 @@ impl Services {
     }
 
     /// Resolves a version to the image for this ensemble.
-    pub(super) fn upgrade_target(&self, status: &EnsembleStatus, version: &str) -> Target {
+    pub(super) fn upgrade_target(&self, status: &EnsembleStatus, version: &str, has_sasl_in_fips_mode: bool) -> Target {
         let version = version.trim();
         let image = self
             .offered_versions(status)
             .find(|offer| offer.version == version)
             .map(|offer| deployed::image_for(status, version).unwrap_or_else(|| offer.image.clone()));
         let image_seen = image.as_ref().is_some_and(|image| self.is_image_in_use(&status.name.cluster, image));
-        let has_sasl_in_fips_mode = self.state.observed(&status.name).is_some_and(|observed| observed.startup.has_sasl_in_fips_mode);
         Target { version: version.to_owned(), image, image_seen, has_sasl_in_fips_mode }
+    }
+
+    /// Returns whether the members have SASL logins, and neither their template nor a `zoo.cfg` that can be read turns FIPS mode off.
+    pub(super) async fn has_sasl_in_fips_mode(&self, name: &EnsembleName) -> Result<bool> {
+        let (status, observed) = self.ensemble_state(name)?;
+        if !observed.startup.has_sasl_in_fips_mode {
+            return Ok(false);
+        }
+        let Some(object) = SettingsObject::for_ensemble(&status, &self.stateful_set(name)) else { return Ok(true) };
+        let is_off = self.cluster(&name.cluster)?.is_fips_mode_off(&name.namespace, &object).await;
+        Ok(ignore_refusal(name, is_off)? != Some(true))
     }
 
     pub(super) fn offered_versions<'a>(&'a self, status: &'a EnsembleStatus) -> impl Iterator<Item = &'a VersionOffer> {

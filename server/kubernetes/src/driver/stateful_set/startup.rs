@@ -55,7 +55,10 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
     let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let is_official_config = directories::uses_official_config(container);
     let lines = variable(container, flags::EXTRA_CONFIG_VAR).filter(|_| is_official_config);
-    let flags = flags::JVM_FLAG_VARS.iter().chain([&flags::TOOL_OPTIONS_VAR]).filter_map(|name| variable(container, name));
+    let flags = flags::JVM_FLAG_VARS
+        .iter()
+        .chain([&flags::TOOL_OPTIONS_VAR, &flags::KAFKA_OPTIONS_VAR])
+        .filter_map(|name| variable(container, name));
     let mut settings: Vec<(String, String)> =
         flags.chain(lines).flat_map(str::split_whitespace).filter_map(flags::parse_setting).map(to_owned_pair).collect();
     settings.extend(operator.map(additional_config).unwrap_or_default());

@@ -50,6 +50,8 @@ fn sasl_counts_as_in_fips_mode_unless_the_template_turns_that_off() {
         (json!([]), false),
         (variable("SERVER_JVMFLAGS", jaas), true),
         (variable("JVMFLAGS", &format!("{jaas} -Dzookeeper.fips-mode=false")), false),
+        (variable("KAFKA_OPTS", jaas), true),
+        (variable("KAFKA_OPTS", &format!("{jaas} -Dzookeeper.fips-mode=false")), false),
         (json!([users]), true),
         (json!([users, {"name": "ZOO_FIPS_MODE", "value": "no"}]), false),
     ] {

@@ -63,3 +63,10 @@ fn max_buffer_counts_only_if_script_passes_it_on() {
         assert!(live.can_apply(&[change(SettingKey::SyncLimit, Some("5"))]));
     }
 }
+
+#[test]
+fn last_line_decides_about_fips_mode() {
+    for (zoo_cfg, is_off) in [("a=b\nfips-mode = false", true), ("fips-mode=false\nfips-mode=true", false), ("#fips-mode=false", false)] {
+        assert_eq!(turns_fips_mode_off(zoo_cfg), is_off, "{zoo_cfg}");
+    }
+}
