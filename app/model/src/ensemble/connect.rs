@@ -95,11 +95,12 @@ pub struct Snippet {
 }
 
 impl Snippet {
-    pub const ALL: [Self; 4] = [
+    pub const ALL: [Self; 5] = [
         Self { name: "Java", template: include_str!("connect/java.txt") },
         Self { name: "Python", template: include_str!("connect/python.txt") },
         Self { name: "Go", template: include_str!("connect/go.txt") },
         Self { name: "zkCli", template: include_str!("connect/zkcli.txt") },
+        Self { name: "Kafka", template: include_str!("connect/kafka.txt") },
     ];
 
     /// Returns the program, or `None` if the library can't authenticate in that way.
@@ -161,7 +162,8 @@ mod tests {
             for snippet in Snippet::ALL {
                 for authentication in Authentication::ALL {
                     let code = snippet.code(&access, authentication);
-                    assert_eq!(code.is_none(), snippet.name == "Go" && authentication == Authentication::Sasl);
+                    let unsupported = [("Go", Authentication::Sasl), ("Kafka", Authentication::Digest)];
+                    assert_eq!(code.is_none(), unsupported.contains(&(snippet.name, authentication)));
                     let Some(code) = code else { continue };
                     assert!(code.contains(address) && !code.contains("\n["), "{code}");
                     assert_eq!(code.contains("ca.pem"), requires_tls, "{code}");
