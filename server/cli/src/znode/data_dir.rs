@@ -108,10 +108,10 @@ fn to_record(path: String, znode: Znode) -> ZnodeRecord {
 fn to_failure(from: &Path, error: &LoadError) -> Failure {
     let advice = match error {
         LoadError::NoLogs => ". Copy those of dataLogDir beside the snapshots, or name one snapshot to import only that",
-        LoadError::NoSnapshot => ". Copy those of dataDir beside the logs",
+        LoadError::NoSnapshot => ". Copy those of dataDir beside the logs. ZooKeeper 3.4 writes its first one when it restarts",
         LoadError::SeveralServers { .. } => ". Name the folder of one",
         LoadError::Damaged { .. } | LoadError::Gap { .. } | LoadError::LogsEndEarly { .. } | LoadError::DigestDiffers => {
-            ". Copy the files again, the logs last, or use those of another member"
+            ". Copy the files again, the logs last, or use those of another member. Logs from before ZooKeeper 3.4 can't be read"
         }
         LoadError::Open { .. } | LoadError::TooLarge { .. } => "",
     };
