@@ -45,19 +45,25 @@ admin_server_answers() {
 
 install() {
   local version home
-  for version in $ZOOKEEPER_VERSIONS; do
+  for version in $ZOOKEEPER_VERSIONS $OLD_ZOOKEEPER_VERSIONS; do
     home=$(home_of "$version")
     if [ -f "$home/installed" ]; then continue; fi
     echo "Installing ZooKeeper $version with Maven" >&2
-    jars "$version" "$home/lib" >&2
-    archive_classes "$version"
+    if [[ " $OLD_ZOOKEEPER_VERSIONS " == *" $version "* ]]; then
+      # They have no image, and too few tests for an archive of their classes.
+      mvn -q -B -f "$LOCAL/images/pom.xml" -P before-3.8 -Dzookeeper.version="$version" dependency:copy-dependencies \
+        -DoutputDirectory="$home/lib" -DincludeScope=runtime >&2
+    else
+      jars "$version" "$home/lib" >&2
+      archive_classes "$version"
+    fi
     touch "$home/installed"
   done
 }
 
 case ${1:-} in
   install) install ;;
-  is-installed) for version in $ZOOKEEPER_VERSIONS; do [ -f "$(home_of "$version")/installed" ]; done ;;
+  is-installed) for version in $ZOOKEEPER_VERSIONS $OLD_ZOOKEEPER_VERSIONS; do [ -f "$(home_of "$version")/installed" ]; done ;;
   home) home_of "$2" ;;
   # An archive that another Java wrote is ignored.
   run) server "$2" "$3" -XX:SharedArchiveFile="$(home_of "$2")/classes.jsa" "${@:4}" ;;

@@ -8,14 +8,15 @@ use std::{
     path::Path,
 };
 
-use menagerie_backup::{Files, Folder, Keys, Manifest, Point, Until, Volume, write_backup};
+use menagerie_backup::{Files, Folder, Keys, Manifest, Point, RemoteFile, Until, Volume, write_backup};
 use menagerie_datadir::parent_of;
 use menagerie_model::{Timestamp, Zxid};
 use serde_json::{Value, json};
 
 use crate::support::{
     environment::{program, repository},
-    kazoo::{Tree, assert_same_tree, read_tree, to_tree},
+    kazoo::{Tree, assert_same_tree, kazoo, read_tree, to_tree},
+    operations::wait_until,
     standalone::{Standalone, write_unreadable_snapshot},
 };
 
@@ -113,6 +114,48 @@ async fn server_starts_on_what_is_staged_from_each_recording() {
         }
         assert_same_tree(&restored, &expected, name);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn files_of_releases_before_3_6_are_restored_exactly() {
+    for version in ["3.4.14", "3.5.10"] {
+        let folder = tempfile::tempdir().unwrap();
+        let source = Standalone::start(version, folder.path(), &["-Dzookeeper.snapCount=40"]).await;
+        let writes = [
+            "zk.create('/app/订单', b'\\x00\\xff', makepath=True); zk.create('/app/null', None)",
+            "zk.create('/app/private', b'mine', acl=[make_digest_acl('ann', 'secret', all=True)])",
+            "for n in range(100): zk.create('/app/queue/item-', b'%d' % n, sequence=True, makepath=True)",
+            "multi = zk.transaction(); multi.create('/app/new'); multi.delete('/app/queue/item-0000000003'); multi.commit()",
+            // These releases don't log which znodes the end of this session deletes.
+            "zk.create('/app/queue/lock', ephemeral=True)",
+        ];
+        kazoo(&source.address, "/", &writes).await;
+        let expected = read_tree(&source.address).await;
+        let staged = tempfile::tempdir().unwrap();
+        stage(&back_up(&source.files, 0, None), true, staged.path());
+        let target = Standalone::start("3.9.4", staged.path(), &[]).await;
+        let mut restored = read_tree(&target.address).await;
+        // A newer server adds `/zookeeper/config`.
+        restored.insert("/zookeeper".into(), expected["/zookeeper"].clone());
+        assert_same_tree(&restored, &expected, version);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn large_znode_that_the_logs_delete_needs_no_larger_buffer() {
+    let folder = tempfile::tempdir().unwrap();
+    let source = Standalone::start("3.9.4", folder.path(), &["-Djute.maxbuffer=4194304", "-Dzookeeper.snapCount=20"]).await;
+    let writes = ["zk.create('/large', b'x' * 3000000)", "for n in range(30): zk.set('/', b'%d' % n)"];
+    kazoo(&source.address, "/", &writes).await;
+    let is_large = |file: &RemoteFile| file.name().starts_with("snapshot.") && file.bytes > 3_000_000;
+    wait_until("a snapshot has the znode", 60, async || Folder(source.files.clone()).list().unwrap().iter().any(is_large)).await;
+    kazoo(&source.address, "/", &["zk.delete('/large')"]).await;
+    let expected = read_tree(&source.address).await;
+
+    let staged = tempfile::tempdir().unwrap();
+    stage(&back_up(&source.files, 1, None), true, staged.path());
+    let target = Standalone::start("3.9.4", staged.path(), &[]).await;
+    assert_same_tree(&read_tree(&target.address).await, &expected, "with the default buffer");
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn random_server(rng: &mut StdRng) -> (&'static str, Vec<&'static str>) {
 /// Lists the positions of the snapshots that were complete at `zxid`, with whether each is ahead of its name.
 fn usable_snapshots(files: &Path, zxid: Zxid) -> Vec<(usize, bool)> {
     let listed = Files::from(Folder(files.into()).list().unwrap());
-    let describe = |(position, (start, file)): (usize, &(Zxid, menagerie_backup::RemoteFile))| {
+    let describe = |(position, (start, file)): (usize, &(Zxid, RemoteFile))| {
         let newest = menagerie_datadir::load_snapshot(&files.join(&file.path), u64::MAX).ok()?.zxid;
         (newest.max(*start) <= zxid).then_some((position, newest > *start))
     };
