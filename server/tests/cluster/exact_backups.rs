@@ -1,6 +1,7 @@
 //! Exact backups, restores and recoveries on real pods. Results are read with kazoo.
 
 mod applications;
+mod diverged;
 mod drivers;
 mod faults;
 mod point_in_time;
