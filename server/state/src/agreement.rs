@@ -1,4 +1,4 @@
-//! What is known about whether an ensemble's members have the same data, and what of it still holds.
+//! The evidence on whether an ensemble's members have the same data, and the rules by which it expires.
 //!
 //! # Invariants
 //!

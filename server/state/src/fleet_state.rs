@@ -46,7 +46,7 @@ pub struct FleetState {
     /// The open operations of all replicas. Call `on_operations_changed` after changing them.
     pub operations: watch::Sender<OpenOperations>,
     ensembles: RwLock<Ensembles>,
-    /// What comparisons have shown, by ensemble. It is loaded before the ensembles are listed.
+    /// The results of comparisons, by ensemble. It is loaded before the ensembles are listed.
     evidence: RwLock<HashMap<EnsembleName, EvidenceEntry>>,
     /// The clusters whose first full listing has been applied.
     listed: RwLock<HashSet<String>>,

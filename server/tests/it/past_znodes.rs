@@ -1,4 +1,4 @@
-//! What an exact backup shows to whom, and when it may be rehearsed. The tests pack it from the member's folder, because they have no `exec`.
+//! Access to the znodes in an exact backup, and to rehearsals. The tests pack the backup from the member's folder, because they have no `exec`.
 
 use std::{fs, io, path::PathBuf};
 

@@ -1,7 +1,7 @@
 //! Plans the expansion of the members' volumes.
 //!
 //! No serving member is touched, so the plan needs neither a quorum nor a known state: a full disk may have cost both. It writes to the
-//! claims under every operator, because none passes a new size on to existing claims, or reverts one.
+//! claims under every operator, because none passes a new size on to existing claims. pravega's was seen to keep an expanded one.
 
 #[cfg(test)]
 mod tests;

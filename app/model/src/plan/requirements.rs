@@ -1,4 +1,4 @@
-//! What an intent takes: roles, the rules of policies, and room under ceilings. Planning, filing and starting all read it from here.
+//! The requirements of an intent: roles, the rules of policies, and room under ceilings. Planning, filing and starting all read them here.
 //!
 //! The patterns name every field, so that a new action or parameter doesn't compile until its requirements are decided.
 
@@ -30,7 +30,7 @@ enum Grant<'a> {
     IfWider(&'a SecurityChange),
 }
 
-/// What may grow, and so is checked against ceilings.
+/// The growth that is checked against ceilings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Growth<'a> {
     None,

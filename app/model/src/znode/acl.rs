@@ -39,7 +39,10 @@ impl AclPermission {
 
     /// Returns the znode whose ACL must grant this permission for a request to `path`.
     pub fn checked_at(self, path: &ZnodePath) -> ZnodePath {
-        path.parent().filter(|_| matches!(self, Self::Create | Self::Delete)).unwrap_or_else(|| path.clone())
+        match (self, path.parent()) {
+            (Self::Create | Self::Delete, Some(parent)) => parent,
+            _ => path.clone(),
+        }
     }
 }
 

@@ -109,7 +109,7 @@ pub struct StagedFiles {
     pub id: i64,
 }
 
-/// What a member's own ZooKeeper makes of the staged files.
+/// The result of loading the staged files in a member's own ZooKeeper.
 #[derive(Debug, PartialEq, Eq)]
 pub enum LoadResult {
     Loaded {

@@ -1,4 +1,4 @@
-//! What outlives an ensemble: the backups under its name, and its highest epoch.
+//! The backups under a name, and its highest epoch. Both outlive the ensemble.
 
 use menagerie_model::{EnsembleName, Timestamp};
 

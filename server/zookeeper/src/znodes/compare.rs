@@ -36,7 +36,7 @@ pub struct TreeComparison {
     pub highest_zxid: Zxid,
 }
 
-/// What a member had at one path when the comparison began, as far as that can still be told.
+/// A member's znode at one path as it was when the comparison began, as far as that can still be told.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Reading {
     /// The znode is missing, or was created since.
@@ -113,7 +113,7 @@ impl TreeComparison {
                 self.first_difference.get_or_insert(path);
                 return Ok(());
             }
-            // What the walks have read doesn't count as a round, because no `sync` preceded it.
+            // The walks' own reads don't count as a round, because no `sync` preceded them.
             previous = (round > 0).then_some(readings);
             readings = try_join_all(sessions.iter().map(|session| read_after_sync(session, &path, since))).await?;
         }

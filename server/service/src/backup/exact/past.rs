@@ -27,7 +27,7 @@ use menagerie_model::{
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
 use tokio::{sync::OwnedSemaphorePermit, time::timeout};
-use tracing::warn;
+use tracing::{debug, warn};
 
 use self::visibility::Visibility;
 use super::{
@@ -66,7 +66,11 @@ impl Services {
             // An administrator reads also while the ensemble is down or refuses. What can't be shown to be open is audited.
             match timeout(LIVE_READ_TIMEOUT, self.live_czxid(cx, name, &path)).await {
                 Ok(Ok(czxid)) => czxid,
-                Ok(Err(_)) | Err(_) => None,
+                Ok(Err(error)) => {
+                    debug!(ensemble = %name, "{}", error.chain());
+                    None
+                }
+                Err(_) => None,
             }
         } else {
             self.live_czxid(cx, name, &path).await?
@@ -162,7 +166,10 @@ impl Services {
         let first = match in_time(async { Ok(content.try_next().await) }).await? {
             Ok(Some(first)) => first,
             Ok(None) => return Err(Error::new(AppError::NoZnode { path: root }, "could not find the znode in the backup")),
-            Err(error) => return Err(read_error(task.await.ok().and_then(Result::err).unwrap_or(error.into()))),
+            Err(error) => {
+                let result = task.await.map_err(|error| Error::internal("could not export from an exact backup").with_source(error))?;
+                return Err(read_error(result.err().unwrap_or(error.into())));
+            }
         };
         let name = format!("{}-{}.jsonl", name.name, at.floor_to_second().rfc3339().replace([':', '-'], ""));
         Ok(Download { name, bytes: None, content: stream::iter([Ok(first)]).chain(content).boxed() })

@@ -8,6 +8,8 @@
 
 mod run;
 
+use std::collections::HashSet;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -93,7 +95,7 @@ impl Services {
 
     /// Begins one scheduled rehearsal, if any is due.
     pub async fn begin_due_rehearsal(&self) -> Result<()> {
-        let scheduled: Vec<String> = self.backups.exact.proven.borrow().keys().cloned().collect();
+        let scheduled: HashSet<String> = self.backups.exact.proven.borrow().keys().cloned().collect();
         if scheduled.is_empty() {
             return Ok(());
         }

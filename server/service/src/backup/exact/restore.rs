@@ -26,6 +26,7 @@ use menagerie_model::{
     },
 };
 use tokio::time::{sleep, timeout};
+use tracing::debug;
 
 use super::{
     blocking,
@@ -198,8 +199,10 @@ impl Services {
         }
         // The first leader writes another snapshot. A member that can't be asked yet is asked again once it is held.
         for (member, missing) in missing_space(&self.restore_members(name, 0), 2 * summary.snapshot_bytes).await {
-            if missing.is_ok() {
-                require_space(&member.files.container.pod, missing)?;
+            let pod = &member.files.container.pod;
+            match missing {
+                Ok(_) => require_space(pod, missing)?,
+                Err(error) => debug!(ensemble = %name, %error, "could not check the free space of {pod} yet"),
             }
         }
         let time = summary.at.map(|at| format!(" of {}", at.format_utc())).unwrap_or_default();

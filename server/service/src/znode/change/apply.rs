@@ -128,7 +128,7 @@ async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> 
     let permission = writes.iter().skip(error.done).find(|write| *write.path() == path).map(needed_permission);
     let blocker = match &error.cause {
         cause if error.done > 0 => {
-            let denied = permission.filter(|_| matches!(cause, Cause::NoAuth));
+            let denied = if matches!(cause, Cause::NoAuth) { permission } else { None };
             ZnodeBlocker::Partial { done: error.done as u64, all: writes.len() as u64, denied }
         }
         Cause::NoNode if is_creation => ZnodeBlocker::NoParent,
