@@ -36,7 +36,7 @@ pub use point::{Open, Origin, Point, Until};
 pub use segment::{Segment, verify_segment};
 pub use series::{Surroundings, read_surroundings};
 pub use summary::{Summary, fingerprint_snapshot};
-pub use unpack::{Closing, Survey, Unpacked};
+pub use unpack::{Append, Closing, Survey, Unpacked};
 pub use volume::{BLOCK_BYTES, Files, RemoteFile, Volume};
 
 #[cfg(test)]

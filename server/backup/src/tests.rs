@@ -125,7 +125,7 @@ fn unpack(point: &Point<'_>) -> Tree {
 
 fn unpack_surveyed(point: &Point<'_>, survey: Survey, closing: Option<Closing>) -> Tree {
     let folder = tempfile::tempdir().unwrap();
-    let unpacked = point.unpack(survey, closing, |_: FileName, name, bytes| fs::write(folder.path().join(name), bytes)).unwrap();
+    let unpacked = point.unpack(survey, closing, &mut |_: FileName, name, bytes| fs::write(folder.path().join(name), bytes)).unwrap();
     let loaded = DataDir::find(folder.path()).unwrap().unwrap().load(u64::MAX).unwrap();
     assert_eq!((loaded.zxid, loaded.tree.znodes().len() as u64), (unpacked.zxid, unpacked.znodes));
     // The snapshot must be whole without any log, and have parents first.

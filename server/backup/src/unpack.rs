@@ -26,6 +26,11 @@ use crate::{
 /// The size of the pieces in which files are handed out.
 const PIECE_BYTES: usize = 4 << 20;
 
+/// Appends a piece to the file of this kind and name.
+///
+/// It is a trait object so that the replay is compiled in this crate, which is optimized for speed.
+pub type Append<'a> = dyn FnMut(FileName, &str, &[u8]) -> io::Result<()> + Send + 'a;
+
 /// A verified point, with what must be known before its first znode is written.
 pub struct Survey {
     pub summary: Summary,
@@ -112,12 +117,7 @@ impl Point<'_> {
     }
 
     /// Writes a snapshot of exactly the surveyed point, and a log with nothing but `closing`. Passes each file to `append` in pieces.
-    pub fn unpack(
-        &self,
-        survey: Survey,
-        closing: Option<Closing>,
-        mut append: impl FnMut(FileName, &str, &[u8]) -> io::Result<()> + Send,
-    ) -> Result<Unpacked, Error> {
+    pub fn unpack(&self, survey: Survey, closing: Option<Closing>, append: &mut Append<'_>) -> Result<Unpacked, Error> {
         let Survey { summary, sessions, unlisted_deletes, inventory: Inventory { mut acls, ephemerals, .. }, max_bytes } = survey;
         drop(ephemerals);
         let zxid = summary.zxid;

@@ -48,8 +48,8 @@ fn stage(backup: &[u8], closes_sessions: bool, folder: &Path) -> Zxid {
     let survey = point.survey().unwrap();
     assert_ne!(survey.summary.matches_digest, Some(false));
     let closing = closes_sessions.then(|| survey.close_sessions(NEW_EPOCH, Timestamp::from_ms(0)));
-    let append = |_, name: &str, bytes: &[u8]| OpenOptions::new().create(true).append(true).open(files.join(name))?.write_all(bytes);
-    point.unpack(survey, closing, append).unwrap().zxid
+    let mut append = |_, name: &str, bytes: &[u8]| OpenOptions::new().create(true).append(true).open(files.join(name))?.write_all(bytes);
+    point.unpack(survey, closing, &mut append).unwrap().zxid
 }
 
 /// Returns what is left of `tree` once all sessions have ended. The zxid of each deletion is taken from `restored`.

@@ -81,7 +81,7 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     // The folder gets its name last, so that no server starts from a part of it.
     let unfinished = args.to.join(format!("{FOLDER}.unfinished"));
     let written = fs::create_dir_all(&args.to).and_then(|()| fs::create_dir(&unfinished)).map_err(Error::from).and_then(|()| {
-        point.unpack(survey, closing, |_, name, bytes| {
+        point.unpack(survey, closing, &mut |_, name, bytes| {
             OpenOptions::new().create(true).append(true).open(unfinished.join(name))?.write_all(bytes)
         })?;
         Ok(fs::rename(&unfinished, &target)?)

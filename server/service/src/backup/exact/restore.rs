@@ -280,7 +280,7 @@ impl Services {
             let point = open(&runtime);
             let survey = point.survey()?;
             let closing = survey.close_sessions(survey.summary.zxid.epoch().max(seen_epoch).saturating_add(EPOCH_MARGIN), now);
-            point.unpack(survey, Some(closing), |kind, file, bytes| {
+            point.unpack(survey, Some(closing), &mut |kind, file, bytes| {
                 let is_log = matches!(kind, FileName::Log(_));
                 runtime.wait(try_join_all(targets.iter().map(|member| member.files.append(file, is_log, bytes)))).map(drop)
             })
