@@ -1,8 +1,11 @@
 //! The parts of a restore or a recovery that read backups and volumes. The engine decides when each runs.
 
-use std::{io, time::Duration};
+use std::{io, sync::Arc, time::Duration};
 
-use futures::future::{join_all, try_join_all};
+use futures::{
+    TryFutureExt,
+    future::{join_all, try_join, try_join_all},
+};
 use menagerie_backup::{Error as FileError, Files, fingerprint_snapshot, last_write};
 use menagerie_core::{
     context::RequestContext,
@@ -26,6 +29,7 @@ use menagerie_model::{
     },
 };
 use tokio::time::{sleep, timeout};
+use tokio_util::task::AbortOnDropHandle;
 use tracing::debug;
 
 use super::{
@@ -56,6 +60,32 @@ impl RestoreMember {
     async fn last_write(&self) -> Result<Option<LastWrite>, FileError> {
         let files = self.own_files();
         Ok(blocking::run(move |runtime| last_write(&mut files.into_volume(runtime))).await?.map(|(zxid, at)| LastWrite { zxid, at }))
+    }
+}
+
+/// Appends each piece on all volumes while the replay produces the next one.
+struct VolumeWriter {
+    runtime: blocking::Runtime,
+    targets: Arc<[RestoreMember]>,
+    pending: Option<AbortOnDropHandle<io::Result<()>>>,
+}
+
+impl VolumeWriter {
+    fn append(&mut self, kind: FileName, file: &str, bytes: &[u8]) -> io::Result<()> {
+        self.flush()?;
+        let (targets, file, bytes) = (self.targets.clone(), file.to_owned(), bytes.to_vec());
+        let is_log = matches!(kind, FileName::Log(_));
+        let append = async move { try_join_all(targets.iter().map(|member| member.files.append(&file, is_log, &bytes))).await.map(drop) };
+        self.pending = Some(AbortOnDropHandle::new(self.runtime.handle.spawn(append)));
+        Ok(())
+    }
+
+    /// Waits until the last piece is on all volumes.
+    fn flush(&mut self) -> io::Result<()> {
+        match self.pending.take() {
+            Some(append) => self.runtime.wait(async { append.await? }),
+            None => Ok(()),
+        }
     }
 }
 
@@ -274,16 +304,16 @@ impl Services {
             seen_epoch = seen_epoch.max(self.highest_epoch(name).await?);
         }
         let open = self.opener(&point)?;
-        let targets = members.to_vec();
+        let targets: Arc<[RestoreMember]> = members.into();
         let now = self.clock.now();
         let unpacked = self.replay(move |runtime| {
             let point = open(&runtime);
             let survey = point.survey()?;
             let closing = survey.close_sessions(survey.summary.zxid.epoch().max(seen_epoch).saturating_add(EPOCH_MARGIN), now);
-            point.unpack(survey, Some(closing), &mut |kind, file, bytes| {
-                let is_log = matches!(kind, FileName::Log(_));
-                runtime.wait(try_join_all(targets.iter().map(|member| member.files.append(file, is_log, bytes)))).map(drop)
-            })
+            let mut writer = VolumeWriter { runtime, targets, pending: None };
+            let unpacked = point.unpack(survey, Some(closing), &mut |kind, file, bytes| writer.append(kind, file, bytes))?;
+            writer.flush()?;
+            Ok(unpacked)
         });
         let unpacked = unpacked.await.map_err(failed)?;
         // The first leader writes another snapshot before it serves.
@@ -336,7 +366,7 @@ impl Services {
         }
         let (member, file) = written.ok_or_else(|| Error::internal(format!("no member has written a snapshot of zxid {staged}")))?;
         let pod = member.container.pod.clone();
-        let actual = blocking::run(move |runtime| fingerprint_snapshot(&mut member.into_volume(runtime), &file)).await.map_err(failed)?;
+        let actual = blocking::run(move |runtime| fingerprint_snapshot(&mut member.into_volume(runtime), &file));
         let open = self.opener(&self.find_planned_point(name, intent, Zxid(u64::from(staged.epoch()) << 32)).await?)?;
         let now = self.clock.now();
         let expected = self.replay(move |runtime| {
@@ -344,9 +374,8 @@ impl Services {
             point.appended = Some(point.survey()?.close_sessions(staged.epoch(), now).log);
             point.summarize()
         });
-        let expected = expected.await.map_err(read_error)?;
+        let ((znodes, fingerprint), expected) = try_join(actual.map_err(failed), expected.map_err(read_error)).await?;
         // The fingerprint leaves out `/zookeeper/config`, which a server adds to a tree of ZooKeeper 3.4.
-        let (znodes, fingerprint) = actual;
         if fingerprint == expected.fingerprint && expected.zxid == staged {
             Ok(format!("{pod}: {znodes} znodes"))
         } else {
