@@ -9,8 +9,8 @@ use super::{Action, Runner};
 use crate::ChaosResult;
 
 /// These have the same Adler-32 checksum, so one can replace the other in a transaction log.
-const ORIGINAL: &str = "diverge-777";
-const ALTERED: &str = "diverge-858";
+const ORIGINAL: &str = "mark-777";
+const ALTERED: &str = "mark-858";
 const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A znode whose value differs on one member.
@@ -29,16 +29,18 @@ impl Runner {
         let path = format!("/diverged-{}", self.number);
         let pod = format!("zk-{}", myid - 1);
         self.connect_to(&pod).await?.create(&path, ORIGINAL.as_bytes(), &CreateMode::Persistent.with_acls(Acls::anyone_all())).await?;
+        // BusyBox's grep prints no offsets. The value is a string of its own, because binary lengths surround it.
         let script = format!(
             "sleep 1
              log=$(ls -t $(find /data -path '*/version-2/log.*') | head -n 1)
-             offset=$(head -c 16000000 \"$log\" | grep -abo {ORIGINAL} | tail -n 1 | cut -d: -f1)
+             offset=$(head -c 16000000 \"$log\" | strings -t d | awk '$2 == \"{ORIGINAL}\" {{ print $1 }}' | tail -n 1)
              [ -z \"$offset\" ] || printf {ALTERED} | dd of=\"$log\" bs=1 seek=\"$offset\" conv=notrunc"
         );
         self.harness.node.kubectl_with_input(&format!("exec -i -n {} {pod} -- sh", self.namespace), &script)?;
         self.harness.node.kubectl(&format!("delete pod -n {} {pod}", self.namespace))?;
         // A snapshot or a full sync may have made the altered transaction irrelevant.
         if !self.wait_until_healthy(TIMEOUT).await || self.read_on(&pod, &path).await? != ALTERED.as_bytes() {
+            self.harness.stats.record_fault("member Diverged, without effect");
             return Ok(None);
         }
         self.harness.stats.record_fault("member Diverged");
