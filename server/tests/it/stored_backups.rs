@@ -126,6 +126,23 @@ async fn empty_database_finds_the_backups_and_logs_in_a_bucket() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn only_the_scan_needs_to_list_the_bucket() {
+    let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
+    let name = ensemble.name().to_string();
+    let bucket = TestBucket::start().await;
+    let (config, _proxy) = bucket.without_listing().await;
+    let fixture = Fixture::start(config, Some(&ensemble)).await;
+
+    let message = fixture.fail(&["scan"]).await;
+    assert!(message.contains("could not list") && message.contains("AccessDenied"), "{message}");
+    fixture.server.app.services.archive.as_ref().unwrap().check().await.unwrap();
+    let backup = fixture.run(&["upload", &name, recorded_files().0.to_str().unwrap()]).await;
+    let at = backup["at"].as_str().unwrap();
+    assert_eq!(fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"], "s3cret");
+    fixture.run(&["delete-upload", &name, at]).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn scan_names_a_damaged_file_and_covers_nothing_behind_it() {
     let store = tempfile::tempdir().unwrap();
     place_files(store.path(), GONE);
@@ -179,6 +196,8 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
     assert_eq!(["backups", "segments"].map(|count| scan[count].as_u64()), [Some(1); 2], "{scan}");
     assert_eq!(services.store.log_chains(&name).await.unwrap()[0].last_zxid, Zxid(9));
     assert_eq!(fixture.run(&["list", &name.to_string()]).await[0]["state"], "done");
+    let message = fixture.fail(&["history", &name.to_string(), "/", "--at", &now.rfc3339()]).await;
+    assert!(message.contains("aren't shipped yet") && message.contains("The next segment is due"), "{message}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
