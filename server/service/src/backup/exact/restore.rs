@@ -21,7 +21,7 @@ use menagerie_model::{
     },
     backup::{
         BackupBlocker,
-        exact::{BackupCause, Contents},
+        exact::{BackupCause, Contents, ExactBackup},
     },
     plan::{
         Intent,
@@ -175,6 +175,10 @@ impl Services {
     async fn find_recovery_point(&self, name: &EnsembleName, limit: Zxid) -> Result<Option<StoredPoint>> {
         let mut backups = self.current_exact_backups(name).await?;
         backups.retain(|backup| backup.is_done() && backup.zxid < limit);
+        let config = &self.config.backup.exact;
+        if config.key.is_some() || config.key_file.is_some() {
+            keep_encrypted(&mut backups);
+        }
         // A second attempt may have saved less than the first.
         let saved = backups.iter().filter(|backup| backup.cause == BackupCause::Restore).map(|backup| StoredPoint::at_backup(name, backup));
         let mut points: Vec<StoredPoint> = saved.collect();
@@ -384,6 +388,13 @@ impl Services {
     }
 }
 
+/// Drops the unencrypted backups if there is an encrypted one. They are older, or someone without the key has put them into the store.
+fn keep_encrypted(backups: &mut Vec<ExactBackup>) {
+    if backups.iter().any(|backup| backup.is_encrypted) {
+        backups.retain(|backup| backup.is_encrypted);
+    }
+}
+
 /// Asks each member how many bytes it lacks for this much more data.
 async fn missing_space(members: &[RestoreMember], bytes: u64) -> Vec<(&RestoreMember, io::Result<u64>)> {
     let answers = join_all(members.iter().map(|member| timeout(INSPECTION_TIMEOUT, member.files.missing_space(bytes)))).await;
@@ -402,6 +413,17 @@ fn require_space(pod: &str, missing: io::Result<u64>) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn unencrypted_backups_count_only_until_there_is_an_encrypted_one() {
+        let backup =
+            |is_encrypted| ExactBackup { is_encrypted, ..ExactBackup::started(Timestamp::from_ms(0), BackupCause::Found, String::new()) };
+        for (are_encrypted, expected) in [([false, false], vec![false, false]), ([false, true], vec![true])] {
+            let mut backups = are_encrypted.map(backup).to_vec();
+            keep_encrypted(&mut backups);
+            assert_eq!(backups.iter().map(|backup| backup.is_encrypted).collect::<Vec<_>>(), expected);
+        }
+    }
 
     #[test]
     fn space_needs_an_answer() {
