@@ -5,11 +5,7 @@ use std::io::Write;
 use menagerie_datadir::{ErrorKind, LogFile, LogReader, Transaction, follows};
 use menagerie_model::{Timestamp, Zxid};
 
-use crate::{
-    Error, Files, Keys, Manifest, RemoteFile, Volume,
-    container::Writer,
-    volume::{RangeReader, prefetch},
-};
+use crate::{Error, Files, Keys, Manifest, RemoteFile, Volume, container::Writer, volume::RangeReader};
 
 /// A tar archive needs each file's size first, so logs are stored in parts of about this size.
 const LOG_PART_BYTES: usize = 4 << 20;
@@ -49,8 +45,6 @@ pub fn write_backup(
     }
     let mut writer =
         Writer::new(target, keys, &Manifest { after: *start, has_snapshot: true, is_of_stopped_server: committed.is_none(), ..manifest })?;
-    // It comes last in the file, but can be on its way while the logs are read.
-    prefetch(volume, snapshot, 0);
     let from = LogPosition { zxid: *start, at: None, record: None };
     let copied = LogCopy::new(&mut writer, from, committed).run(volume, files.clone())?;
     writer.add(snapshot.name(), snapshot.bytes, RangeReader::whole(volume, snapshot))?;

@@ -13,8 +13,6 @@ pub const BLOCK_BYTES: u64 = 64 << 10;
 /// Ranges of a log double from the first size to the second, because its end is unknown.
 const MIN_RANGE_BLOCKS: u64 = 4;
 const MAX_RANGE_BLOCKS: u64 = 128;
-/// A request takes a while to start, which another one under way makes up for.
-const RANGES_AHEAD: u64 = 2;
 
 /// The directories of one member.
 pub trait Volume {
@@ -24,7 +22,7 @@ pub trait Volume {
     /// Reads a range of blocks, or less at the end of the file.
     fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>>;
 
-    /// Announces a range that will be read soon. It may be announced several times.
+    /// Announces the range that will be read next.
     fn prefetch(&mut self, _path: &str, _first_block: u64, _blocks: u64) {}
 
     /// Waits a moment for the member to write what it has buffered. Returns `false` if it has waited long enough.
@@ -70,12 +68,6 @@ impl From<Vec<RemoteFile>> for Files {
     }
 }
 
-/// Announces the next ranges from `offset` on, for a file that is read whole.
-pub fn prefetch(volume: &mut dyn Volume, file: &RemoteFile, offset: u64) {
-    let starts = (0..RANGES_AHEAD).map(|index| offset / BLOCK_BYTES + index * MAX_RANGE_BLOCKS);
-    starts.filter(|block| block * BLOCK_BYTES < file.bytes).for_each(|block| volume.prefetch(&file.path, block, MAX_RANGE_BLOCKS));
-}
-
 pub struct RangeReader<'a> {
     volume: &'a mut dyn Volume,
     file: &'a RemoteFile,
@@ -92,7 +84,7 @@ impl<'a> RangeReader<'a> {
         Self { volume, file, range: Cursor::default(), offset, blocks: MIN_RANGE_BLOCKS, is_read_whole: false, has_ended: false }
     }
 
-    /// Reads a file that is needed to its end, so the next ranges are fetched while one is in use.
+    /// Reads a file that is needed to its end, so each range is fetched while the one before is in use.
     pub fn whole(volume: &'a mut dyn Volume, file: &'a RemoteFile) -> Self {
         Self { blocks: MAX_RANGE_BLOCKS, is_read_whole: true, ..Self::at(volume, file, 0) }
     }
@@ -112,7 +104,7 @@ impl<'a> RangeReader<'a> {
         self.offset = end;
         self.blocks = (self.blocks * 2).min(MAX_RANGE_BLOCKS);
         if self.is_read_whole && end < self.file.bytes {
-            prefetch(self.volume, self.file, end);
+            self.volume.prefetch(&self.file.path, end / BLOCK_BYTES, self.blocks);
         }
         Ok(())
     }

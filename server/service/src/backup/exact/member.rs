@@ -1,6 +1,6 @@
 //! The members' files, read through commands in their containers.
 
-use std::{collections::HashMap, io, time::Duration};
+use std::{io, time::Duration};
 
 use menagerie_backup::{BLOCK_BYTES, RemoteFile, Volume};
 use menagerie_core::observed::{Directories, Mode, ProbeOutcome};
@@ -35,8 +35,8 @@ impl MemberFiles {
         Ok(entries.into_iter().map(|entry| RemoteFile { path: entry.path, bytes: entry.bytes }).collect())
     }
 
-    pub fn into_volume(self, runtime: Runtime) -> MemberVolume {
-        MemberVolume { files: self, runtime, prefetched: HashMap::new(), waits: 0 }
+    pub const fn into_volume(self, runtime: Runtime) -> MemberVolume {
+        MemberVolume { files: self, runtime, prefetched: None, waits: 0 }
     }
 }
 
@@ -103,8 +103,8 @@ type Range = (String, u64, u64);
 pub struct MemberVolume {
     files: MemberFiles,
     runtime: Runtime,
-    /// If one isn't needed, its task still reads it to the end.
-    prefetched: HashMap<Range, JoinHandle<io::Result<Vec<u8>>>>,
+    /// If it isn't needed, the task still reads its range to the end.
+    prefetched: Option<(Range, JoinHandle<io::Result<Vec<u8>>>)>,
     waits: u8,
 }
 
@@ -115,15 +115,14 @@ impl Volume for MemberVolume {
 
     fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
         let range = (path.to_owned(), first_block, blocks);
-        let task = self.prefetched.remove(&range).unwrap_or_else(|| self.spawn_read(range));
+        let task =
+            self.prefetched.take().filter(|(prefetched, _)| *prefetched == range).map_or_else(|| self.spawn_read(range), |(_, task)| task);
         self.runtime.wait(async { task.await? })
     }
 
     fn prefetch(&mut self, path: &str, first_block: u64, blocks: u64) {
         let range = (path.to_owned(), first_block, blocks);
-        if !self.prefetched.contains_key(&range) {
-            self.prefetched.insert(range.clone(), self.spawn_read(range));
-        }
+        self.prefetched = Some((range.clone(), self.spawn_read(range)));
     }
 
     fn wait(&mut self) -> bool {
