@@ -207,6 +207,12 @@ pub struct ProbeState {
     pub quorum_size: Option<(u16, Timestamp)>,
     /// When the member last served with a quorum.
     pub served_at: Option<Timestamp>,
+    /// Since when it has served without a break.
+    pub serving_since: Option<Timestamp>,
+    /// When it last served after having done so for [`Self::RECOVERY_MS`].
+    pub recovered_at: Option<Timestamp>,
+    /// How often it has stopped serving since.
+    pub dropouts: u8,
     /// When the port last refused a connection. Cleared when the member serves again.
     pub refused_at: Option<Timestamp>,
     /// When a poll last timed out after the member had served.
@@ -237,10 +243,14 @@ pub struct ProbeState {
 }
 
 impl ProbeState {
+    /// A member that has served for this long is past a fault that recurs after each start or election.
+    pub const RECOVERY_MS: i64 = 20_000;
+
     /// Records a poll outcome. Discards the state of an earlier pod with the same name.
     pub fn record_srvr(&mut self, pod_uid: &str, max_age_ms: i64, at: Timestamp, outcome: ProbeOutcome, from: Source) {
         self.bind_to_pod(pod_uid);
         self.max_age_ms = max_age_ms;
+        self.track_service(&outcome, at);
         if let ProbeOutcome::Serving { mode, srvr } = &outcome {
             self.mode = Some(*mode);
             self.not_serving_at = None;
@@ -264,6 +274,21 @@ impl ProbeState {
         };
         self.unresponsive_since = self.unresponsive_since.or(Some(at)).filter(|_| outcome == ProbeOutcome::TimedOut);
         self.last = Some((at, outcome));
+    }
+
+    fn track_service(&mut self, outcome: &ProbeOutcome, at: Timestamp) {
+        match outcome {
+            ProbeOutcome::Serving { mode: Mode::ReadOnly, .. } | ProbeOutcome::NotServing | ProbeOutcome::Refused => {
+                self.dropouts = self.dropouts.saturating_add(self.serving_since.take().is_some().into());
+            }
+            ProbeOutcome::Serving { .. } => {
+                if self.serving_since.get_or_insert(at).plus_ms(Self::RECOVERY_MS) <= at {
+                    self.recovered_at = Some(at);
+                    self.dropouts = 0;
+                }
+            }
+            ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_) => {}
+        }
     }
 
     fn settle_count(&mut self, srvr: &Srvr, at: Timestamp) {

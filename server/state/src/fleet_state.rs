@@ -173,7 +173,7 @@ impl FleetState {
     pub fn inspection_of(&self, name: &EnsembleName, pod: &str, uid: &str) -> (Inspection, Option<Timestamp>) {
         self.read(|ensembles| {
             let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod)).filter(|probe| probe.pod_uid.as_deref() == Some(uid));
-            probe.map(|probe| (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.served_at)).unwrap_or_default()
+            probe.map(|probe| (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.recovered_at)).unwrap_or_default()
         })
     }
 

@@ -35,6 +35,8 @@ const SEARCH_INTERVAL: Duration = Duration::from_secs(10);
 const SEARCH_MS: i64 = 2 * MINUTE;
 /// The downtime after which a member is inspected. A normal restart takes less.
 const MIN_DOWNTIME_MS: i64 = 15_000;
+/// A member that serves for seconds between its failures is never out for long. A rolling restart makes it drop out at most twice.
+const MIN_DROPOUTS: u8 = 3;
 /// The downtime after which the other members are inspected too.
 const LONG_DOWNTIME_MS: i64 = 40_000;
 /// Leaves room for stack traces, which are long.
@@ -96,7 +98,8 @@ fn members_to_inspect(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<
     });
     status.members.iter().filter_map(move |member| {
         let facts = member.facts.as_deref().filter(|facts| !facts.terminating && (facts.phase != "Pending" || facts.restarts > 0))?;
-        let is_unwell = member.is_out_for(MIN_DOWNTIME_MS, now) || member.is_sluggish(now) || status.fault_of(member.myid).is_some();
+        let is_failing = member.is_out_for(MIN_DOWNTIME_MS, now) || member.diagnostics.dropouts >= MIN_DROPOUTS;
+        let is_unwell = is_failing || member.is_sluggish(now) || status.fault_of(member.myid).is_some();
         (is_unwell || needs_peers && member.state.is_serving()).then_some((member, facts))
     })
 }
@@ -104,11 +107,13 @@ fn members_to_inspect(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<
 async fn inspect(services: &Services, status: &EnsembleStatus, member: &Member, facts: &PodFacts) {
     let name = &status.name;
     let Some(cluster) = services.clusters.find(&name.cluster) else { return };
-    let (mut inspection, served_at) = services.state.inspection_of(name, &member.pod, &facts.uid);
+    let (mut inspection, recovered_at) = services.state.inspection_of(name, &member.pod, &facts.uid);
     if cluster.has_permissions(&[READ_LOG], &name.namespace) {
         let now = services.clock.now();
-        let since =
-            served_at.map(|at| at.plus_ms(-Inspection::CLOCK_SLACK_MS)).max(inspection.log_until).max(Some(now.plus_ms(-MAX_LOG_AGE_MS)));
+        let since = recovered_at
+            .map(|at| at.plus_ms(-Inspection::CLOCK_SLACK_MS))
+            .max(inspection.log_until)
+            .max(Some(now.plus_ms(-MAX_LOG_AGE_MS)));
         let request = LogRequest { pod: &member.pod, image: facts.image.as_deref(), previous: false, tail: TAIL_LINES, since };
         match read_logs(&cluster, &name.namespace, request, facts.restarts, &inspection).await {
             Ok(read) => inspection = Inspection { log_read_at: Some(now), restarts: facts.restarts, ..read },
@@ -177,7 +182,7 @@ async fn scan(cluster: &Cluster, namespace: &str, request: &LogRequest<'_>, scan
 
 #[cfg(test)]
 mod tests {
-    use menagerie_state::fixtures::ensemble;
+    use menagerie_state::fixtures::{EnsembleFixture, ensemble};
 
     use super::*;
 
@@ -190,6 +195,18 @@ mod tests {
         let down = ensemble("orders").voters(3).leader(2).not_serving(3).status();
         let interval = |index: usize, ms| interval(&down, &down.members[index], down.members[2].since.unwrap().plus_ms(ms));
         assert_eq!([interval(2, 20_000), interval(2, 121_000), interval(0, 61_000)], [SEARCH_INTERVAL, INTERVAL, INTERVAL]);
+    }
+
+    #[test]
+    fn member_that_keeps_dropping_out_is_inspected_until_it_has_served_for_a_while() {
+        let serve = |fixture: EnsembleFixture, ms| fixture.later(ms).leader(2).follower(1).follower(3);
+        let drop_out = |fixture: EnsembleFixture| serve(fixture.later(2_000).not_serving(3), 2_000);
+        let inspected = |fixture: &EnsembleFixture| ids_to_inspect(&fixture.status(), fixture.time());
+        let twice = drop_out(drop_out(ensemble("orders").voters(3).leader(2)));
+        assert!(inspected(&twice).is_empty());
+        let thrice = drop_out(twice);
+        assert_eq!(inspected(&thrice), [3]);
+        assert!(inspected(&serve(thrice, 20_000)).is_empty());
     }
 
     #[test]

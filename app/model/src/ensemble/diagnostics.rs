@@ -14,6 +14,8 @@ pub struct Diagnostics {
     pub usage: Usage,
     /// When a poll last timed out after the member had served.
     pub stalled_at: Option<Timestamp>,
+    /// How often the member has stopped serving since it last served for a while.
+    pub dropouts: u8,
     /// The configured heap, in MiB.
     pub heap_mb: Option<u32>,
     /// The effective settings, as reported by the member.

@@ -62,19 +62,13 @@ pub enum ConnectFailure {
 }
 
 impl Sign {
-    /// Returns whether a server with this fault may win an election and serve for seconds, until it meets the same transaction again.
-    pub const fn recurs_after_election(&self) -> bool {
-        matches!(self, Self::Fault { fault: ServerFault::TransactionTooLarge { .. }, .. })
-    }
-
     /// Returns whether a newer `other` makes this one outdated.
     fn is_replaced_by(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::PeerUnreachable(own, _), Self::PeerUnreachable(other, _)) => own.myid == other.myid,
             (Self::PeerUnreachable(own, _), Self::VoteOf(other)) => own.myid == *other,
             (Self::VoteOf(_), Self::VoteOf(_)) | (Self::Retransmits(_), Self::Retransmits(_)) => self == other,
-            (Self::LongPause | Self::ElectionPortOnLoopback, Self::Served) => false,
-            (sign, Self::Served) if sign.recurs_after_election() => false,
+            (Self::Fault { .. } | Self::LongPause | Self::ElectionPortOnLoopback, Self::Served) => false,
             (_, Self::Served) => true,
             _ => discriminant(self) == discriminant(other),
         }

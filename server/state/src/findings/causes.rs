@@ -28,13 +28,12 @@ use super::MemberView;
 type Rule = fn(&Scene<'_>, &MemberView<'_>) -> Option<Cause>;
 
 /// A cause comes before those that it could produce: a server that can't start is also unreachable, and killed by its probe.
-const RULES: [Rule; 20] = [
+const RULES: [Rule; 19] = [
     pods::refused,
     pods::missing_input,
     pods::unschedulable,
     data::standalone,
     logged::fault,
-    logged::recurring_fault,
     pods::memory_limit,
     logged::exit_code,
     slowness::throttled,

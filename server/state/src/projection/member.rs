@@ -41,6 +41,7 @@ pub fn project(observed: &ObservedMember, probe: Option<&ProbeState>, heap_mb: O
         diagnostics: Diagnostics {
             heap_mb,
             settings,
+            dropouts: probe.map_or(0, |probe| probe.dropouts),
             stalled_at: probe.and_then(|probe| probe.stalled_at),
             ..probe.map(|probe| probe.diagnostics).unwrap_or_default()
         },

@@ -30,7 +30,7 @@ struct Replay {
     state: FleetState,
     /// By UID.
     objects: BTreeMap<String, Value>,
-    /// What each pod's log shows, by its UID.
+    /// The signs in each pod's last log, by the pod's UID.
     logs: HashMap<String, Inspection>,
 }
 
@@ -57,7 +57,7 @@ impl Replay {
         let Some(status) = self.status() else { return };
         let (pod, uid, text) = (entry["pod"].as_str().unwrap(), entry["uid"].as_str().unwrap(), entry["text"].as_str());
         let is_inspected = members_to_inspect(&status, at).any(|(member, _)| member.pod == pod);
-        let log = self.logs.get(uid).filter(|_| is_inspected);
+        let log = if is_inspected { self.logs.get(uid) } else { None };
         self.state.record_probe(&status.name, pod, at, |probe| {
             if entry["kind"] == "srvr" {
                 probe.record_srvr(uid, POLL_VALIDITY_MS, at, parse_outcome(text), Source::Srvr);

@@ -10,31 +10,19 @@ use super::{Cause, MemberView, Scene, network::is_stuck, scene::SURVIVAL_MS};
 
 /// By then, the log of a member that is out of service has been read.
 const LOG_READ_MS: i64 = 25_000;
-/// A member that has served for this long is past a fault that recurs after each election.
-const RECOVERY_MS: i64 = 20_000;
 
 pub fn fault(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
-    let (sighting, fault) = view.find_sign(|sign| if let Sign::Fault { fault, .. } = sign { Some(fault.clone()) } else { None })?;
-    if member.state.is_serving() || scene.has_outlived(member, sighting.at) || !is_settled(scene, member, &fault) {
+    let (sighting, fault) = scene.logged_fault(view)?;
+    if scene.has_outlived(member, sighting.at) || !is_settled(scene, member, fault) {
         return None;
     }
     let mut clues = vec![sighting.to_clue(member.myid)];
     let fault = match fault {
         ServerFault::EpochAhead => compare_with_leader(scene, view, &mut clues),
-        fault => with_volume(detect_swapped_id(fault, scene.observed, member), member),
+        fault => with_volume(detect_swapped_id(fault.clone(), scene.observed, member), member),
     };
     Some(Cause::new(view, fault, clues))
-}
-
-/// Keeps a fault through the seconds in which its member serves between two failures.
-pub fn recurring_fault(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    let member = &view.member;
-    let sighting = view.probe.inspection.as_ref()?.sightings.iter().find(|sighting| sighting.sign.recurs_after_election())?;
-    let Sign::Fault { fault, .. } = &sighting.sign else { return None };
-    let has_recovered = member.state.is_serving() && member.since.is_none_or(|since| since.plus_ms(RECOVERY_MS) < scene.now);
-    (member.facts.is_some() && scene.is_recent(sighting.at) && !has_recovered)
-        .then(|| Cause::new(view, fault.clone(), [sighting.to_clue(member.myid)]))
 }
 
 /// Maps the exit codes that are specific to ZooKeeper, and can't come from a shell. Code 3 has several causes, so it is left to the log.
@@ -42,15 +30,15 @@ pub fn exit_code(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
     let facts = member.facts.as_ref()?;
     let has_just_started = facts.started_at.is_some_and(|at| at.plus_ms(SURVIVAL_MS) > scene.now);
-    let code = facts.exit_code.or(facts.last_exit_code.filter(|_| has_just_started && !member.state.responds()))?;
+    let code = if has_just_started && !member.state.responds() { facts.last_exit_code.or(facts.exit_code)? } else { facts.exit_code? };
     let fault = match code {
         4 => ServerFault::AdminPortTaken,
         14 => ServerFault::CannotListen { address: None },
         _ => return None,
     };
     // The log says more, so the code counts only once the log has had its turn.
-    let at = member.since.filter(|_| member.is_out_for(LOG_READ_MS, scene.now))?;
-    if member.state.is_serving() || scene.has_outlived(member, at) || !is_settled(scene, member, &fault) {
+    let at = member.since?;
+    if !member.is_out_for(LOG_READ_MS, scene.now) || scene.has_outlived(member, at) || !is_settled(scene, member, &fault) {
         return None;
     }
     Some(Cause::new(view, fault, [Clue { myid: member.myid, at, source: ClueSource::Pod, text: format!("exitCode: {code}") }]))

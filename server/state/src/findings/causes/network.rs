@@ -86,17 +86,15 @@ fn outdated_address(scene: &Scene<'_>, peer: &Peer, seen_at: Timestamp) -> Optio
 pub fn partitioned(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
     // A server that can't open its port refuses connections, also while its fault may still pass.
-    let has_fault = |view: &MemberView<'_>| {
-        !view.member.state.is_serving() && view.sightings().any(|sighting| matches!(sighting.sign, Sign::Fault { .. }))
-    };
+    let has_fault = |view: &MemberView<'_>| !view.member.state.is_serving() && scene.logged_fault(view).is_some();
     if !member.state.responds() || !member.is_out_for(ELECTION_MS, scene.now) || has_fault(view) {
         return None;
     }
-    let others = scene.views.iter().filter(|peer| !has_fault(peer)).map(|peer| &peer.member);
+    let others = scene.views.iter().filter(|peer| peer.member.myid != member.myid && !scene.is_explained(peer.member.myid));
     let mut failures: Vec<(MyId, &Sighting)> = Vec::new();
-    for peer in others.filter(|peer| peer.myid != member.myid && !scene.is_explained(peer.myid)) {
-        let failure = view.sightings().find(|sighting| scene.is_recent(sighting.at) && proves_cut(sighting, peer));
-        failures.extend(failure.map(|sighting| (peer.myid, sighting)));
+    for peer in others.filter(|peer| !has_fault(peer)) {
+        let failure = view.sightings().find(|sighting| scene.is_recent(sighting.at) && proves_cut(scene, sighting, peer));
+        failures.extend(failure.map(|sighting| (peer.member.myid, sighting)));
     }
     let peers: Vec<MyId> = failures.iter().map(|(myid, _)| *myid).collect();
     let lacks_leader = failures.iter().any(|(myid, sighting)| {
@@ -108,14 +106,18 @@ pub fn partitioned(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
 }
 
 /// Returns whether the sighting is of a failed connection to a port on which the peer should have been listening.
-fn proves_cut(sighting: &Sighting, peer: &Member) -> bool {
+fn proves_cut(scene: &Scene<'_>, sighting: &Sighting, view: &MemberView<'_>) -> bool {
+    let peer = &view.member;
     let Some(facts) = peer.facts.as_deref().filter(|facts| !facts.terminating && peer.state.responds()) else { return false };
     let is_peer = |address: &str| facts.ip.as_deref().is_some_and(|ip| is_same_address(address, ip));
     let precedes = |since: Option<Timestamp>| since.is_some_and(|since| since.plus_ms(LISTEN_MS) < sighting.at);
     let is_cut = match &sighting.sign {
         Sign::Retransmits(address)
-        | Sign::PeerUnreachable(Peer { address: Some(address), .. }, ConnectFailure::Refused | ConnectFailure::NoAnswer)
+        | Sign::PeerUnreachable(Peer { address: Some(address), .. }, ConnectFailure::NoAnswer)
         | Sign::LeaderUnreachable(address, ConnectFailure::NoAnswer) => is_peer(address),
+        Sign::PeerUnreachable(Peer { address: Some(address), .. }, ConnectFailure::Refused) => {
+            is_peer(address) && seems_to_listen(scene, view)
+        }
         // Only a leader listens there.
         Sign::LeaderUnreachable(address, ConnectFailure::Refused) => {
             is_peer(address) && peer.state == MemberState::Leader && precedes(peer.since)
@@ -123,6 +125,12 @@ fn proves_cut(sighting: &Sighting, peer: &Member) -> bool {
         _ => false,
     };
     is_cut && precedes(facts.started_at)
+}
+
+/// Returns whether the member has no reason of its own to refuse connections. If it doesn't serve, only its log can tell.
+fn seems_to_listen(scene: &Scene<'_>, view: &MemberView<'_>) -> bool {
+    let is_on_loopback = view.sightings().any(|sighting| sighting.sign == Sign::ElectionPortOnLoopback);
+    view.member.state.is_serving() || scene.has_read_log(view) && !is_on_loopback
 }
 
 /// Java writes IPv6 addresses without abbreviating them.

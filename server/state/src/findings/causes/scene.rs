@@ -1,7 +1,7 @@
 //! What the rules look at.
 
-use menagerie_core::observed::{ObservedEnsemble, ObservedMember};
-use menagerie_model::{Member, MemberState, MyId, Timestamp, Votes};
+use menagerie_core::observed::{Inspection, ObservedEnsemble, ObservedMember, ProbeState, Sighting, Sign};
+use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, Votes};
 
 use crate::projection::MemberView;
 
@@ -57,6 +57,30 @@ impl Scene<'_> {
     pub(super) fn has_outlived(&self, member: &Member, at: Timestamp) -> bool {
         let started_at = member.facts.as_ref().and_then(|facts| facts.started_at);
         member.state.responds() && at.plus_ms(REPETITION_MS) < self.now && started_at.is_some_and(|at| at.plus_ms(SURVIVAL_MS) < self.now)
+    }
+
+    pub(super) fn has_read_log(&self, view: &MemberView<'_>) -> bool {
+        view.probe.inspection.as_ref().and_then(|inspection| inspection.log_read_at).is_some_and(|at| self.is_recent(at))
+    }
+
+    /// Returns the fault that the server has stated, unless it has got past it.
+    ///
+    /// Some faults let a server serve for seconds before they recur. So a fault is kept until the member has either served for a while, or
+    /// been out of service for a while without repeating it.
+    pub(super) fn logged_fault<'v>(&self, view: &'v MemberView<'_>) -> Option<(&'v Sighting, &'v ServerFault)> {
+        let member = &view.member;
+        member.facts.as_ref()?;
+        let sightings = &view.probe.inspection.as_ref()?.sightings;
+        let has_just_changed = member.since.is_some_and(|since| since.plus_ms(ProbeState::RECOVERY_MS) > self.now);
+        sightings.iter().enumerate().find_map(|(index, sighting)| {
+            let Sign::Fault { fault, .. } = &sighting.sign else { return None };
+            let precedes = |at: Option<Timestamp>| Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) < at;
+            let has_served_since = member.state.is_serving()
+                || precedes(view.probe.served_at)
+                || sightings[index..].iter().any(|later| later.sign == Sign::Served && later.source == sighting.source);
+            let may_recur = has_just_changed && self.is_recent(sighting.at) && !precedes(view.probe.recovered_at);
+            (!has_served_since || may_recur).then_some((sighting, fault))
+        })
     }
 
     pub(super) fn is_recent(&self, at: Timestamp) -> bool {

@@ -34,6 +34,10 @@ fn third_responds(fixture: EnsembleFixture, ms: i64, outcome: ProbeOutcome) -> E
     fixture.later(ms).leader(2).follower(1).responds(3, outcome)
 }
 
+fn all_serve(fixture: EnsembleFixture, after_ms: i64) -> EnsembleFixture {
+    fixture.later(after_ms).leader(2).follower(1).follower(3)
+}
+
 fn third_out_for(ms: i64) -> EnsembleFixture {
     third_responds(three_voters().not_serving(3), ms, ProbeOutcome::NotServing)
 }
@@ -103,7 +107,7 @@ fn single_member_that_restarts_is_not_blamed_on_its_server_list() {
 }
 
 #[test]
-fn fault_has_its_evidence_and_its_consequence_until_the_member_serves() {
+fn fault_has_its_evidence_and_its_consequence_until_the_member_has_recovered() {
     let full = third_out_for(20_000).logs(3, logged(ServerFault::DiskFull { volumes: vec![] }));
     let status = full.status();
     assert_eq!(
@@ -114,7 +118,7 @@ fn fault_has_its_evidence_and_its_consequence_until_the_member_serves() {
     assert!(matches!(&explanation.clues[..], [clue] if (clue.myid, clue.at, clue.source) == (3, full.time(), ClueSource::Log)));
     assert!(matches!(explanation.consequences[..], [Finding::MemberNotServing { myid: 3, .. }]));
 
-    let recovered = full.later(20_000).leader(2).follower(1).follower(3);
+    let recovered = all_serve(all_serve(full, 2_000), 20_000);
     assert_eq!(recovered.status().findings, []);
     assert_eq!(faults(&third_responds(recovered, 2_000, ProbeOutcome::NotServing)), [], "it can't explain a later outage");
 }
@@ -127,12 +131,16 @@ fn fault_is_dropped_once_a_running_server_stops_repeating_it() {
 }
 
 #[test]
-fn oversized_transaction_stays_the_cause_between_two_elections() {
-    let fault = ServerFault::TransactionTooLarge { bytes: 2_401_748 };
-    let serves_again = |fixture: EnsembleFixture, ms| fixture.later(ms).leader(2).follower(1).follower(3);
-    let elected = serves_again(third_out_for(20_000).logs(3, logged(fault.clone())).logs(3, Sign::Served), 2_000);
-    assert_eq!(faults(&elected), [(vec![3], fault)]);
-    assert_eq!(faults(&serves_again(elected, 25_000)), []);
+fn fault_stays_the_cause_while_its_member_serves_for_seconds() {
+    for fault in [ServerFault::TransactionTooLarge { bytes: 2_401_748 }, ServerFault::FileLimitReached] {
+        let elected = all_serve(third_out_for(20_000).logs(3, logged(fault.clone())).logs(3, Sign::Served), 2_000);
+        let out_again = third_responds(elected.clone(), 4_000, ProbeOutcome::NotServing);
+        let named = [(vec![3], fault)];
+        assert_eq!(faults(&elected), named);
+        assert_eq!(faults(&out_again), named);
+        assert_eq!(faults(&all_serve(elected, 25_000)), []);
+        assert_eq!(faults(&third_responds(out_again, 25_000, ProbeOutcome::NotServing)), [], "this outage hasn't repeated it");
+    }
 }
 
 #[test]
@@ -288,7 +296,11 @@ fn refusal_by_a_peer_that_cannot_listen_is_no_partition() {
         let started_at = Some(fixture.time().plus_ms(-40_000));
         (1..=3).fold(fixture, |fixture, myid| fixture.edit_pod(myid, |facts| facts.started_at = started_at))
     };
-    assert_eq!(faults(&started(refused())), [(vec![3], ServerFault::Partitioned { peers: vec![1, 2] })]);
+    assert_eq!(faults(&started(refused())), [], "the peers' logs may still name their own fault");
+    let inspected = || refused().logs(1, Sign::VoteOf(1)).logs(2, Sign::VoteOf(2));
+    assert_eq!(faults(&started(inspected())), [(vec![3], ServerFault::Partitioned { peers: vec![1, 2] })]);
+    let on_loopback = refused().logs(1, Sign::ElectionPortOnLoopback);
+    assert_eq!(faults(&started(on_loopback)), [(vec![1], ServerFault::ElectionPortOnLoopback)]);
     let cannot_listen = || logged(ServerFault::CannotListen { address: None });
     assert_eq!(faults(&started(refused().logs(1, cannot_listen()).logs(2, cannot_listen()))), []);
 }

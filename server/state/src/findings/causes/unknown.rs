@@ -30,9 +30,8 @@ pub fn search(scene: &Scene<'_>, finding: &Finding) -> Option<UnknownCause> {
     let all_show = |predicate: &dyn Fn(&MemberView<'_>, &Sign) -> bool| {
         views.iter().all(|view| view.sightings().any(|sighting| scene.is_recent(sighting.at) && predicate(view, &sighting.sign)))
     };
-    let read_at = |view: &MemberView<'_>| view.probe.inspection.as_ref()?.log_read_at;
-    let has_logs = views.iter().all(|view| read_at(view).is_some_and(|at| scene.is_recent(at)));
-    let has_fault = views.iter().any(|view| view.sightings().any(|sighting| matches!(sighting.sign, Sign::Fault { .. })));
+    let has_logs = views.iter().all(|view| scene.has_read_log(view));
+    let has_fault = views.iter().any(|view| scene.logged_fault(view).is_some());
     let ruled_out = [
         (
             RuledOut::Crash,
