@@ -99,6 +99,10 @@ impl Intent {
         }
     }
 
+    pub fn setting_changes(&self) -> &[SettingChange] {
+        if let Intent::Configure { changes, .. } = self { changes } else { &[] }
+    }
+
     /// Returns a scaling to `to` voters. Without a number of `observers`, the plan keeps it.
     pub const fn scale(to: u16, observers: Option<u16>) -> Self {
         match observers {

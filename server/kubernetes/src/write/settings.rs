@@ -58,6 +58,10 @@ impl LiveSettings {
         }
     }
 
+    pub fn has_applied(&self, changes: &[SettingChange], source: SettingsSource) -> bool {
+        changes.iter().all(|change| change.is_applied(&self.values, source))
+    }
+
     /// Returns whether the start script passes these changes on, or can be made to.
     pub fn can_apply(&self, changes: &[SettingChange]) -> bool {
         !self.needs_new_script(changes) || add_max_buffer(&self.script).is_some()
@@ -136,17 +140,11 @@ impl Cluster {
             patch["data"][key] = Value::Null;
         }
         patch["metadata"] = json!({"resourceVersion": live.resource_version});
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
-        let patch = Patch::Merge(&patch);
-        match object.source {
-            SettingsSource::ConfigMap => {
-                let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-                with_timeout(object.title(), maps.patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
-            }
-            source => with_timeout(object.title(), self.settings_api(namespace, source).patch_metadata(&object.name, &params, &patch))
-                .await
-                .map(|_| ()),
+        if object.source == SettingsSource::ConfigMap {
+            return self.patch_config_map(namespace, object, patch, dry_run).await;
         }
+        let api = self.settings_api(namespace, object.source);
+        with_timeout(object.title(), api.patch_metadata(&object.name, &patch_params(dry_run), &Patch::Merge(patch))).await.map(drop)
     }
 
     /// Writes the changed settings for one pod, if the resource version still matches. An older start script learns to read them.
@@ -162,17 +160,17 @@ impl Cluster {
         let script = script.as_deref().unwrap_or(&live.script);
         let script = add_trials(script).unwrap_or_else(|| script.to_owned());
         let data = json!({SCRIPT_KEY: script, trial_key(pod): change_zoo_cfg(&live.text, changes)});
-        self.patch_config_map(namespace, object, json!({"metadata": {"resourceVersion": live.resource_version}, "data": data})).await
+        self.patch_config_map(namespace, object, json!({"metadata": {"resourceVersion": live.resource_version}, "data": data}), false).await
     }
 
     /// Removes what [`Self::write_trial_settings`] has written for this pod, if anything.
     pub async fn remove_trial_settings(&self, namespace: &str, object: &SettingsObject, pod: &str) -> Result<(), WriteError> {
-        self.patch_config_map(namespace, object, json!({"data": {trial_key(pod): null}})).await
+        self.patch_config_map(namespace, object, json!({"data": {trial_key(pod): null}}), false).await
     }
 
-    async fn patch_config_map(&self, namespace: &str, object: &SettingsObject, patch: Value) -> Result<(), WriteError> {
+    async fn patch_config_map(&self, namespace: &str, object: &SettingsObject, patch: Value, dry_run: bool) -> Result<(), WriteError> {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        with_timeout(object.title(), maps.patch_metadata(&object.name, &patch_params(false), &Patch::Merge(patch))).await.map(drop)
+        with_timeout(object.title(), maps.patch_metadata(&object.name, &patch_params(dry_run), &Patch::Merge(patch))).await.map(drop)
     }
 
     /// Records the time of the write on the topmost resource. Members that started earlier still have the old settings.

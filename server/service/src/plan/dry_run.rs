@@ -39,7 +39,7 @@ impl Services {
             Step::WriteImage { image, .. } => Some(FirstWrite::Image(image.clone())),
             Step::RestoreImage { image, .. } => Some(FirstWrite::ImageRollback(image.clone())),
             Step::WriteSettings { object } | Step::TrySettings { object, .. } => {
-                Some(FirstWrite::Settings(object.clone(), setting_changes(&plan.intent).to_vec()))
+                Some(FirstWrite::Settings(object.clone(), plan.intent.setting_changes().to_vec()))
             }
             Step::WritePodTemplate { object } => Some(FirstWrite::PodTemplate(object.clone())),
             Step::StopAll { members, .. } => {
@@ -149,13 +149,6 @@ enum FirstWrite {
     Stop(StopCommand),
     Trigger(RestartTrigger),
     Claims(Vec<GrowingClaim>, String),
-}
-
-fn setting_changes(intent: &Intent) -> &[SettingChange] {
-    match intent {
-        Intent::Configure { changes, .. } => changes,
-        _ => &[],
-    }
 }
 
 fn pod_changes(intent: &Intent) -> &[PodChange] {

@@ -45,12 +45,10 @@ pub(super) async fn try_change(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &s
 /// Tries the settings on one pod, and writes them for all if it loads its data.
 pub(super) async fn try_settings(run: &mut Run<'_>, object: &SettingsObject, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
     let trial = async {
-        settings::trial::begin(run, object, pod, uid).await?;
-        // An earlier engine may have got further. The member on trial then seems to predate the settings.
-        if !settings::trial::is_accepted(run, object).await? {
+        if settings::trial::begin(run, object, pod, uid).await? {
             try_change(run, myid, pod, uid).await?;
         }
-        settings::trial::accept(run, object).await
+        settings::trial::accept(run, object, pod).await
     };
     let halt = match trial.await {
         result @ (Ok(()) | Err(Halt::ShuttingDown | Halt::LeaseLost)) => return result,

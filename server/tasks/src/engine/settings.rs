@@ -33,15 +33,9 @@ const MAX_ATTEMPTS: usize = 8;
 
 /// Writes the planned settings, and waits until they are in the ConfigMap that members read.
 pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
-    write_changes(run, object, &planned_changes(run)).await?;
+    let changes = run.plan.intent.setting_changes().to_vec();
+    write_changes(run, object, &changes).await?;
     require_restart(run, object).await
-}
-
-fn planned_changes(run: &Run<'_>) -> Vec<SettingChange> {
-    match &run.plan.intent {
-        Intent::Configure { changes, .. } => changes.clone(),
-        _ => Vec::new(),
-    }
 }
 
 /// Marks all running members as having other settings than the declared ones.
@@ -99,7 +93,7 @@ async fn apply_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[Se
     let mut guards_passed = false;
     for _ in 0..MAX_ATTEMPTS {
         let current = read(run, object).await?;
-        if changes.iter().all(|change| change.is_applied(&current.values, object.source)) {
+        if current.has_applied(changes, object.source) {
             return Ok(());
         }
         ensure_untouched(&current, object, changes)?;

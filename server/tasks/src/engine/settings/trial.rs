@@ -3,12 +3,14 @@
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{action::setting::SettingsObject, operation::FailureReason, plan::Step};
 
-use super::{MAX_ATTEMPTS, conflict, ensure_untouched, planned_changes, read, record_write_time, require_restart, write, write_changes};
+use super::{MAX_ATTEMPTS, conflict, ensure_untouched, read, record_write_time, require_restart, write, write_changes};
 use crate::engine::{halt::Halt, run::Run};
 
 /// Makes the planned settings those of this pod alone. With a start script that someone has rewritten, all members get them.
-pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &str) -> Result<(), Halt> {
-    let changes = planned_changes(run);
+///
+/// Returns whether the pod has yet to prove them. If not, an earlier engine has seen it do so.
+pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &str) -> Result<bool, Halt> {
+    let changes = run.plan.intent.setting_changes().to_vec();
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     for _ in 0..MAX_ATTEMPTS {
@@ -16,15 +18,21 @@ pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &
         ensure_untouched(&current, object, &changes)?;
         let is_planned_pod = run.await_snapshot().await?.pod(pod).is_some_and(|facts| facts.uid == uid);
         if !is_planned_pod {
-            // Unless this step has replaced it, its successor has started with the old settings, and would prove nothing.
-            let has_begun = current.has_trial_of(pod) || changes.iter().all(|change| change.is_applied(&current.values, object.source));
-            return if has_begun { Ok(()) } else { Err(Halt::Failed(FailureReason::Conflict { object: format!("Pod {pod}") })) };
+            if current.has_trial_of(pod) {
+                return Ok(true);
+            }
+            if current.has_applied(&changes, object.source) {
+                return Ok(!current.can_try_on_one_pod());
+            }
+            // Someone else has replaced it. Its successor has started with the old settings, and would prove nothing.
+            return Err(Halt::Failed(FailureReason::Conflict { object: format!("Pod {pod}") }));
         }
         if !current.can_try_on_one_pod() {
-            return write(run, object).await;
+            write(run, object).await?;
+            return Ok(true);
         }
         match cluster.write_trial_settings(&namespace, object, &current, &changes, pod).await {
-            Ok(()) => return Ok(()),
+            Ok(()) => return Ok(true),
             Err(WriteError::Conflict { .. }) => run.tick().await?,
             Err(error) => run.wait_to_retry(error).await?,
         }
@@ -32,15 +40,12 @@ pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &
     Err(conflict(object))
 }
 
-/// Returns whether the settings of a trial are already those of all members.
-pub async fn is_accepted(run: &mut Run<'_>, object: &SettingsObject) -> Result<bool, Halt> {
-    let current = read(run, object).await?;
-    Ok(current.can_try_on_one_pod() && planned_changes(run).iter().all(|change| change.is_applied(&current.values, object.source)))
-}
-
 /// Writes the settings for all members. A member that has restarted during the trial still has the old ones, and is marked so.
-pub async fn accept(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
-    write_changes(run, object, &planned_changes(run)).await?;
+pub async fn accept(run: &mut Run<'_>, object: &SettingsObject, pod: &str) -> Result<(), Halt> {
+    let changes = run.plan.intent.setting_changes().to_vec();
+    write_changes(run, object, &changes).await?;
+    // If someone else has written the same settings, no write has removed the trial.
+    discard(run, object, pod).await?;
     if run.await_snapshot().await?.status.members.len() == 1 { credit(run).await } else { require_restart(run, object).await }
 }
 
