@@ -31,6 +31,7 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     repair_advice: "restore what the healthy members run; restarting them would spread the failed change.",
     upgrade_advice: |version| format!("upgrade to {version}."),
     add_version_advice: |version| format!("have an administrator add {version} to versions in Menagerie's configuration, then upgrade."),
+    blocked_advice: |advice| format!("you can't make this change in Menagerie now, so first look at what blocks it. Then {advice}"),
     expand_advice: "expand the volume.",
     replace_diverged_advice: "don't restart anything, which could spread its data. Replace that member.",
     replace_advice: "replace the member; it gets an empty volume and copies the data of the others.",

@@ -31,6 +31,7 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     repair_advice: "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。",
     upgrade_advice: |version| format!("升级到 {version}。"),
     add_version_advice: |version| format!("请管理员把 {version} 加入 Menagerie 配置中的 versions，然后升级。"),
+    blocked_advice: |advice| format!("你现在无法在 Menagerie 中进行此变更，请先查看是什么阻止了它。然后{advice}"),
     expand_advice: "扩大卷。",
     replace_diverged_advice: "不要重启任何成员，以免它的数据扩散。请替换该成员。",
     replace_advice: "替换该成员；它会得到空卷并复制其他成员的数据。",

@@ -103,6 +103,28 @@ pub fn for_finding(
     action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect()
 }
 
+/// Returns whether only a change cures the finding, and none of its remedies makes one: it is blocked, unsupported or not permitted.
+pub fn lacks_cure(finding: &Finding, remedies: &[Remedy]) -> bool {
+    let needs_change = match finding {
+        Finding::Faulty { fault, .. } => matches!(fault.cure(), Cure::Resources | Cure::Setting | Cure::Restart),
+        Finding::SingleMember
+        | Finding::EvenVoters { .. }
+        | Finding::NotInVotingView { .. }
+        | Finding::VolumeDeleted { last: false, .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ZxidRollover { .. }
+        | Finding::HeapPressure { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
+        | Finding::RestartNeeded { .. }
+        | Finding::SettingsPending { .. }
+        | Finding::Stopped { .. } => true,
+        _ => false,
+    };
+    let makes_change = |remedy: &Remedy| remedy.action().is_some() || matches!(remedy, Remedy::Command(purpose, _) if purpose.is_write());
+    needs_change && !remedies.is_empty() && !remedies.iter().any(makes_change)
+}
+
 /// Replaces the command that expands volumes where their StorageClass forbids that.
 fn possible_command(cx: &PlanContext<'_>, command: Remedy, members: &[MyId], is_available: &dyn Fn(&Remedy) -> bool) -> Remedy {
     let is_expansion = matches!(command, Remedy::Command(Purpose::ExpandVolume, _));

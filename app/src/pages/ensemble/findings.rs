@@ -20,6 +20,7 @@ pub fn Findings(state: PageState) -> impl IntoView {
             let accepted = page.status.findings.iter().filter(|finding| page.is_accepted(finding)).count();
             let caveat = match page.status.health {
                 Health::Unknown => Some(text.unknown),
+                _ if page.status.members.iter().all(|member| member.state.is_serving()) => None,
                 _ => page.status.findings.iter().any(|finding| page.status.is_expected(finding)).then_some(text.expected),
             };
             (page.open_findings().count(), accepted, caveat, routes::diagnosis_file(&page.status.name).to_string())

@@ -1,6 +1,7 @@
 //! The verdict at the top of the overview.
 
 use leptos::prelude::*;
+use menagerie_model::plan::remedy::lacks_cure;
 use menagerie_model::{EnsemblePage, Health, ensemble::page::BlockerKind};
 use menagerie_routes as routes;
 
@@ -59,7 +60,7 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let fact = leading.map(|(finding, _)| (finding_text.fact)(finding, page.now)).unwrap_or_default();
     let unknown = leading.and_then(|(_, diagnosis)| finding_text.unknown_cause(&diagnosis.explanation)).unwrap_or_default();
     let detail = punctuation().join(&[verdict.detail, fact, unknown]);
-    let cause = leading.filter(|(finding, _)| finding.is_root_cause());
+    let cause = leading.filter(|(finding, diagnosis)| finding.is_root_cause() || lacks_cure(finding, &diagnosis.remedies));
     let cure = cause.and_then(|(finding, diagnosis)| finding_text.remedy_advice(finding, &diagnosis.remedies));
     // The status knows no alerts, so its advice would be that no action is needed.
     let has_only_alerts = page.alerts > 0 && status.health == Health::Healthy && page.leading_finding().is_none();
