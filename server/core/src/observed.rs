@@ -32,7 +32,7 @@ use menagerie_model::{
 pub use mismatches::{DigestMismatches, MismatchTrend, SettledCount};
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::HostNames;
-pub use reported::{CommittedConfig, ReportedConfig, StoredConfig, StoredDifference};
+pub use reported::{CommittedConfig, ReportedConfig, Split, StoredConfig, StoredDifference};
 use tokio::time::Instant;
 
 /// Maximum number of events retained per ensemble.

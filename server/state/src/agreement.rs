@@ -6,7 +6,7 @@
 //! - A proof ends with an election, and for each member when it stops serving: members diverge when they load or sync.
 //! - Counters that hint at a difference name both sides, until a comparison shows which is right.
 
-use menagerie_core::observed::{MismatchTrend, ProbeState};
+use menagerie_core::observed::{MismatchTrend, ProbeState, Split};
 use menagerie_model::{
     EnsembleStatus, Member, MyId, Timestamp, Zxid,
     ensemble::{
@@ -51,8 +51,8 @@ struct Proof {
 pub struct DataEvidence {
     pub difference: Difference,
     proof: Option<Proof>,
-    /// When the latest comparison that found a difference began, and its groups of members.
-    split: Option<(Timestamp, Vec<Vec<MyId>>)>,
+    /// The latest comparison that found a difference.
+    pub(crate) split: Option<Split>,
     /// The baseline of the first of the latest incomplete comparisons. Digests from after it may still settle the question.
     pub unsettled_since: Option<Baseline>,
     /// When the latest comparison began.
@@ -87,7 +87,7 @@ impl DataEvidence {
         self.compared_at = Some(*began_at);
         self.difference.update(comparison, voters);
         if comparison.found_difference() || self.difference.is_empty() {
-            self.split = comparison.found_difference().then(|| (*began_at, comparison.groups.clone()));
+            self.split = comparison.found_difference().then(|| Split { began_at: *began_at, groups: comparison.groups.clone() });
         }
         if comparison.is_complete {
             self.proof = Some(Proof { since: *since, groups: comparison.groups.clone() });
@@ -135,14 +135,14 @@ impl DataEvidence {
         difference.findings(&views.iter().map(|view| view.member.myid).collect::<Vec<_>>())
     }
 
-    /// Returns the evidence for a finding about different data: this replica's last comparison, and the counters that differ now.
+    /// Returns the evidence for a finding about different data: the last comparison that found it, and the counters that differ now.
     pub(crate) fn explain(&self, finding: &Finding, views: &[MemberView<'_>]) -> Option<Explanation> {
         let members = finding.differing_members();
         let first = *members.first()?;
         let list = |group: &Vec<MyId>| group.iter().map(MyId::to_string).collect::<Vec<_>>().join(" = ");
-        let split = self.split.iter().map(|(at, groups)| {
+        let split = self.split.iter().map(|Split { began_at, groups }| {
             let text = groups.iter().map(list).collect::<Vec<_>>().join(" ≠ ");
-            Clue { myid: first, at: *at, source: ClueSource::Comparison, text }
+            Clue { myid: first, at: *began_at, source: ClueSource::Comparison, text }
         });
         let counters = views.iter().filter_map(|view| {
             let (at, text) = describe_rising_mismatches(view).or_else(|| describe_differing_count(view, views))?;

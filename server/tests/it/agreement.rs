@@ -11,7 +11,7 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, Patch, PatchParams, PostParams},
 };
-use menagerie_core::observed::{Mode, StoredDifference};
+use menagerie_core::observed::{Mode, Split, StoredDifference};
 use menagerie_model::{
     MyId,
     ensemble::{agreement::Difference, finding::Finding},
@@ -128,12 +128,17 @@ async fn running_replica_follows_the_difference_that_another_has_stored() {
     // This replica can't find the difference itself, or disprove it.
     fixture.kill(victim);
     wait_until("the member is down", 30, async || fixture.status().quorum.serving == 2).await;
+    let split = Split { began_at: fixture.status().since, groups: vec![(1..=3).filter(|myid| *myid != victim).collect(), vec![victim]] };
     let store = async |difference| {
-        let stored = StoredDifference { name: fixture.ensemble.name(), uid: fixture.status().uid.clone(), difference };
+        let stored =
+            StoredDifference { name: fixture.ensemble.name(), uid: fixture.status().uid.clone(), difference, split: Some(split.clone()) };
         fixture.database.store.save_data_difference(&stored).await.unwrap();
     };
     store(Difference { diverged: [victim].into(), is_confirmed: true, ..Difference::default() }).await;
     fixture.wait_until_named(victim).await;
+    let status = fixture.status();
+    let clues = &status.explanation_of(&Finding::MemberDiverged { myid: victim }).unwrap().clues;
+    assert!(clues[0].at == split.began_at && clues[0].text.ends_with(&format!(" ≠ {victim}")), "{clues:?}");
     store(Difference::default()).await;
     wait_until("the difference has ended", 60, async || fixture.differences().is_empty()).await;
 }

@@ -60,6 +60,15 @@ pub struct StoredDifference {
     pub name: EnsembleName,
     pub uid: String,
     pub difference: Difference,
+    pub split: Option<Split>,
+}
+
+/// A comparison that found a difference.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Split {
+    pub began_at: Timestamp,
+    /// The members, grouped by their data.
+    pub groups: Vec<Vec<MyId>>,
 }
 
 /// Returns a placeholder, because the real time is stored separately from the configuration.

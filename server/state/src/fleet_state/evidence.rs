@@ -1,6 +1,6 @@
 //! Keeps the results of each ensemble's comparisons, and tracks which differences Postgres has.
 
-use menagerie_core::observed::StoredDifference;
+use menagerie_core::observed::{Split, StoredDifference};
 use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::agreement::Difference};
 
 use super::FleetState;
@@ -15,15 +15,19 @@ pub struct EvidenceEntry {
 }
 
 impl EvidenceEntry {
-    fn follow(&mut self, stored: Difference) {
+    fn follow(&mut self, stored: Difference, split: Option<Split>) {
         let has_unsaved_change = self.evidence.difference != self.saved;
         // A hint, or its withdrawal, must not replace what another replica has confirmed meanwhile.
         let is_overruled = stored.is_confirmed && !self.saved.is_confirmed && !self.evidence.difference.is_confirmed;
         if has_unsaved_change && !is_overruled || stored == self.saved {
             return;
         }
+        let is_adopted = self.evidence.adopt(&stored);
+        if is_adopted {
+            self.evidence.split = split;
+        }
         // A confirmed difference that another replica's hint has overwritten is saved again.
-        if self.evidence.adopt(&stored) || self.evidence.difference.is_confirmed {
+        if is_adopted || self.evidence.difference.is_confirmed {
             self.saved = stored;
         }
     }
@@ -64,14 +68,19 @@ impl FleetState {
     pub fn follow_stored_differences(&self, mut stored: Vec<StoredDifference>, now: Timestamp) {
         let ended: Vec<StoredDifference> = (self.evidence.read().iter())
             .filter(|(name, entry)| !entry.saved.is_empty() && stored.iter().all(|row| row.name != **name))
-            .map(|(name, entry)| StoredDifference { name: name.clone(), uid: entry.uid.clone(), difference: Difference::default() })
+            .map(|(name, entry)| StoredDifference {
+                name: name.clone(),
+                uid: entry.uid.clone(),
+                difference: Difference::default(),
+                split: None,
+            })
             .collect();
         stored.extend(ended);
-        for StoredDifference { name, uid, difference } in stored {
+        for StoredDifference { name, uid, difference, split } in stored {
             let guard = self.refresh_lock.lock();
             let is_of_earlier_ensemble = self.statuses.find(&name).is_some_and(|row| row.status.uid != uid);
             if !is_of_earlier_ensemble {
-                self.update_evidence(&name, &uid, |entry| entry.follow(difference));
+                self.update_evidence(&name, &uid, |entry| entry.follow(difference, split));
                 self.refresh_locked(&guard, &name, now);
             }
         }
@@ -86,6 +95,7 @@ impl FleetState {
                 name: name.clone(),
                 uid: entry.uid.clone(),
                 difference: entry.evidence.difference.clone(),
+                split: entry.evidence.split.clone(),
             })
             .collect()
     }
@@ -136,7 +146,7 @@ mod tests {
             let mut entry = EvidenceEntry { saved: saved.clone(), ..EvidenceEntry::default() };
             entry.evidence.difference = own.clone();
             entry.evidence.compared_at = Some(Timestamp::from_ms(0));
-            entry.follow(stored.clone());
+            entry.follow(stored.clone(), None);
             assert_eq!([&entry.evidence.difference, &entry.saved], expected, "{label}");
         }
     }
