@@ -2,11 +2,11 @@
 
 import json
 import os
-import socket
 import subprocess
 
 from kazoo.client import KazooClient
 from panel import CLUSTER, wait_for
+from recorder import ask
 
 IMAGE = "docker.io/local/zookeeper"
 
@@ -63,12 +63,9 @@ class Ensemble:
         return self.kubectl("get", "pod", f"zk-{member}", "-o", "jsonpath={.status.podIP}", check=False)
 
     def mode(self, member):
-        try:
-            with socket.create_connection((address, 2181), 3) if (address := self.address(member)) else socket.socket() as connection:
-                connection.sendall(b"srvr")
-                return connection.makefile().read().split("Mode: ")[1].split()[0]
-        except (OSError, IndexError):
-            return None
+        address = self.address(member)
+        response = ask(address, "srvr") if address else None
+        return response.split("Mode: ")[1].split()[0] if response and "Mode: " in response else None
 
     def await_serving(self):
         def all_serve():

@@ -169,7 +169,7 @@ impl FleetState {
         self.write(|ensembles| ensembles.get_mut(name).map(|entry| update(entry.probes.entry(pod.to_owned()).or_default())))
     }
 
-    /// Returns what was found in this pod so far, and when its member last served.
+    /// Returns what was found in this pod so far, and when its member last served for a while.
     pub fn inspection_of(&self, name: &EnsembleName, pod: &str, uid: &str) -> (Inspection, Option<Timestamp>) {
         self.read(|ensembles| {
             let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod)).filter(|probe| probe.pod_uid.as_deref() == Some(uid));

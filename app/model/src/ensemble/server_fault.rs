@@ -102,7 +102,7 @@ pub enum ServerFault {
     CpuThrottled,
     /// The process has as many files and connections open as it may.
     FileLimitReached,
-    /// The StatefulSet creates no further pod until this one is Ready, and that waits for a quorum.
+    /// The StatefulSet creates no further pod until this one is Ready, and its readiness probe fails.
     AwaitsReadyPod { pod: String },
 }
 

@@ -131,7 +131,8 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 
 fn simulate_settings(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, first: &Member, changes: &[SettingChange]) {
     // Without other pods, nothing can read the settings early.
-    let Some(PlannedPod { pod, uid }) = planned_pod(first).filter(|_| !cx.is_stopped()) else {
+    let running = if cx.is_stopped() { None } else { planned_pod(first) };
+    let Some(PlannedPod { pod, uid }) = running else {
         if configure::simulate_write(sim, cx, changes) {
             simulate_trial(sim, cx, first);
         }

@@ -57,18 +57,13 @@ pub struct BackupFacts {
     pub is_own: bool,
 }
 
-/// Returns whether Menagerie writes the members' start script, which both actions need.
-pub fn is_supported(status: &EnsembleStatus) -> bool {
-    status.is_native()
-}
-
 pub fn has_lost_quorum(cx: &PlanContext<'_>) -> bool {
     !cx.is_stopped() && !cx.status.members.iter().any(|member| member.state.is_serving())
 }
 
 /// Returns whether to offer a recovery. A quorum that is missing during a planned change would only alarm users.
 pub fn is_recovery_offered(cx: &PlanContext<'_>) -> bool {
-    is_supported(cx.status) && has_lost_quorum(cx) && cx.status.maintenance.is_none() && cx.status.health != Health::Unknown
+    cx.status.is_native() && has_lost_quorum(cx) && cx.status.maintenance.is_none() && cx.status.health != Health::Unknown
 }
 
 /// Plans a restore of `source` as it was at `at`, or after `zxid`.
@@ -175,7 +170,7 @@ fn warns(fact: RestoreFact) -> Guard {
 }
 
 fn can_plan(cx: &PlanContext<'_>) -> bool {
-    is_supported(cx.status) && !cx.is_stopped()
+    cx.status.is_native() && !cx.is_stopped()
 }
 
 fn resources_of(member: &Member, inputs: &RestoreInputs) -> MemberResources {
@@ -183,7 +178,7 @@ fn resources_of(member: &Member, inputs: &RestoreInputs) -> MemberResources {
 }
 
 fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
-    if !is_supported(cx.status) {
+    if !cx.status.is_native() {
         return vec![blocks(RestoreFact::Unsupported)];
     }
     let (exec, others): (Vec<Permission>, Vec<Permission>) = cx.missing.iter().cloned().partition(|permission| *permission == EXEC);

@@ -32,12 +32,7 @@ pub struct SecurityInputs {
 
 /// Returns whether the action can change anything for such an ensemble.
 pub fn is_offered(status: &EnsembleStatus) -> bool {
-    is_supported(status) || platform::applies(status)
-}
-
-/// Returns whether Menagerie sets up TLS and SASL itself.
-pub fn is_supported(status: &EnsembleStatus) -> bool {
-    status.is_native()
+    status.is_native() || platform::applies(status)
 }
 
 /// Returns what the template and each pod have. Without any annotation, that is the default for all.
@@ -57,7 +52,7 @@ pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInpu
     let mut sim = QuorumSimulation::new(cx);
     let state = current_state(cx.status, cx.security);
     match change.apply_to(&state.template) {
-        _ if !is_supported(cx.status) => {}
+        _ if !cx.status.is_native() => {}
         Err(fact) => guards.push(guard(fact)),
         Ok(target) => {
             let rounds = state.rounds_to(&target);
@@ -81,7 +76,7 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
-    if !is_supported(cx.status) {
+    if !cx.status.is_native() {
         return vec![guard(SecurityFact::Unsupported)];
     }
     let mut guards = guards::common(cx);

@@ -1,8 +1,7 @@
 //! The verdict at the top of the overview.
 
 use leptos::prelude::*;
-use menagerie_model::plan::remedy::lacks_cure;
-use menagerie_model::{EnsemblePage, Health, ensemble::page::BlockerKind};
+use menagerie_model::{EnsemblePage, Health, ensemble::page::BlockerKind, plan::remedy::lacks_cure};
 use menagerie_routes as routes;
 
 use super::PageState;

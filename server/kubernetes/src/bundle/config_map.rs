@@ -69,7 +69,7 @@ pub(crate) fn add_max_buffer(script: &str) -> Option<String> {
 
 /// The line with which scripts without trials copy the settings.
 const COPY_COMMAND: &str = "\ncat /config/zoo.cfg >\"$conf/zoo.cfg.new\"";
-/// What today's script has in its place: from this comment to the end of [`TRIAL_COPY_COMMAND`].
+/// The start of the lines that replace it. They end with [`TRIAL_COPY_COMMAND`].
 const TRIAL_COMMENT: &str = "\n# A container that keeps crashing";
 const TRIAL_COPY_COMMAND: &str = "\ncat \"$settings\" >\"$conf/zoo.cfg.new\"";
 /// Where scripts without trials read `jute.maxbuffer`, and where today's does.

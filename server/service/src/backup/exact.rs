@@ -40,7 +40,7 @@ use menagerie_model::{
         exact::{ExactBackup, ExactBackups, Ownership, file_name},
         rehearsal::is_temporary,
     },
-    plan::restore::{EXEC, MAX_ZNODES_WHEN_EMPTY, is_supported},
+    plan::restore::{EXEC, MAX_ZNODES_WHEN_EMPTY},
 };
 use menagerie_state::metrics::LastExactBackup;
 use menagerie_store::{AuditIntent, AuditOutcome};
@@ -238,7 +238,7 @@ impl Services {
     fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
         let mut statuses = self.state.statuses.statuses();
         statuses.retain(|status| status.name == *source || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
-        statuses.retain(|status| is_supported(status) && rights.may(Verb::Admin, &status.name));
+        statuses.retain(|status| status.is_native() && rights.may(Verb::Admin, &status.name));
         let mut names: Vec<EnsembleName> = statuses.iter().map(|status| status.name.clone()).collect();
         names.sort_by_cached_key(|name| (name != source, name.namespace != source.namespace, name.clone()));
         names.truncate(MAX_OFFERED_TARGETS);

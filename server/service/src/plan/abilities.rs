@@ -32,7 +32,7 @@ impl Services {
             ActionKind::Adopt => plan::adopt::is_adoptable(status),
             ActionKind::Security => plan::security::is_offered(status),
             ActionKind::UndoAdoption => plan::adopt::can_undo(&context),
-            ActionKind::Restore => !self.config.backup.exact.ensembles.is_empty() && plan::restore::is_supported(status),
+            ActionKind::Restore => !self.config.backup.exact.ensembles.is_empty() && status.is_native(),
             ActionKind::Recover => self.archive.is_some() && running.is_none() && plan::restore::is_recovery_offered(&context),
             ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),

@@ -78,7 +78,7 @@ impl Services {
     pub(super) async fn restore_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<RestoreInputs> {
         let (status, observed) = self.ensemble_state(name)?;
         let mut inputs = RestoreInputs::default();
-        if !restore::is_supported(&status) || self.archive.is_none() {
+        if !status.is_native() || self.archive.is_none() {
             return Ok(inputs);
         }
         if let Intent::Restore { source, at, zxid } = intent {

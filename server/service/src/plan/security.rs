@@ -22,7 +22,7 @@ impl Services {
             return Box::pin(self.platform_inputs(name)).await;
         }
         let state = security::current_state(&status, observed.startup.security.as_deref());
-        let Some(target) = change.apply_to(&state.template).ok().filter(|_| security::is_supported(&status)) else {
+        let Some(target) = change.apply_to(&state.template).ok().filter(|_| status.is_native()) else {
             return Ok(SecurityInputs::default());
         };
         let rounds = state.rounds_to(&target);

@@ -99,8 +99,9 @@ impl World {
         let indexes = || 0..self.members.len();
         let crashing = || indexes().filter(|index| self.members[*index].server == Server::Crashing && !self.members[*index].has_change);
         let mut next: Vec<Self> = crashing().map(|index| changed(&|world| world.members[index].server = Server::Waiting)).collect();
-        let restarts = crashing().filter(|_| self.are_settings_written);
-        next.extend(restarts.map(|index| changed(&|world| world.give_change(index))));
+        if self.are_settings_written {
+            next.extend(crashing().map(|index| changed(&|world| world.give_change(index))));
+        }
         next.extend(indexes().map(Some).chain([None]).map(|unseen| changed(&|world| world.unseen = unseen)));
         if self.is_quorum(|_, server| server != Server::Crashing) {
             next.push(changed(&|world| {
