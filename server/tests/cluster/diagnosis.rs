@@ -1,4 +1,4 @@
-//! What a real fault leaves in the file for a ticket and in the history. `make incidents` checks the causes themselves.
+//! Checks that a real fault appears in the diagnosis file and in the history. `make incidents` checks the causes themselves.
 
 use kube::api::DeleteParams;
 use menagerie_core::{clock::Clock, config::Config};
