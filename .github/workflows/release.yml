@@ -67,7 +67,7 @@ jobs:
         run: |
           cargo build --release --locked -p menagerie
           mkdir -p "$NAME" dist
-          cp target/release/menagerie LICENSE docs/install.md "$NAME"
+          cp target/release/menagerie LICENSE docs/install/install.md "$NAME"
           tar -czf "dist/$NAME.tar.gz" "$NAME"
       - uses: actions/upload-artifact@v4
         with:

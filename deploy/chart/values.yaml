@@ -26,7 +26,7 @@ cluster:
   name: local # its name in the UI and in URLs
   namespace: "" # limits Menagerie and its permissions to this namespace
 
-# Menagerie's Kubernetes permissions; see docs/permissions.md. Each user is also limited by their own roles.
+# Menagerie's Kubernetes permissions; see docs/install/permissions.md. Each user is also limited by their own roles.
 access:
   change: true # create, scale, restart, upgrade … ensembles; if false, Menagerie only shows them
   # Two roles of `change` can be left out, or limited to a list of namespaces. An empty list means all that Menagerie watches.
@@ -38,7 +38,7 @@ access:
   packages: false # manage OpenSaola's packages
   packagesNamespace: middleware-operator
 
-# Any setting from docs/install.md, as a dotted key (`session.idle_minutes: 30`) or nested maps and lists (`session: {idle_minutes: 30}`).
+# Any setting from docs/install/install.md, as a dotted key (`session.idle_minutes: 30`) or nested maps and lists (`session: {idle_minutes: 30}`).
 settings: {}
 
 # Extra environment variables, and volumes for files that `settings` refers to, such as kubeconfigs and certificates.

@@ -34,7 +34,7 @@ contents() {
   "$program" completion bash >"$1/completion/menagerie"
   "$program" completion zsh >"$1/completion/_menagerie"
   "$program" completion fish >"$1/completion/menagerie.fish"
-  cp "$REPO/LICENSE" "$REPO/docs/install.md" "$REPO/docs/upgrades.md" "$package/menagerie.service" "$package/menagerie.toml" "$1/"
+  cp "$REPO/LICENSE" "$REPO/docs/install/install.md" "$REPO/docs/install/upgrades.md" "$package/menagerie.service" "$package/menagerie.toml" "$1/"
   licences "$1/LICENSES-OF-DEPENDENCIES"
   sbom "$1/menagerie.cdx.json"
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # harm.sh run [OPTION...] | up | play [OPTION...] | down: random operations of the panel under random faults, on a node and a Postgres of its own, and a judge that
 # asks the members themselves. `run` takes all of it away again; `up`, `play` (as often as wanted) and `down` are its parts.
-# SEED plays something again, OPERATIONS and KILLS say for how long, MINUTES ends it before. docs/develop.md has the rest.
+# SEED plays something again, OPERATIONS and KILLS say for how long, MINUTES ends it before. docs/development/develop.md has the rest.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 RUN=$STATE/harm

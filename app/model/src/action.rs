@@ -15,7 +15,7 @@ use strum::{EnumString, IntoStaticStr};
 
 use crate::{Verb, audit::AuditAction, plan::Intent};
 
-/// An action on an ensemble. `docs/actions.md` explains how to add one.
+/// An action on an ensemble. `docs/development/actions.md` explains how to add one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]

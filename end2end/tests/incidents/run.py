@@ -1,4 +1,4 @@
-"""Provokes real faults on real servers, checks what Menagerie says about each, and follows its advice. See docs/diagnosis.md."""
+"""Provokes real faults on real servers, checks what Menagerie says about each, and follows its advice. See docs/monitoring/diagnosis.md."""
 
 import argparse
 import importlib

@@ -1,6 +1,6 @@
 //! Prometheus metrics for requests, probes, operations and streams, plus the state of ensembles and clusters at each scrape.
 //!
-//! Labels hold only fixed values and Kubernetes names, never user input. `docs/permissions.md` documents every metric, and a test checks
+//! Labels hold only fixed values and Kubernetes names, never user input. `docs/install/permissions.md` documents every metric, and a test checks
 //! that it matches.
 
 #[cfg(test)]

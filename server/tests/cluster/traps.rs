@@ -1,5 +1,5 @@
 //! Surprising operator behaviour, and manual changes that bypass an operator. Menagerie reports each case and overwrites nothing.
-//! `docs/operators.md` lists them all.
+//! `docs/ensembles/operators.md` lists them all.
 
 use std::time::Duration;
 

@@ -109,7 +109,7 @@ fn both_catalogues_have_the_same_files() {
     assert_eq!(files("en"), files("zh"));
 }
 
-/// Phrases that read like a poor translation. The rules are in docs/wording.md.
+/// Phrases that read like a poor translation. The rules are in docs/development/wording.md.
 const BANNED_PHRASES: [&str; 16] = [
     "this panel",
     "the panel",

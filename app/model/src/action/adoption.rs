@@ -1,4 +1,4 @@
-//! The vocabulary of adopting a StatefulSet that Menagerie didn't create. `docs/adoption.md` describes the procedure.
+//! The vocabulary of adopting a StatefulSet that Menagerie didn't create. `docs/ensembles/adoption.md` describes the procedure.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};

@@ -1,4 +1,4 @@
-//! Requests to change an ensemble's TLS and SASL, and what their plans report. `docs/security.md` describes the procedure.
+//! Requests to change an ensemble's TLS and SASL, and what their plans report. `docs/ensembles/security.md` describes the procedure.
 
 mod form;
 

@@ -1,6 +1,6 @@
 //! The causes for which members fail or are slow, and the kind of cure that each needs.
 //!
-//! To add one, add its variant and its row here, and the rule that finds its evidence: see docs/diagnosis.md.
+//! To add one, add its variant and its row here, and the rule that finds its evidence: see docs/monitoring/diagnosis.md.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;

@@ -14,7 +14,7 @@ use menagerie_model::{
 use super::{LastBackup, LastExactBackup, Metrics, Snapshot};
 use crate::fixtures::ensemble;
 
-const DOCUMENT: &str = include_str!("../../../../docs/permissions.md");
+const DOCUMENT: &str = include_str!("../../../../docs/install/permissions.md");
 
 /// Returns metrics with one sample in every family.
 fn sample_metrics() -> Metrics {

@@ -2,7 +2,7 @@ use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
 use super::*;
 
-/// Binary samples in hex, each with a path that its application would use. docs/formats.md lists their origins.
+/// Binary samples in hex, each with a path that its application would use. docs/znodes/formats.md lists their origins.
 const HEX_SAMPLES: [(DataFormat, &str, &str); 17] = [
     (DataFormat::Bookkeeper, "/ledgers/00/0000/L0005", include_str!("fixtures/bookkeeper-3.hex")),
     (DataFormat::Hadoop, "/hadoop-ha/mycluster/ActiveBreadCrumb", include_str!("fixtures/hadoop.hex")),
