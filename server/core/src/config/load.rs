@@ -119,7 +119,8 @@ mod tests {
 
     /// Parses the table in `docs/install/install.md` into `(key, default)` pairs.
     fn documented_keys() -> Vec<(&'static str, &'static str)> {
-        let rows = include_str!("../../../../docs/install/install.md").lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
+        let rows =
+            include_str!("../../../../docs/install/install.md").lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
         rows.map(|(key, rest)| (key, rest.split('`').nth(1).filter(|_| rest.starts_with('`')).unwrap_or_default())).collect()
     }
 

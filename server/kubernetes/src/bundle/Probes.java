@@ -4,18 +4,18 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.locks.LockSupport;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * Starts ZooKeeper, and shows Kubernetes from within its process how it is. One port is open while the server answers at all, with or without a quorum;
- * another one while it follows, observes or leads. A probe is a connection and no more: a script that Kubernetes starts for each one costs a member more
- * than the rest of an idle server.
+ * Starts ZooKeeper, and answers Kubernetes' probes from within its process. One port is open while the server responds at all, with or
+ * without a quorum, and another while it follows, observes or leads. An open port answers every request with HTTP 200, so TCP and HTTP
+ * probes both work. A script that Kubernetes starts for each probe would cost more than the rest of an idle server.
  */
 public final class Probes {
     private static final int ALIVE_PORT = 8081;
@@ -26,21 +26,26 @@ public final class Probes {
     private static final int LOOK_MS = 2000;
     /** How long its answer is believed while nothing looks different: an answer costs it far more than a look. */
     private static final long BELIEVED_NS = 30_000_000_000L;
-    /** So many probes may wait until the next look at the port: Kubernetes sends two in that time. */
-    private static final int WAITING = 1024;
+    private static final int REQUEST_TIMEOUT_MS = 1000;
+    private static final long RETRY_DELAY_NS = 50_000_000L;
+    private static final String RESPONSE = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
     public static void main(String[] arguments) throws Exception {
-        Thread thread = new Thread(Probes::show, "probes");
-        thread.setDaemon(true);
-        thread.start();
+        start("probes", Probes::show);
         Class<?> server = Class.forName("org.apache.zookeeper.server.quorum.QuorumPeerMain");
         server.getMethod("main", String[].class).invoke(null, (Object) arguments);
     }
 
+    private static void start(String name, Runnable task) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     private static void show() {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
-        ServerSocketChannel alive = null;
-        ServerSocketChannel serving = null;
+        ServerSocket alive = null;
+        ServerSocket serving = null;
         ObjectName tree = null;
         String said = "";
         long asked = 0;
@@ -75,18 +80,17 @@ public final class Probes {
         return null;
     }
 
-    /** The port, open or closed as it should be, without the probes that have come to it. */
-    private static ServerSocketChannel turn(ServerSocketChannel port, int number, boolean open) {
+    /** Opens or closes the port as it should be, and returns it if it is open. */
+    private static ServerSocket turn(ServerSocket port, int number, boolean open) {
         try {
             if (port == null && open) {
-                return opened(number);
+                ServerSocket opened = new ServerSocket(number);
+                start("probes-" + number, () -> answer(opened));
+                return opened;
             }
             if (port != null && !open) {
                 port.close();
                 return null;
-            }
-            for (SocketChannel probe = port == null ? null : port.accept(); probe != null; probe = port.accept()) {
-                probe.close();
             }
         } catch (IOException failed) {
             System.err.println("port " + number + " for Kubernetes' probes: " + failed);
@@ -94,14 +98,19 @@ public final class Probes {
         return port;
     }
 
-    private static ServerSocketChannel opened(int number) throws IOException {
-        ServerSocketChannel port = ServerSocketChannel.open();
-        try {
-            port.configureBlocking(false);
-            return port.bind(new InetSocketAddress(number), WAITING);
-        } catch (IOException taken) {
-            port.close();
-            throw taken;
+    /** Answers probes until the port is closed. */
+    private static void answer(ServerSocket port) {
+        byte[] request = new byte[8192];
+        while (!port.isClosed()) {
+            try (Socket probe = port.accept()) {
+                probe.setSoTimeout(REQUEST_TIMEOUT_MS);
+                if (probe.getInputStream().read(request) > 0) {
+                    probe.getOutputStream().write(RESPONSE.getBytes(StandardCharsets.US_ASCII));
+                }
+            } catch (IOException failed) {
+                // A TCP probe resets its connection. But if the process has no file left, accepting fails again at once.
+                LockSupport.parkNanos(RETRY_DELAY_NS);
+            }
         }
     }
 

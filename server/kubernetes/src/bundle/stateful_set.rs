@@ -102,10 +102,11 @@ pub(crate) fn server_container(ensemble: &EnsembleName, image: &str, members: u1
     })
 }
 
-/// Builds a TCP probe. The server process keeps the port open while the condition holds (`Probes.java`), so Kubernetes doesn't have to
-/// start a process.
+/// Builds a probe of a port that the server process keeps open while the condition holds (`Probes.java`).
+///
+/// It uses HTTP, because a service mesh's sidecar accepts TCP connections to every port.
 fn probe(port: &str, period_s: u32, failures: u32) -> Value {
-    json!({"tcpSocket": {"port": port}, "periodSeconds": period_s, "failureThreshold": failures, "timeoutSeconds": 5})
+    json!({"httpGet": {"port": port}, "periodSeconds": period_s, "failureThreshold": failures, "timeoutSeconds": 5})
 }
 
 /// Spreads members across nodes and zones. This is only a preference, so that small clusters can run an ensemble too.

@@ -123,12 +123,12 @@ fn all_released_bundle_versions_are_recognised() {
 }
 
 #[test]
-fn probes_use_the_tcp_ports_of_probes_java() {
+fn probes_use_the_ports_of_probes_java() {
     let container = stateful_set().spec.unwrap().template.spec.unwrap().containers.remove(0);
     let ports = container.ports.unwrap();
     let source = include_str!("Probes.java");
     for (probe, port) in [(container.startup_probe, "alive"), (container.readiness_probe, "serving"), (container.liveness_probe, "alive")] {
-        assert_eq!(probe.unwrap().tcp_socket.unwrap().port, IntOrString::String(port.into()));
+        assert_eq!(probe.unwrap().http_get.unwrap().port, IntOrString::String(port.into()));
         let number = ports.iter().find(|entry| entry.name.as_deref() == Some(port)).unwrap().container_port;
         assert!(source.contains(&format!("{}_PORT = {number};", port.to_uppercase())), "{port}");
     }
