@@ -94,6 +94,11 @@ echo clientPort=2181 >>"$conf/zoo.cfg.new"
 echo "dynamicConfigFile=$dynamic" >>"$conf/zoo.cfg.new"
 mv "$conf/zoo.cfg.new" "$conf/zoo.cfg"
 
+if ! compgen -G '/apache-zookeeper-*-bin/lib/*.jar' >/dev/null; then
+  echo "ZooKeeper's jars are missing: Menagerie needs an image with /apache-zookeeper-*-bin/lib, as the official one has." >&2
+  exit 1
+fi
+
 # The settings of the log are found beside the scripts; how much is logged stands in the pod template. Probes starts the server, and answers Kubernetes
 # from the same process. The jars come first and in order, as an archive of their classes wants them, which an image may have.
 # Whoever is elected may take seconds until it listens. Others try it five times before they elect again, and it then waits for them through the whole initLimit:

@@ -34,6 +34,8 @@ const CAUSES: &[(&str, ServerFault)] = &[
     // A server also warns of optional classes that it runs without.
     ("thread \"main\" java.lang.NoClassDefFoundError", ServerFault::ClassMissing),
     ("Could not find or load main class", ServerFault::ClassMissing),
+    // From Menagerie's start script.
+    ("ZooKeeper's jars are missing", ServerFault::ClassMissing),
     ("Unrecognized VM option", ServerFault::JvmOptionsInvalid),
     ("Unrecognized option: ", ServerFault::JvmOptionsInvalid),
     ("Improperly specified VM option", ServerFault::JvmOptionsInvalid),
