@@ -17,6 +17,7 @@ pub struct PodTemplateMessages {
     pub metadata_note: &'static str,
     pub log: &'static str,
     pub probes: &'static str,
+    pub identity: &'static str,
     /// The heading of the volume, which is read-only.
     pub volume: &'static str,
     pub volume_text: fn(&CurrentVolume) -> String,

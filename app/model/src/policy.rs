@@ -9,6 +9,7 @@ mod action;
 mod allow_list;
 mod change;
 mod decision;
+mod defaults;
 mod evaluate;
 mod freeze;
 mod preview;
@@ -23,6 +24,7 @@ pub use action::{PolicyAction, Rule, TimeLimits};
 pub use allow_list::PodAllowLists;
 pub use change::{EnsembleSize, ProposedChange};
 pub use decision::{CheckResult, PolicyCheck, PolicyDecision, PolicyFact, Timing};
+pub use evaluate::check_granted;
 pub use freeze::Freeze;
 pub use preview::{AffectedRequest, FieldChange, OverCeiling, PolicyPreview, RuleChange, Sample};
 use serde::{Deserialize, Serialize};
@@ -49,6 +51,9 @@ pub struct Policy {
     pub versions: Vec<String>,
     pub ceilings: Ceilings,
     pub pods: PodAllowLists,
+    /// The values that a new ensemble's pod template gets unless it has its own, each as `field=value`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub pod_defaults: Vec<String>,
     /// An action without an entry is free.
     pub rules: BTreeMap<PolicyAction, Rule>,
     /// The IANA time zone of `windows` and `freezes`.
@@ -69,6 +74,7 @@ impl Policy {
             versions: Vec::new(),
             ceilings: Ceilings::default(),
             pods: PodAllowLists::default(),
+            pod_defaults: Vec::new(),
             rules: BTreeMap::new(),
             time_zone: "UTC".to_owned(),
             windows: Vec::new(),

@@ -233,7 +233,8 @@ pub struct PodTemplate {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions,
-    /// nodeAffinity, zoneSpread, cpuLimit, logCollection, livenessProbe, readinessProbe; `\n` between lines.
+    /// nodeAffinity, zoneSpread, cpuLimit, imagePullSecrets, priorityClass, serviceAccount, readOnlyRoot, probeType, logCollection,
+    /// livenessProbe, readinessProbe; `\n` between lines.
     #[arg(required = true, value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]

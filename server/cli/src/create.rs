@@ -17,8 +17,9 @@ pub struct Create {
     #[arg(long, default_value_t = 3)]
     pub members: u16,
     /// `field=value` with REST field names: cpu, memory, heapMb, storage, storageClass, driver, volumes, networkPolicy, nodeSelector,
-    /// tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions, nodeAffinity, zoneSpread, settings, metrics, tls,
-    /// plaintext, memberSasl, requireSasl, addUsers, observers; `\n` between lines.
+    /// tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions, nodeAffinity, zoneSpread, cpuLimit,
+    /// imagePullSecrets, priorityClass, serviceAccount, readOnlyRoot, settings, metrics, tls, plaintext,
+    /// memberSasl, requireSasl, addUsers, observers; `\n` between lines.
     #[arg(value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,
     #[command(flatten)]

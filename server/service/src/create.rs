@@ -135,7 +135,9 @@ impl Services {
             let cluster = self.clusters.find(&name.cluster)?;
             if form.reuses_volumes() { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
         };
-        let result = create::check(form, options, taken_by, |cluster| self.nodes(cluster));
+        // If the policies can't be read, the plan says so and can't start.
+        let policies = self.covering_policies(&requested_name(form)).await.unwrap_or_default();
+        let result = create::check(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
         let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
         self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
     }

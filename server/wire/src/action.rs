@@ -233,6 +233,26 @@ pub struct NewEnsemble {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "preferred")]
     pub zone_spread: Option<String>,
+    /// The CPU limit of each member. This and the next four default to what a policy sets.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "2")]
+    pub cpu_limit: Option<String>,
+    /// Names of Secrets, one per line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "registry")]
+    pub image_pull_secrets: Option<String>,
+    /// A PriorityClass that a policy lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "databases")]
+    pub priority_class: Option<String>,
+    /// A ServiceAccount that a policy lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "zookeeper")]
+    pub service_account: Option<String>,
+    /// `off` or `on`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "on")]
+    pub read_only_root: Option<String>,
     /// Settings as `key=value`, one per line.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "jute.maxbuffer=4194304")]
@@ -305,6 +325,11 @@ impl NewEnsemble {
             jvm_options: or_default(&self.jvm_options, defaults.jvm_options),
             node_affinity: or_default(&self.node_affinity, defaults.node_affinity),
             zone_spread: or_default(&self.zone_spread, defaults.zone_spread),
+            cpu_limit: or_default(&self.cpu_limit, defaults.cpu_limit),
+            image_pull_secrets: or_default(&self.image_pull_secrets, defaults.image_pull_secrets),
+            priority_class: or_default(&self.priority_class, defaults.priority_class),
+            service_account: or_default(&self.service_account, defaults.service_account),
+            read_only_root: or_default(&self.read_only_root, defaults.read_only_root),
             settings: or_default(&self.settings, defaults.settings),
             tls: or_default(&self.tls, defaults.tls),
             add_users: or_default(&self.add_users, defaults.add_users),

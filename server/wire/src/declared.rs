@@ -138,7 +138,6 @@ pub struct Pods {
     /// `off`, `preferred` or `required`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub zone_spread: Option<String>,
-    /// Only for OpenSaola.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cpu_limit: Option<String>,
     /// Only for OpenSaola: `both`, `stdout`, `files` or `off`.
@@ -150,6 +149,20 @@ pub struct Pods {
     /// Like `livenessProbe`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub readiness_probe: Option<BTreeMap<String, u32>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub image_pull_secrets: Option<Vec<String>>,
+    /// A policy must list it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub priority_class: Option<String>,
+    /// A policy must list it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub service_account: Option<String>,
+    /// `off` or `on`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub read_only_root: Option<String>,
+    /// `http` or `tcp`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub probe_type: Option<String>,
 }
 
 /// Choices that can't be changed later. They have no effect on an ensemble that exists.

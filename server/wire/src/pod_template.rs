@@ -30,7 +30,8 @@ pub struct PodTemplate {
 #[schema(example = json!({"key": "heapMb", "value": "256", "refused": null}))]
 pub struct PodField {
     /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`, `annotations`, `logLevel`, `logFormat`,
-    /// `jvmOptions`, `nodeAffinity` or `zoneSpread`; for OpenSaola also `cpuLimit`, `logCollection`, `livenessProbe` or `readinessProbe`.
+    /// `jvmOptions`, `nodeAffinity`, `zoneSpread`, `cpuLimit`, `imagePullSecrets`, `priorityClass`, `serviceAccount`, `readOnlyRoot` or
+    /// `probeType`; for OpenSaola also `logCollection`, `livenessProbe` or `readinessProbe`.
     #[schema(example = "heapMb")]
     pub key: String,
     /// The value, with one entry per line for lists; `null` if unset.

@@ -42,6 +42,10 @@ pub struct Policy {
     pub ceilings: PolicyCeilings,
     #[serde(default, skip_serializing_if = "is_default")]
     pub pods: PolicyPods,
+    /// The values that new `stateful_set` ensembles get unless they have their own, for `cpuLimit`, `imagePullSecrets` (separated by
+    /// commas), `priorityClass`, `serviceAccount` and `readOnlyRoot`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub pod_defaults: BTreeMap<String, String>,
     /// `free`, `needs_approval` or `forbidden` for each of `create`, `custom_size`, `scale`, `restart`, `configure`, `pod_template`,
     /// `upgrade`, `stop`, `start`, `repair`, `replace`, `delete`, `znode_write`, `znode_delete` and `restore`.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -96,13 +100,21 @@ pub struct PolicyPods {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub annotations: Option<Vec<String>>,
+    /// Plain names. Only those that a policy lists can be used.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub service_accounts: Option<Vec<String>>,
+    /// Like `serviceAccounts`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub priority_classes: Option<Vec<String>>,
 }
 
 impl From<policy::Policy> for Policy {
     fn from(policy: policy::Policy) -> Self {
         let ceilings = policy.ceilings;
         let quantity = |resource: Resource| ceilings.get(resource).map(|limit| resource.format(limit));
-        let PodAllowLists { tolerations, node_selectors, labels, annotations } = policy.pods;
+        let PodAllowLists { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes } = policy.pods;
         Self {
             scope: policy.scope.to_string(),
             team: policy.team,
@@ -116,7 +128,13 @@ impl From<policy::Policy> for Policy {
                 memory: quantity(Resource::Memory),
                 storage: quantity(Resource::Storage),
             },
-            pods: PolicyPods { tolerations, node_selectors, labels, annotations },
+            pods: PolicyPods { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes },
+            pod_defaults: policy
+                .pod_defaults
+                .iter()
+                .filter_map(|line| line.split_once('='))
+                .map(|(field, value)| (field.into(), value.into()))
+                .collect(),
             rules: policy.rules.iter().map(|(action, rule)| (action.key().to_owned(), rule.key().to_owned())).collect(),
             time_zone: policy.time_zone,
             windows: policy.windows.iter().map(ToString::to_string).collect(),
@@ -128,7 +146,7 @@ impl From<policy::Policy> for Policy {
 impl Policy {
     /// Fails with the first malformed field.
     pub fn parse(self) -> Result<policy::Policy, InvalidField> {
-        let PolicyPods { tolerations, node_selectors, labels, annotations } = self.pods;
+        let PolicyPods { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes } = self.pods;
         Ok(policy::Policy {
             scope: parse_scope(&self.scope)?,
             team: self.team,
@@ -142,7 +160,8 @@ impl Policy {
                 memory_bytes: parse_ceiling(Resource::Memory, self.ceilings.memory.as_deref())?,
                 storage_bytes: parse_ceiling(Resource::Storage, self.ceilings.storage.as_deref())?,
             },
-            pods: PodAllowLists { tolerations, node_selectors, labels, annotations },
+            pods: PodAllowLists { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes },
+            pod_defaults: self.pod_defaults.iter().map(|(field, value)| format!("{field}={value}")).collect(),
             rules: self.rules.iter().map(|(action, rule)| parse_rule(action, rule)).collect::<Result<_, _>>()?,
             time_zone: self.time_zone,
             windows: parse_entries(PolicyField::Windows, self.windows)?,
@@ -162,6 +181,9 @@ impl Policy {
             PolicyField::NodeSelectors => "pods.nodeSelectors",
             PolicyField::Labels => "pods.labels",
             PolicyField::Annotations => "pods.annotations",
+            PolicyField::ServiceAccounts => "pods.serviceAccounts",
+            PolicyField::PriorityClasses => "pods.priorityClasses",
+            PolicyField::PodDefaults => "podDefaults",
             PolicyField::TimeZone => "timeZone",
             _ => field.key(),
         }

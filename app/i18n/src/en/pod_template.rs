@@ -21,6 +21,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     metadata_note: "of each pod",
     log: "Log and JVM",
     probes: "Probes",
+    identity: "Identity and security",
     volume: "Volume",
     volume_text,
     volume_note: "To make the volumes larger, choose Expand volumes under More. Their StorageClass can't be changed.",
@@ -40,7 +41,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     },
     reserved: "Entries set by Kubernetes, operators or Menagerie are hidden and kept.",
     optional: "optional",
-    more: "Nodes, labels, JVM and log",
+    more: "Limits, nodes, labels, identity, JVM and log",
     default_choice: "Default",
     review: "Review",
     review_next: "Next: every changed line. Nothing is written until you confirm.",
@@ -75,6 +76,11 @@ const fn label(key: PodKey) -> &'static str {
         PodKey::LogCollection => "Log collection",
         PodKey::LivenessProbe => "Liveness probe",
         PodKey::ReadinessProbe => "Readiness probe",
+        PodKey::ImagePullSecrets => "Image pull secrets",
+        PodKey::PriorityClass => "Priority class",
+        PodKey::ServiceAccount => "Service account",
+        PodKey::ReadOnlyRoot => "Read-only root file system",
+        PodKey::ProbeType => "Probe type",
     }
 }
 
@@ -98,12 +104,16 @@ const fn meaning(key: PodKey) -> &'static str {
         PodKey::JvmOptions => "For tuning, such as -XX:MaxGCPauseMillis=50 or -Xlog:gc. The heap has its own field.",
         PodKey::NodeAffinity => "One rule per line, as in kubectl: zone in (a,b), disk!=hdd, gpu or !spot. Nodes must meet all.",
         PodKey::ZoneSpread => "Evens out members across zones. It moves no member whose volume is bound to a zone.",
-        PodKey::CpuLimit => "It rises with a request that exceeds it.",
+        PodKey::CpuLimit => "E.g. 2. It rises with a request that exceeds it.",
         PodKey::LogCollection => "What the platform's log agent collects.",
         PodKey::LivenessProbe => {
             "Kubernetes restarts a member that fails it. Leave time to load the data. A line left out gets its default."
         }
         PodKey::ReadinessProbe => "A member that fails it gets no new clients. A line left out gets its default.",
+        PodKey::ImagePullSecrets => "Names of Secrets in the namespace, one per line.",
+        PodKey::PriorityClass | PodKey::ServiceAccount => "A policy must list it, because it grants rights.",
+        PodKey::ReadOnlyRoot => "The members then get an emptyDir volume for /tmp.",
+        PodKey::ProbeType => "Behind a service mesh's sidecar, only HTTP shows whether a member serves.",
     }
 }
 
@@ -128,7 +138,8 @@ fn choice(key: PodKey, value: &str) -> String {
         None if value == "stdout" => "Standard output".into(),
         None if value == "files" => "Files".into(),
         None if value == "text" => "Text".into(),
-        None if value == "json" => "JSON".into(),
+        None if ["json", "http", "tcp"].contains(&value) => value.to_uppercase(),
+        None if value == "on" => "On".into(),
         Some(AntiAffinity::Off) => "Off".into(),
         Some(AntiAffinity::Preferred) => "Preferred: other nodes, other zones".into(),
         Some(AntiAffinity::PreferredHostname) => "Preferred: other nodes".into(),
@@ -149,6 +160,7 @@ fn error(error: &PodFieldError) -> String {
         PodFieldError::NotAKey { key } => {
             format!("“{key}” is not a valid key. Use letters, digits, -, _ and ., optionally with a domain prefix.")
         }
+        PodFieldError::NotAName { name } => format!("“{name}” is not a valid name. Use lowercase letters, digits, hyphens and dots."),
         PodFieldError::NotALabelValue { value } => {
             format!("“{value}” is not a valid value: at most 63 letters, digits, -, _ and . (an annotation: at most 1024 characters).")
         }

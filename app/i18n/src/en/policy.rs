@@ -32,6 +32,9 @@ pub const POLICY: PolicyMessages = PolicyMessages {
         PolicyField::NodeSelectors => "Node selectors",
         PolicyField::Labels => "Labels",
         PolicyField::Annotations => "Annotations",
+        PolicyField::ServiceAccounts => "Service accounts",
+        PolicyField::PriorityClasses => "Priority classes",
+        PolicyField::PodDefaults => "Pod defaults",
         PolicyField::Rules => "Rules",
         PolicyField::TimeZone => "Time zone",
         PolicyField::Windows => "Maintenance windows",
@@ -95,6 +98,7 @@ fn check(check: &PolicyCheck) -> String {
         PolicyFact::Version { version, .. } => ruling(&format!("ZooKeeper {version}")),
         PolicyFact::PodEntries { key, refused, .. } if refused.is_empty() => ruling(&format!("the new {}", pod_field(*key))),
         PolicyFact::PodEntries { key, refused, .. } => ruling(&format!("these {}: {}", pod_field(*key), refused.join(", "))),
+        PolicyFact::NotGranted { key, name } => format!("No policy lists {name} among its {}.", pod_field(*key)),
         PolicyFact::HidesUsage => format!("The {policy} has ceilings, and a hidden ensemble wouldn't count against them."),
         PolicyFact::Ceiling(check) => ceiling(check, &policy),
         PolicyFact::Window { .. } if check.result == CheckResult::Passes => {
@@ -136,6 +140,7 @@ fn check_note(check: &PolicyCheck) -> String {
         }
         PolicyFact::PodEntries { key, allowed, .. } if allowed.is_empty() => format!("It allows no {}. ", pod_field(*key)),
         PolicyFact::Version { allowed, .. } | PolicyFact::PodEntries { allowed, .. } => format!("Allowed: {}. ", allowed.join(", ")),
+        PolicyFact::NotGranted { .. } => "It grants rights, so the policy of the namespace or a wider one must list it. ".into(),
         PolicyFact::HidesUsage => "Only an administrator who can change that policy can hide the ensemble. ".into(),
         PolicyFact::Ceiling(_) => "Stopped ensembles, kept volumes and approved requests count too. ".into(),
         PolicyFact::Window { estimate_s: seconds @ 1.., .. } => {
@@ -150,6 +155,8 @@ fn check_note(check: &PolicyCheck) -> String {
 const fn pod_field(key: PodKey) -> &'static str {
     match key {
         PodKey::NodeSelector => "node selectors",
+        PodKey::ServiceAccount => "service accounts",
+        PodKey::PriorityClass => "priority classes",
         other => other.key(),
     }
 }
@@ -168,6 +175,9 @@ fn error(error: &PolicyError) -> String {
     match error {
         PolicyError::NotAVersion { value } => format!("“{value}” isn't a version. Enter one such as 3.9.4, or a series such as 3.9."),
         PolicyError::NotAPattern { value } => format!("“{value}” isn't a pattern. Enter key, key=value or prefix*."),
+        PolicyError::NotADefault { value } => {
+            format!("“{value}” isn't a default. Enter field=value, once for each of {}.", PodKey::WITH_DEFAULTS.map(PodKey::key).join(", "))
+        }
         PolicyError::NotAWindow { value } => format!("“{value}” isn't a window. Enter days and times, such as Mon-Fri 22:00-02:00."),
         PolicyError::NotAFreeze { value } => {
             format!(
@@ -183,7 +193,16 @@ fn error(error: &PolicyError) -> String {
 
 fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
     match (field, entries) {
-        (PolicyField::Team | PolicyField::Contact | PolicyField::Freezes | PolicyField::Rules, None) => "None".into(),
+        (
+            PolicyField::Team
+            | PolicyField::Contact
+            | PolicyField::Freezes
+            | PolicyField::Rules
+            | PolicyField::ServiceAccounts
+            | PolicyField::PriorityClasses
+            | PolicyField::PodDefaults,
+            None,
+        ) => "None".into(),
         (PolicyField::Windows, None) => "Any time".into(),
         (_, None) => "No limit".into(),
         (_, Some([])) => "None allowed".into(),

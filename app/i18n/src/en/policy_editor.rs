@@ -57,6 +57,8 @@ const fn hint(field: PolicyField) -> &'static str {
         PolicyField::TimeZone => "Such as Europe/Berlin. Empty means UTC.",
         PolicyField::Windows => "One on each line, such as Mon-Thu 22:00-02:00. Empty allows any time.",
         PolicyField::Freezes => "One on each line, such as 2027-12-20..2028-01-03 Holidays.",
+        PolicyField::ServiceAccounts | PolicyField::PriorityClasses => "Plain names. Only those that a policy lists can be used.",
+        PolicyField::PodDefaults => "For new ensembles, such as cpuLimit=2, imagePullSecrets=registry or readOnlyRoot=on.",
         PolicyField::Tolerations | PolicyField::NodeSelectors | PolicyField::Labels | PolicyField::Annotations | PolicyField::Rules => "",
     }
 }

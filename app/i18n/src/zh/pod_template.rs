@@ -21,6 +21,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     metadata_note: "每个 Pod",
     log: "日志与 JVM",
     probes: "探针",
+    identity: "身份与安全",
     volume: "卷",
     volume_text,
     volume_note: "如需增大卷，请在“更多”中选择“卷扩容”。卷的 StorageClass 无法修改。",
@@ -38,7 +39,7 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     },
     reserved: "由 Kubernetes、Operator 或 Menagerie 写入的内容不显示，并保持不变。",
     optional: "可选",
-    more: "节点、标签、JVM 与日志",
+    more: "上限、节点、标签、身份、JVM 和日志",
     default_choice: "按惯例",
     review: "检查",
     review_next: "下一页显示每一行改动。在那里确认之前不会写入任何内容。",
@@ -73,6 +74,11 @@ const fn label(key: PodKey) -> &'static str {
         PodKey::LogCollection => "日志采集",
         PodKey::LivenessProbe => "存活探针",
         PodKey::ReadinessProbe => "就绪探针",
+        PodKey::ImagePullSecrets => "镜像拉取 Secret",
+        PodKey::PriorityClass => "优先级类",
+        PodKey::ServiceAccount => "服务账号",
+        PodKey::ReadOnlyRoot => "只读根文件系统",
+        PodKey::ProbeType => "探针类型",
     }
 }
 
@@ -96,10 +102,14 @@ const fn meaning(key: PodKey) -> &'static str {
         PodKey::JvmOptions => "用于调优，例如 -XX:MaxGCPauseMillis=50 或 -Xlog:gc。堆内存有单独的字段。",
         PodKey::NodeAffinity => "按 kubectl 的写法，每行一条：zone in (a,b)、disk!=hdd、gpu 或 !spot。节点必须满足全部规则。",
         PodKey::ZoneSpread => "使成员均匀分布在各可用区。卷已绑定可用区的成员不会迁移。",
-        PodKey::CpuLimit => "请求量超过上限时，上限会随之提高。",
+        PodKey::CpuLimit => "例如 2。请求量超过上限时，上限会随之提高。",
         PodKey::LogCollection => "平台的日志代理所采集的内容。",
         PodKey::LivenessProbe => "未通过的成员会被 Kubernetes 重启。请为加载数据留出时间。省略的行使用默认值。",
         PodKey::ReadinessProbe => "未通过的成员不会接到新的客户端。省略的行使用默认值。",
+        PodKey::ImagePullSecrets => "命名空间中 Secret 的名称，每行一个。",
+        PodKey::PriorityClass | PodKey::ServiceAccount => "它会授予权限，因此必须列在策略中。",
+        PodKey::ReadOnlyRoot => "开启后，成员的 /tmp 使用 emptyDir 卷。",
+        PodKey::ProbeType => "在服务网格的 sidecar 之后，只有 HTTP 能反映成员是否在服务。",
     }
 }
 
@@ -108,7 +118,7 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
         ReadOnlyReason::HeapByOperator => "其 Operator 总是把内存的五分之四给 JVM。请修改内存。",
         ReadOnlyReason::LogByImage => "此项由镜像或其 Operator 决定，没有对应的参数。",
         ReadOnlyReason::LogByOperator => "其 Operator 把它写入 ConfigMap，从 Pod 上看不出是否生效。请在它自己的对象中修改 logging。",
-        ReadOnlyReason::LogByOldConfigMap => "此集群由 Menagerie 的早期版本创建；其日志设置不读取级别。",
+        ReadOnlyReason::LogByOldConfigMap => "不支持：此集群由 Menagerie 的早期版本创建。",
         ReadOnlyReason::NotOwnEnsemble => "Menagerie 只为自己管理的集群修改此项。",
         ReadOnlyReason::NotOpenSaola => "Menagerie 只为 OpenSaola 的集群修改此项。",
         ReadOnlyReason::CustomAffinity => "其中含有此字段无法表示的备选项或运算符。请使用 kubectl 修改。",
@@ -124,7 +134,8 @@ fn choice(key: PodKey, value: &str) -> String {
         None if value == "stdout" => "标准输出".into(),
         None if value == "files" => "文件".into(),
         None if value == "text" => "文本".into(),
-        None if value == "json" => "JSON".into(),
+        None if ["json", "http", "tcp"].contains(&value) => value.to_uppercase(),
+        None if value == "on" => "开启".into(),
         Some(AntiAffinity::Off) => "关闭".into(),
         Some(AntiAffinity::Preferred) => "尽量：不同节点、不同可用区".into(),
         Some(AntiAffinity::PreferredHostname) => "尽量：不同节点".into(),
@@ -143,6 +154,7 @@ fn error(error: &PodFieldError) -> String {
         PodFieldError::Refused { reason } => refusal(*reason).into(),
         PodFieldError::NotAPair { line } => format!("“{line}”不是 key=value。"),
         PodFieldError::NotAKey { key } => format!("“{key}”不是键：只能用字母、数字、-、_ 和 .，前面可以有域名和 /。"),
+        PodFieldError::NotAName { name } => format!("“{name}”不是合法的名称。只能使用小写字母、数字、连字符和点。"),
         PodFieldError::NotALabelValue { value } => {
             format!("“{value}”不是合法的值：最多 63 个字母、数字、-、_ 和 .（注解：最多 1024 个字符）。")
         }

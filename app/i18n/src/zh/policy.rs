@@ -31,6 +31,9 @@ pub const POLICY: PolicyMessages = PolicyMessages {
         PolicyField::NodeSelectors => "节点选择器",
         PolicyField::Labels => "标签",
         PolicyField::Annotations => "注解",
+        PolicyField::ServiceAccounts => "服务账号",
+        PolicyField::PriorityClasses => "优先级类",
+        PolicyField::PodDefaults => "Pod 默认值",
         PolicyField::Rules => "规则",
         PolicyField::TimeZone => "时区",
         PolicyField::Windows => "维护窗口",
@@ -93,6 +96,7 @@ fn check(check: &PolicyCheck) -> String {
         PolicyFact::Version { version, .. } => ruling(&format!("使用 ZooKeeper {version}")),
         PolicyFact::PodEntries { key, refused, .. } if refused.is_empty() => ruling(&format!("设置这些{}", (POD_TEMPLATE.label)(*key))),
         PolicyFact::PodEntries { key, refused, .. } => ruling(&format!("设置以下{}：{}", (POD_TEMPLATE.label)(*key), refused.join("、"))),
+        PolicyFact::NotGranted { key, name } => format!("没有任何策略列出{} {name}。", (POD_TEMPLATE.label)(*key)),
         PolicyFact::HidesUsage => format!("{policy}设有上限，而隐藏的集群不会计入上限。"),
         PolicyFact::Ceiling(check) => ceiling(check, &policy),
         PolicyFact::Window { .. } if check.result == CheckResult::Passes => {
@@ -134,6 +138,7 @@ fn check_note(check: &PolicyCheck) -> String {
             format!("该策略不允许设置任何{}。", (POD_TEMPLATE.label)(*key))
         }
         PolicyFact::Version { allowed, .. } | PolicyFact::PodEntries { allowed, .. } => format!("允许：{}。", allowed.join("、")),
+        PolicyFact::NotGranted { .. } => "它会授予权限，因此必须列在命名空间或更大范围的策略中。".into(),
         PolicyFact::HidesUsage => "只有能修改该策略的管理员才能隐藏此集群。".into(),
         PolicyFact::Ceiling(_) => "已停止的集群、保留的卷和已批准的申请也计算在内。".into(),
         PolicyFact::Window { estimate_s: seconds @ 1.., .. } => {
@@ -159,6 +164,10 @@ fn error(error: &PolicyError) -> String {
     match error {
         PolicyError::NotAVersion { value } => format!("“{value}”不是版本号。请输入版本（如 3.9.4）或系列（如 3.9）。"),
         PolicyError::NotAPattern { value } => format!("“{value}”不是有效的模式。请输入 key、key=value 或 prefix*。"),
+        PolicyError::NotADefault { value } => {
+            let fields = menagerie_model::kubernetes::pod::PodKey::WITH_DEFAULTS.map(|key| key.key());
+            format!("“{value}”不是有效的默认值。请输入 field=value，以下字段各至多一次：{}。", fields.join("、"))
+        }
         PolicyError::NotAWindow { value } => format!("“{value}”不是有效的窗口。请输入星期和时间，如 Mon-Fri 22:00-02:00。"),
         PolicyError::NotAFreeze { value } => {
             format!("“{value}”不是有效的冻结期。格式如 2027-12-20..2028-01-03 或 2027-11-26T18:00..2027-11-29T06:00，其后可加原因。")
@@ -172,7 +181,16 @@ fn error(error: &PolicyError) -> String {
 
 fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
     match (field, entries) {
-        (PolicyField::Team | PolicyField::Contact | PolicyField::Freezes | PolicyField::Rules, None) => "无".into(),
+        (
+            PolicyField::Team
+            | PolicyField::Contact
+            | PolicyField::Freezes
+            | PolicyField::Rules
+            | PolicyField::ServiceAccounts
+            | PolicyField::PriorityClasses
+            | PolicyField::PodDefaults,
+            None,
+        ) => "无".into(),
         (PolicyField::Windows, None) => "任何时间".into(),
         (_, None) => "不限".into(),
         (_, Some([])) => "全部禁止".into(),

@@ -54,6 +54,8 @@ const fn hint(field: PolicyField) -> &'static str {
         PolicyField::TimeZone => "例如 Asia/Shanghai。留空表示 UTC。",
         PolicyField::Windows => "每行一个，例如 Mon-Thu 22:00-02:00。留空表示任何时间。",
         PolicyField::Freezes => "每行一个，例如 2027-10-01..2027-10-07 国庆。",
+        PolicyField::ServiceAccounts | PolicyField::PriorityClasses => "直接填写名称。只有策略中列出的才能使用。",
+        PolicyField::PodDefaults => "用于新集群，例如 cpuLimit=2、imagePullSecrets=registry 或 readOnlyRoot=on。",
         PolicyField::Tolerations | PolicyField::NodeSelectors | PolicyField::Labels | PolicyField::Annotations | PolicyField::Rules => "",
     }
 }

@@ -85,6 +85,16 @@ pub struct CreateForm {
     pub node_affinity: String,
     #[serde(rename = "zoneSpread")]
     pub zone_spread: String,
+    #[serde(rename = "cpuLimit")]
+    pub cpu_limit: String,
+    #[serde(rename = "imagePullSecrets")]
+    pub image_pull_secrets: String,
+    #[serde(rename = "priorityClass")]
+    pub priority_class: String,
+    #[serde(rename = "serviceAccount")]
+    pub service_account: String,
+    #[serde(rename = "readOnlyRoot")]
+    pub read_only_root: String,
     /// Settings, one `key=value` per line.
     pub settings: String,
     /// `yes` for ZooKeeper's Prometheus provider, `no` for none, or empty.
@@ -138,6 +148,11 @@ impl Default for CreateForm {
             jvm_options: text(""),
             node_affinity: text(""),
             zone_spread: text(""),
+            cpu_limit: text(""),
+            image_pull_secrets: text(""),
+            priority_class: text(""),
+            service_account: text(""),
+            read_only_root: text(""),
             settings: text(""),
             metrics: text(""),
             observers: text(""),
@@ -160,7 +175,7 @@ impl CreateForm {
         self.reuse_volumes == "yes"
     }
 
-    /// Returns the pod template fields other than resources.
+    /// Returns the pod template fields other than the requests and the heap.
     pub fn pod_form(&self) -> PodForm {
         let fields = [
             (PodKey::NodeSelector, &self.node_selector),
@@ -173,6 +188,11 @@ impl CreateForm {
             (PodKey::JvmOptions, &self.jvm_options),
             (PodKey::NodeAffinity, &self.node_affinity),
             (PodKey::ZoneSpread, &self.zone_spread),
+            (PodKey::CpuLimit, &self.cpu_limit),
+            (PodKey::ImagePullSecrets, &self.image_pull_secrets),
+            (PodKey::PriorityClass, &self.priority_class),
+            (PodKey::ServiceAccount, &self.service_account),
+            (PodKey::ReadOnlyRoot, &self.read_only_root),
         ];
         let inputs = fields.into_iter().map(|(key, value)| PodFieldInput { key, value: value.clone() }).collect();
         PodForm { inputs, review: String::new() }

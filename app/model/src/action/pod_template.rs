@@ -27,6 +27,9 @@ pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
 
 pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, NodeRule, PodKey, PodValueFormat, Toleration, TolerationEffect};
 
+/// The account of pods that name none. It counts as unset.
+pub const DEFAULT_SERVICE_ACCOUNT: &str = "default";
+
 /// The current values, normalised. Unset fields are absent.
 pub type PodValues = BTreeMap<PodKey, String>;
 
@@ -61,6 +64,11 @@ impl PodChange {
         let (removed, added) = self.line_diff();
         let current_lines: BTreeSet<&str> = current.lines().collect();
         added.iter().all(|line| current_lines.contains(line)) && !removed.iter().any(|line| current_lines.contains(line))
+    }
+
+    /// Like [`Self::is_applied`], for a pod that was created from the changed template. A LimitRange, for example, fills in an unset limit.
+    pub fn is_met_by_new_pod(&self, values: &PodValues) -> bool {
+        self.is_applied(values) || self.after.is_none() && self.key.is_defaulted_by_admission()
     }
 
     /// Returns whether the value is the same as when the change was planned.

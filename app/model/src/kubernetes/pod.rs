@@ -8,6 +8,6 @@ mod toleration;
 
 pub use anti_affinity::{AntiAffinity, ZONE};
 pub use key::{LOG_LEVELS, PodKey, PodValueFormat};
-pub use label::{is_label_value, is_qualified_name};
+pub use label::{is_domain, is_label_value, is_qualified_name};
 pub use node_rule::NodeRule;
 pub use toleration::{Toleration, TolerationEffect};

@@ -1,4 +1,4 @@
-//! The tolerations, node selectors, labels and annotations that a team may set.
+//! The entries of a pod template that a team may set.
 
 use serde::{Deserialize, Serialize};
 
@@ -14,6 +14,11 @@ pub struct PodAllowLists {
     pub node_selectors: Option<Vec<String>>,
     pub labels: Option<Vec<String>>,
     pub annotations: Option<Vec<String>>,
+    /// These two hold plain names. `None` doesn't restrict what another policy lists, but allows nothing by itself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub service_accounts: Option<Vec<String>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub priority_classes: Option<Vec<String>>,
 }
 
 impl PodAllowLists {
@@ -25,6 +30,8 @@ impl PodAllowLists {
             PodKey::NodeSelector | PodKey::NodeAffinity => self.node_selectors.as_deref(),
             PodKey::Labels => self.labels.as_deref(),
             PodKey::Annotations => self.annotations.as_deref(),
+            PodKey::ServiceAccount => self.service_accounts.as_deref(),
+            PodKey::PriorityClass => self.priority_classes.as_deref(),
             PodKey::Cpu
             | PodKey::Memory
             | PodKey::HeapMb
@@ -36,7 +43,10 @@ impl PodAllowLists {
             | PodKey::CpuLimit
             | PodKey::LogCollection
             | PodKey::LivenessProbe
-            | PodKey::ReadinessProbe => None,
+            | PodKey::ReadinessProbe
+            | PodKey::ImagePullSecrets
+            | PodKey::ReadOnlyRoot
+            | PodKey::ProbeType => None,
         }
     }
 
@@ -44,7 +54,9 @@ impl PodAllowLists {
     pub fn allows(&self, field: PodKey, line: &str) -> bool {
         let Some(patterns) = self.patterns(field) else { return true };
         let is_listed = |key: &str, value: Option<&str>| patterns.iter().any(|pattern| matches(pattern, key, value));
-        if field == PodKey::Tolerations {
+        if field.grants_rights() {
+            patterns.iter().any(|name| name == line)
+        } else if field == PodKey::Tolerations {
             // A toleration without a key tolerates every taint. As the empty key, it only matches `*`.
             Toleration::parse(line).is_some_and(|entry| is_listed(entry.key.as_deref().unwrap_or_default(), entry.value.as_deref()))
         } else if field == PodKey::NodeAffinity {

@@ -130,6 +130,8 @@ pub enum PolicyFact {
     Version { version: String, allowed: Vec<String> },
     /// The lines added to a pod template field. `refused` are those that match no pattern.
     PodEntries { key: PodKey, refused: Vec<String>, allowed: Vec<String> },
+    /// No policy lists this service account or priority class.
+    NotGranted { key: PodKey, name: String },
     /// Whether the growth fits under a ceiling.
     Ceiling(CeilingCheck),
     /// Hiding the ensemble would take it out of the count against the ceilings.

@@ -4,7 +4,7 @@ use super::{
     CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyFact, ProposedChange, Rule,
     change::{SizeChange, preset_storage},
 };
-use crate::action::pod_template::PodChange;
+use crate::{access::Scope, action::pod_template::PodChange};
 
 impl Policy {
     /// Returns a check for each of the change's actions, and for each list of this policy that concerns the change.
@@ -64,6 +64,26 @@ impl Policy {
         let refused: Vec<String> = added.into_iter().filter(|line| !self.pods.allows(key, line)).map(str::to_owned).collect();
         Some(self.check(passes_if(refused.is_empty()), PolicyFact::PodEntries { key, refused, allowed }))
     }
+}
+
+/// Refuses each service account or priority class that none of the covering policies lists or has as its default.
+///
+/// The policy of a single ensemble grants none, because the namespace's own administrators may change it.
+pub fn check_granted(policies: &[Policy], change: &ProposedChange<'_>) -> Vec<PolicyCheck> {
+    let granting = || policies.iter().filter(|policy| !matches!(policy.scope, Scope::Ensemble(_)));
+    let mut checks = Vec::new();
+    for PodChange { key, after, .. } in change.pods.iter().filter(|change| change.key.grants_rights()) {
+        let Some(name) = after else { continue };
+        let is_listed = |policy: &Policy| policy.pods.patterns(*key).is_some_and(|names| names.contains(name));
+        if !granting().any(|policy| is_listed(policy) || policy.pod_default(*key) == Some(name)) {
+            let fact = PolicyFact::NotGranted { key: *key, name: name.clone() };
+            checks.push(match granting().next_back() {
+                Some(narrowest) => narrowest.check(CheckResult::Refuses, fact),
+                None => PolicyCheck::refusal(Scope::Everything, fact),
+            });
+        }
+    }
+    checks
 }
 
 const fn passes_if(is_allowed: bool) -> CheckResult {

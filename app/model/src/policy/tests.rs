@@ -150,7 +150,7 @@ fn allow_lists_bind_added_entries() {
         tolerations: Some(strings(&["pool=orders", "spot"])),
         node_selectors: Some(Vec::new()),
         labels: Some(strings(&["example.com/*", "team"])),
-        annotations: None,
+        ..PodAllowLists::default()
     };
     let policy = Policy { pods: lists, ..policy(&[]) };
     assert_eq!(policy.errors(), []);
@@ -260,4 +260,20 @@ fn creation_with_settings_or_users_also_counts_as_configuring() {
     for extra in [json!({"security": {"users": {"app": {"current": 1}}}}), json!({"settings": [{"key": "tickTime", "after": "1000"}]})] {
         assert_eq!(actions(extra), [PolicyAction::Create, PolicyAction::Configure]);
     }
+}
+
+#[test]
+fn service_account_needs_a_policy_wider_than_its_ensemble() {
+    let listing = |scope: &str| {
+        let pods = PodAllowLists { service_accounts: Some(strings(&["zookeeper"])), ..PodAllowLists::default() };
+        Policy { pods, ..Policy::new(scope.parse().unwrap()) }
+    };
+    let is_granted = |policies: &[Policy], name: Option<&str>| {
+        let change = PodChange { key: PodKey::ServiceAccount, before: Some("old".into()), after: name.map(str::to_owned) };
+        let intent = Intent::PodTemplate { changes: vec![change] };
+        check_granted(policies, &ProposedChange::from_intent(&intent, EnsembleSize::default())).is_empty()
+    };
+    assert!(is_granted(&[], None) && is_granted(&[listing("alpha/shop")], Some("zookeeper")));
+    assert!(!is_granted(&[], Some("zookeeper")) && !is_granted(&[policy(&[])], Some("zookeeper")));
+    assert!(!is_granted(&[listing("alpha/shop")], Some("admin")) && !is_granted(&[listing("alpha/shop/zk")], Some("zookeeper")));
 }

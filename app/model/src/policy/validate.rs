@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{PodAllowLists, Policy, Rule, allow_list::is_pattern};
+use super::{PodAllowLists, Policy, Rule, allow_list::is_pattern, defaults};
 use crate::{
-    action::create::Preset,
+    action::{create::Preset, pod_template::PodTemplateSource},
     form_field::{Field, FieldError, InvalidField},
     kubernetes::pod::PodKey,
 };
@@ -36,6 +36,9 @@ pub enum PolicyField {
     NodeSelectors,
     Labels,
     Annotations,
+    ServiceAccounts,
+    PriorityClasses,
+    PodDefaults,
     Rules,
     TimeZone,
     Windows,
@@ -44,7 +47,7 @@ pub enum PolicyField {
 
 impl PolicyField {
     /// All fields, in form order.
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 20] = [
         Self::Team,
         Self::Contact,
         Self::Presets,
@@ -58,6 +61,9 @@ impl PolicyField {
         Self::NodeSelectors,
         Self::Labels,
         Self::Annotations,
+        Self::ServiceAccounts,
+        Self::PriorityClasses,
+        Self::PodDefaults,
         Self::Rules,
         Self::TimeZone,
         Self::Windows,
@@ -80,6 +86,8 @@ impl PolicyField {
             Self::NodeSelectors => Some(PodKey::NodeSelector),
             Self::Labels => Some(PodKey::Labels),
             Self::Annotations => Some(PodKey::Annotations),
+            Self::ServiceAccounts => Some(PodKey::ServiceAccount),
+            Self::PriorityClasses => Some(PodKey::PriorityClass),
             _ => None,
         }
     }
@@ -94,6 +102,10 @@ pub enum PolicyError {
         value: String,
     },
     NotAPattern {
+        value: String,
+    },
+    /// Not `field=value` for a field that can have a default, or that field's second value.
+    NotADefault {
         value: String,
     },
     NotAWindow {
@@ -135,7 +147,10 @@ impl Policy {
                 node_selectors: self.pods.node_selectors.map(normalize_list),
                 labels: self.pods.labels.map(normalize_list),
                 annotations: self.pods.annotations.map(normalize_list),
+                service_accounts: self.pods.service_accounts.map(normalize_list),
+                priority_classes: self.pods.priority_classes.map(normalize_list),
             },
+            pod_defaults: defaults::normalize(self.pod_defaults),
             rules: self.rules.into_iter().filter(|(_, rule)| *rule != Rule::Free).collect(),
             time_zone: if time_zone.is_empty() { "UTC" } else { time_zone }.to_owned(),
             ..self
@@ -154,7 +169,8 @@ impl Policy {
         if entries.len() > usize::from(MAX_ENTRIES) {
             return Some(PolicyError::TooManyEntries.into());
         }
-        entries.iter().find_map(|entry| entry_error(field, entry))
+        let error = entries.iter().find_map(|entry| entry_error(field, entry));
+        if field == PolicyField::PodDefaults { error.or_else(|| entries.iter().find_map(|line| self.default_error(line))) } else { error }
     }
 }
 
@@ -166,6 +182,8 @@ fn entry_error(field: PolicyField, entry: &str) -> Option<FieldError> {
         Some(PolicyError::ControlCharacter.into())
     } else if field == PolicyField::Versions && !is_version(entry) {
         Some(PolicyError::NotAVersion { value: excerpt(entry) }.into())
+    } else if let Some(key) = field.pod_key().filter(|key| key.grants_rights()) {
+        key.check(PodTemplateSource::StatefulSet, entry).err()
     } else if field.pod_key().is_some_and(|key| !is_pattern(key, entry)) {
         Some(PolicyError::NotAPattern { value: excerpt(entry) }.into())
     } else {

@@ -185,6 +185,11 @@ fn PodFields(page: CreatePage) -> impl IntoView {
         field(PodKey::ZoneSpread, |form| &form.zone_spread),
         field(PodKey::LogLevel, |form| &form.log_level),
         field(PodKey::LogFormat, |form| &form.log_format),
+        field(PodKey::CpuLimit, |form| &form.cpu_limit),
+        field(PodKey::PriorityClass, |form| &form.priority_class),
+        field(PodKey::ServiceAccount, |form| &form.service_account),
+        field(PodKey::ReadOnlyRoot, |form| &form.read_only_root),
+        field(PodKey::ImagePullSecrets, |form| &form.image_pull_secrets),
     ];
     view! {
         <Panel id="pods" title=text.title note=text.optional>
@@ -209,6 +214,7 @@ fn pod_field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
             let choices: Vec<Choice> = std::iter::once(default_choice).chain(options).collect();
             view! { <Field name label value hint error=error choices/> }.into_any()
         }
-        _ => view! { <Field name label value hint error=error rows=ROWS/> }.into_any(),
+        _ if key.is_multiline() => view! { <Field name label value hint error=error rows=ROWS/> }.into_any(),
+        _ => view! { <Field name label value hint error=error/> }.into_any(),
     }
 }

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use menagerie_model::{
     action::{
         forms::PodTemplatePage,
-        pod_template::{CurrentPodField, PodKey, PodValueFormat},
+        pod_template::{CurrentPodField, PodKey, PodValueFormat, ReadOnlyReason},
     },
     form_field::Field as FieldName,
 };
@@ -19,7 +19,8 @@ const RESOURCES: [PodKey; 4] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb, Pod
 const SCHEDULING: [PodKey; 5] = [PodKey::NodeSelector, PodKey::NodeAffinity, PodKey::Tolerations, PodKey::AntiAffinity, PodKey::ZoneSpread];
 const METADATA: [PodKey; 2] = [PodKey::Labels, PodKey::Annotations];
 const LOG: [PodKey; 4] = [PodKey::LogLevel, PodKey::LogFormat, PodKey::LogCollection, PodKey::JvmOptions];
-const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
+const IDENTITY: [PodKey; 4] = [PodKey::ImagePullSecrets, PodKey::PriorityClass, PodKey::ServiceAccount, PodKey::ReadOnlyRoot];
+const PROBES: [PodKey; 3] = [PodKey::ProbeType, PodKey::LivenessProbe, PodKey::ReadinessProbe];
 /// The height of a multi-line field.
 const ROWS: u8 = 4;
 
@@ -31,10 +32,16 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     let scheduling = group(&SCHEDULING);
     let metadata = group(&METADATA);
     let log = group(&LOG);
-    let probes = page.fields.iter().any(|field| PROBES.contains(&field.key)).then(|| {
-        let fields = group(&PROBES);
-        view! { <Panel id="probes" title=text.probes><div class="body g3">{fields}</div></Panel> }
-    });
+    // Only some kinds of ensembles have these.
+    let optional = |id: &'static str, title: &'static str, keys: &[PodKey]| {
+        let fields =
+            page.fields.iter().filter(|field| keys.contains(&field.key) && field.read_only_reason != Some(ReadOnlyReason::NotOwnEnsemble));
+        let keys: Vec<PodKey> = fields.map(|field| field.key).collect();
+        let fields = group(&keys);
+        (!keys.is_empty()).then(|| view! { <Panel id title><div class="body g3">{fields}</div></Panel> })
+    };
+    let identity = optional("identity", text.identity, &IDENTITY);
+    let probes = optional("probes", text.probes, &PROBES);
     view! {
         <Panel id="resources" title=text.resources note=text.resources_note>
             <div class="body g3">{resources}</div>
@@ -48,6 +55,7 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
         <Panel id="log" title=text.log>
             <div class="body g3">{log}</div>
         </Panel>
+        {identity}
         {probes}
     }
 }

@@ -89,7 +89,7 @@ fn rule_field(state: &FormState, action: PolicyAction) -> AnyView {
 
 fn pod_fields(state: &FormState) -> AnyView {
     let [title, hint] = messages().policy_editor.pods;
-    let lists = || PolicyField::ALL.into_iter().filter(|field| field.pod_key().is_some());
+    let lists = || PolicyField::ALL.into_iter().filter(|field| field.pod_key().is_some() || *field == PolicyField::PodDefaults);
     let has_input = lists().any(|field| !state.form.get(field.key()).is_empty());
     let fields = lists().map(|field| policy_field(state, field, LIST_ROWS)).collect_view();
     disclosure(title, has_input, erased(view! { <p class="soft">{hint}</p><div class="fields">{fields}</div> }))

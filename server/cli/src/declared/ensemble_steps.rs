@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use menagerie_model::{
     action::{
         ActionKind,
-        pod_template::{LOG_LEVELS, NodeRule, PROBE_TIMINGS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs},
+        pod_template::{
+            DEFAULT_SERVICE_ACCOUNT, LOG_LEVELS, NodeRule, PROBE_TIMINGS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs,
+        },
         setting::{SettingError, SettingKey, SettingsSource},
     },
     ensemble::driver::{DriverKind, ScalingMethod},
@@ -93,9 +95,14 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     check_new_settings(declared, driver)?;
     let members = declared.members.or_else(|| on_create.preset?.sizes()[0].parse().ok()).unwrap_or(DEFAULT_MEMBERS);
     let mut differences = vec![Difference::field("members", "", members), Difference::field("version", "", &version)];
+    // A quota may refuse pods without a limit. OpenSaola's always have one.
+    let (initial_limit, later_limit) =
+        if driver == DriverKind::OpenSaola { (None, pods.cpu_limit.clone()) } else { (pods.cpu_limit.clone(), None) };
     let later = Pods {
         log_level: pods.log_level.clone(),
-        cpu_limit: pods.cpu_limit.clone(),
+        cpu_limit: later_limit,
+        // New ensembles have HTTP probes.
+        probe_type: pods.probe_type.clone().filter(|probe_type| probe_type != "http"),
         log_collection: pods.log_collection.clone(),
         liveness_probe: pods.liveness_probe.clone(),
         readiness_probe: pods.readiness_probe.clone(),
@@ -130,6 +137,11 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         jvm_options: pod_text(pods, PodKey::JvmOptions),
         node_affinity: pod_text(pods, PodKey::NodeAffinity),
         zone_spread: pods.zone_spread.clone(),
+        cpu_limit: initial_limit,
+        image_pull_secrets: pod_text(pods, PodKey::ImagePullSecrets),
+        priority_class: pods.priority_class.clone(),
+        service_account: pods.service_account.clone(),
+        read_only_root: pods.read_only_root.clone(),
         ..NewEnsemble::default()
     });
     let create = Step { action: ActionKind::Create, field: "", body, differences };
@@ -141,8 +153,10 @@ fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
     for key in PodKey::ALL.into_iter().filter(|key| pod_text(pods, *key).is_some()) {
         let error = match (source.path(key), key) {
             (Err(reason), _) => Some(FieldError::Pod(PodFieldError::Refused { reason })),
-            (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => {
-                pod_text(pods, key).and_then(|text| key.check(source, &text).err())
+            (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe | PodKey::ProbeType) => {
+                pod_text(pods, key)
+                    .filter(|text| !text.is_empty() || source.never_removes_keys())
+                    .and_then(|text| key.check(source, &text).err())
             }
             _ => None,
         };
@@ -259,6 +273,15 @@ fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
         PodKey::LogCollection => pods.log_collection.clone(),
         PodKey::LivenessProbe => pods.liveness_probe.as_ref().map(probe_text),
         PodKey::ReadinessProbe => pods.readiness_probe.as_ref().map(probe_text),
+        PodKey::ImagePullSecrets => {
+            pods.image_pull_secrets.as_ref().map(|names| join(names.iter().map(|name| name.trim().to_owned()).collect()))
+        }
+        PodKey::PriorityClass => pods.priority_class.clone(),
+        PodKey::ServiceAccount => {
+            pods.service_account.clone().map(|name| if name == DEFAULT_SERVICE_ACCOUNT { String::new() } else { name })
+        }
+        PodKey::ReadOnlyRoot => pods.read_only_root.clone(),
+        PodKey::ProbeType => pods.probe_type.clone(),
     }
 }
 
@@ -294,6 +317,11 @@ pub fn to_pods(fields: &[PodField]) -> Pods {
         log_collection: text(PodKey::LogCollection),
         liveness_probe: numbers(PodKey::LivenessProbe),
         readiness_probe: numbers(PodKey::ReadinessProbe),
+        image_pull_secrets: lines(PodKey::ImagePullSecrets),
+        priority_class: text(PodKey::PriorityClass),
+        service_account: text(PodKey::ServiceAccount),
+        read_only_root: text(PodKey::ReadOnlyRoot),
+        probe_type: text(PodKey::ProbeType),
     }
 }
 

@@ -133,15 +133,19 @@ pub(super) fn body(has_served: bool) -> Value {
             "logback.xml": include_str!("logback.xml"),
             JSON_LOG_KEY: JSON_LOG,
             "log4j.properties": include_str!("log4j.properties"),
-            // Members don't read this. It documents the compiled class.
-            "Probes.java": include_str!("Probes.java"),
         },
-        "binaryData": {"Probes.class": STANDARD.encode(PROBES)},
     });
+    add_probes(&mut body);
     if has_served {
         body["data"][FORMED_KEY] = json!("yes");
     }
     body
+}
+
+/// Adds the class that answers probes to a ConfigMap or a patch of one. Members don't read the source, which documents the class.
+pub(crate) fn add_probes(config_map: &mut Value) {
+    config_map["data"]["Probes.java"] = json!(include_str!("Probes.java"));
+    config_map["binaryData"]["Probes.class"] = json!(STANDARD.encode(PROBES));
 }
 
 #[cfg(test)]

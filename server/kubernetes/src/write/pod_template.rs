@@ -23,7 +23,7 @@ pub(crate) use self::read::is_effective;
 use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,
-    bundle::config_map::{JSON_LOG, JSON_LOG_KEY},
+    bundle::config_map::{JSON_LOG, JSON_LOG_KEY, add_probes},
     driver::server_container,
 };
 
@@ -80,6 +80,9 @@ impl Cluster {
             if changes.iter().any(|change| change.key == PodKey::LogFormat) {
                 self.ensure_json_log(namespace, &object.name, dry_run).await?;
             }
+            if changes.iter().any(|change| change.key == PodKey::ProbeType) {
+                self.update_probes_class(namespace, &object.name, dry_run).await?;
+            }
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
             // A strategic merge patch matches containers and variables by name.
             return with_timeout(object.title(), sets.patch_metadata(&object.name, &params, &Patch::Strategic(&patch))).await.map(|_| ());
@@ -116,6 +119,7 @@ impl Cluster {
         let unsupported = [
             (!supports_log_level, PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap),
             (image.is_some_and(|image| !release::has_logback(split(image).1)), PodKey::LogFormat, ReadOnlyReason::LogByImage),
+            (read::probe_type(&pod).is_none(), PodKey::ProbeType, ReadOnlyReason::LogByOldConfigMap),
             (read::node_affinity(&pod).is_none(), PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity),
             (read::has_custom_options(&pod), PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions),
         ];
@@ -132,6 +136,15 @@ impl Cluster {
         }
         let patch = Patch::Merge(serde_json::json!({"data": {JSON_LOG_KEY: JSON_LOG}}));
         with_timeout(format!("ConfigMap {name}"), maps.patch_metadata(&name, &patch_params(dry_run), &patch)).await.map(drop)
+    }
+
+    /// Gives an older ensemble the class that answers HTTP probes. It answers TCP probes too, and running members have loaded theirs.
+    async fn update_probes_class(&self, namespace: &str, stateful_set: &str, dry_run: bool) -> Result<(), WriteError> {
+        let name = format!("{stateful_set}-start");
+        let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
+        let mut patch = Value::Null;
+        add_probes(&mut patch);
+        with_timeout(format!("ConfigMap {name}"), maps.patch_metadata(&name, &patch_params(dry_run), &Patch::Merge(patch))).await.map(drop)
     }
 
     fn pod_template_api(&self, namespace: &str, source: PodTemplateSource) -> Api<kube::api::DynamicObject> {
@@ -169,13 +182,30 @@ pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[
         return body;
     }
     let mut patch = patch::build(object, &body, &changes);
-    // Its variables are meant to be merged by name, but a merge patch would replace the whole container with them.
-    let patched = patch.pointer_mut("/spec/template/spec").and_then(|spec| spec.as_object_mut()?.remove("containers")).unwrap_or_default();
-    if let Some(variables) = body.pointer_mut("/spec/template/spec/containers/0/env").and_then(Value::as_array_mut) {
-        variables.extend(patched[0]["env"].as_array().into_iter().flatten().cloned());
+    // These are meant to be merged by name, but a merge patch would replace whole lists with them.
+    if object.source == PodTemplateSource::StatefulSet {
+        let pod = &mut body["spec"]["template"]["spec"];
+        let mut server = take_field(patch.pointer_mut("/spec/template/spec"), "containers").get_mut(0).map(Value::take).unwrap_or_default();
+        append(&mut pod["volumes"], take_field(patch.pointer_mut("/spec/template/spec"), "volumes"));
+        for list in ["env", "volumeMounts"] {
+            append(&mut pod["containers"][0][list], take_field(Some(&mut server), list));
+        }
+        if server.is_object() {
+            patch::merge(&mut pod["containers"][0], server);
+        }
     }
     patch::merge(&mut body, patch);
     body
+}
+
+fn take_field(object: Option<&mut Value>, name: &str) -> Value {
+    object.and_then(|object| object.as_object_mut()?.remove(name)).unwrap_or_default()
+}
+
+fn append(list: &mut Value, entries: Value) {
+    if let (Value::Array(list), Value::Array(entries)) = (list, entries) {
+        list.extend(entries);
+    }
 }
 
 fn live_template(

@@ -10,7 +10,8 @@ use menagerie_model::{
     error::AppError,
     plan::Plan,
     policy::{
-        CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing, enclosing_scopes,
+        CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing, check_granted,
+        enclosing_scopes,
     },
 };
 use menagerie_store::{PolicyEntry, UnreadablePolicy};
@@ -37,7 +38,7 @@ impl Services {
         Ok(())
     }
 
-    /// Decides on a plan, whatever its guards say. Returns `None` if no policy covers the ensemble.
+    /// Decides on a plan, whatever its guards say. Returns `None` if no policy covers the ensemble, and the plan needs none.
     pub(crate) async fn decide_plan(&self, plan: &Plan) -> Result<Option<PolicyDecision>> {
         let change = ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble));
         or_unavailable(self.evaluate_policies(&plan.ensemble, &change, Some(plan)).await)
@@ -78,7 +79,7 @@ impl Services {
     ) -> Result<Option<PolicyDecision>> {
         let scopes = enclosing_scopes(&Scope::Ensemble(name.clone()));
         let policies = match all_readable(self.store.policies_of(&scopes).await?) {
-            Ok(policies) if policies.is_empty() => return Ok(None),
+            Ok(policies) if policies.is_empty() && check_granted(&[], change).is_empty() => return Ok(None),
             Ok(policies) => policies,
             Err(UnreadablePolicy { scope, .. }) => {
                 return Ok(Some(PolicyDecision::new(vec![PolicyCheck::refusal(scope, PolicyFact::Unreadable)], Timing::Open)));
@@ -86,6 +87,7 @@ impl Services {
         };
         let now = self.clock.now();
         let mut checks: Vec<PolicyCheck> = policies.iter().flat_map(|policy| checks_at(policy, change, now)).collect();
+        checks.extend(check_granted(&policies, change));
         if let Some(plan) = plan {
             let ceilings = self.ceiling_checks(plan, &policies).await?;
             checks.extend(ceilings.into_iter().map(|ceiling| ceiling_check(ceiling, &policies)));

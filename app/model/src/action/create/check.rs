@@ -120,7 +120,8 @@ impl Errors {
     /// Validates the pod template fields by the rules of the object that would store them.
     fn check_pods(&mut self, form: &CreateForm, driver: Option<DriverKind>) -> Option<Vec<PodChange>> {
         let source = PodTemplateSource::for_driver(driver?, ScalingMethod::Menagerie)?;
-        self.record_all(form.pod_form().changes(source, &PodValues::new(), &[]))
+        let request = PodValues::from([(PodKey::Cpu, form.cpu.trim().to_owned())]);
+        self.record_all(form.pod_form().changes(source, &request, &[]))
     }
 
     fn record_all<T>(&mut self, result: Result<T, Vec<InvalidField>>) -> Option<T> {

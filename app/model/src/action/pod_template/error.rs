@@ -24,6 +24,10 @@ pub enum PodFieldError {
     NotAKey {
         key: String,
     },
+    /// Not the name of a Kubernetes object.
+    NotAName {
+        name: String,
+    },
     /// Not a label value: at most 63 letters, digits, `-`, `_` and `.`.
     NotALabelValue {
         value: String,

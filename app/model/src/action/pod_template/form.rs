@@ -4,7 +4,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{PodChange, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, PodValues, ReadOnlyReason, value};
+use super::{
+    DEFAULT_SERVICE_ACCOUNT, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, PodValues, ReadOnlyReason, value,
+};
 use crate::form_field::{Field, FieldError, InvalidField};
 
 /// The raw form input. It is sent in the URL, so it must contain no secrets.
@@ -80,6 +82,10 @@ impl PodForm {
                 Err(error) => errors.push(InvalidField { field: Field::Pod(key), error }),
             }
         }
+        if source == PodTemplateSource::StatefulSet {
+            changes.extend(raised_cpu_limit(&changes, current));
+            changes.sort_by_key(|change| change.key);
+        }
         if errors.is_empty() {
             errors.extend(heap_error(&changes, current));
             errors.extend(cpu_limit_error(&changes, current));
@@ -103,7 +109,11 @@ fn new_value(
     if let Some(reason) = reason {
         return Err(FieldError::Pod(PodFieldError::Refused { reason }));
     }
-    if input.trim().is_empty() && !key.is_multiline() {
+    let is_unset = input.trim().is_empty() || (key, input.trim()) == (PodKey::ServiceAccount, DEFAULT_SERVICE_ACCOUNT);
+    if is_unset && key.is_defaulted_by_admission() && !source.never_removes_keys() {
+        return Ok(None);
+    }
+    if is_unset && !key.is_multiline() {
         return Err(FieldError::Pod(PodFieldError::Required));
     }
     let after = key.check(source, input)?;
@@ -142,6 +152,14 @@ fn heap_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField
     let field = if changed(PodKey::HeapMb).is_some() { PodKey::HeapMb } else { PodKey::Memory };
     let error = changed(field).and_then(|_| value::check_heap_fits(value_after(PodKey::Memory), value_after(PodKey::HeapMb)).err());
     error.map(|error| InvalidField { field: Field::Pod(field), error })
+}
+
+/// Returns the change with which an untouched limit follows a request that exceeds it.
+fn raised_cpu_limit(changes: &[PodChange], current: &PodValues) -> Option<PodChange> {
+    let limit = current.get(&PodKey::CpuLimit)?;
+    let request = changes.iter().find(|change| change.key == PodKey::Cpu)?.after.as_ref()?;
+    let must_rise = changes.iter().all(|change| change.key != PodKey::CpuLimit) && PodKey::Cpu.may_exceed(Some(request), Some(limit));
+    must_rise.then(|| PodChange { key: PodKey::CpuLimit, before: Some(limit.clone()), after: Some(request.clone()) })
 }
 
 /// Rejects a new limit below the resulting request. Kubernetes would too, but only the operator's log would show it.

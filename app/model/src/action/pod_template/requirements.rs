@@ -32,7 +32,12 @@ impl PodRequirements {
                 | PodKey::CpuLimit
                 | PodKey::LogCollection
                 | PodKey::LivenessProbe
-                | PodKey::ReadinessProbe => {}
+                | PodKey::ReadinessProbe
+                | PodKey::ImagePullSecrets
+                | PodKey::PriorityClass
+                | PodKey::ServiceAccount
+                | PodKey::ReadOnlyRoot
+                | PodKey::ProbeType => {}
             }
         }
         self

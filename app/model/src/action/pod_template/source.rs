@@ -32,7 +32,7 @@ pub enum ReadOnlyReason {
     LogByImage,
     /// The operator writes the log level to a ConfigMap, and the pods don't show whether it was applied.
     LogByOperator,
-    /// The ConfigMap was created by an older version of Menagerie and ignores the log level.
+    /// The ConfigMap was created by an older version of Menagerie and lacks what the field needs.
     #[serde(rename = "log_of_earlier_panel")]
     LogByOldConfigMap,
     /// Menagerie offers the field only for its own ensembles.
@@ -101,6 +101,12 @@ impl PodTemplateSource {
             (Self::StatefulSet, PodKey::JvmOptions) => "env.JAVA_TOOL_OPTIONS",
             (Self::StatefulSet, PodKey::NodeAffinity) => "spec.affinity.nodeAffinity",
             (Self::StatefulSet, PodKey::ZoneSpread) => "spec.topologySpreadConstraints",
+            (Self::StatefulSet, PodKey::CpuLimit) => "resources.limits.cpu",
+            (Self::StatefulSet, PodKey::ImagePullSecrets) => "spec.imagePullSecrets",
+            (Self::StatefulSet, PodKey::PriorityClass) => "spec.priorityClassName",
+            (Self::StatefulSet, PodKey::ServiceAccount) => "spec.serviceAccountName",
+            (Self::StatefulSet, PodKey::ReadOnlyRoot) => "securityContext.readOnlyRootFilesystem, and a volume for /tmp",
+            (Self::StatefulSet, PodKey::ProbeType) => "{startup,readiness,liveness}Probe",
             (Self::OpenSaola, PodKey::LogFormat) => return Err(ReadOnlyReason::LogByImage),
             (Self::OpenSaola, PodKey::JvmOptions) => "spec.parameters.pod.env.SERVER_JVMFLAGS",
             (Self::OpenSaola, PodKey::NodeAffinity) => "spec.preActions.pre-zookeeper-affinity.nodeAffinity",
@@ -108,10 +114,22 @@ impl PodTemplateSource {
             (Self::OpenSaola, PodKey::LogCollection) => "spec.preActions.pre-zookeeper-logging",
             (Self::OpenSaola, PodKey::LivenessProbe) => "spec.parameters.probes.livenessProbe",
             (Self::OpenSaola, PodKey::ReadinessProbe) => "spec.parameters.probes.readinessProbe",
-            (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => {
+            (_, PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => {
                 return Err(ReadOnlyReason::NotOpenSaola);
             }
-            (_, PodKey::LogFormat | PodKey::JvmOptions | PodKey::NodeAffinity | PodKey::ZoneSpread) => {
+            (
+                _,
+                PodKey::LogFormat
+                | PodKey::JvmOptions
+                | PodKey::NodeAffinity
+                | PodKey::ZoneSpread
+                | PodKey::CpuLimit
+                | PodKey::ImagePullSecrets
+                | PodKey::PriorityClass
+                | PodKey::ServiceAccount
+                | PodKey::ReadOnlyRoot
+                | PodKey::ProbeType,
+            ) => {
                 return Err(ReadOnlyReason::NotOwnEnsemble);
             }
             (Self::StatefulSet, PodKey::NodeSelector) => "spec.nodeSelector",

@@ -6,7 +6,7 @@ use super::{NodeRule, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, 
 use crate::{
     action::create::{MIN_CPU, MIN_HEAP_MB, MIN_MEMORY, check_heap_share, normalize_quantity, stackable},
     form_field::FieldError,
-    kubernetes::quantity::Quantity,
+    kubernetes::{pod::is_domain, quantity::Quantity},
 };
 
 impl PodKey {
@@ -53,6 +53,8 @@ impl PodKey {
             PodValueFormat::NodeRules => check_node_rules(input).map_err(FieldError::Pod),
             PodValueFormat::JvmOptions => jvm_options::check(input).map_err(FieldError::Pod),
             PodValueFormat::Probe => probe::check(self, input).map_err(FieldError::Pod),
+            PodValueFormat::Name => check_name(input.trim()).map_err(FieldError::Pod),
+            PodValueFormat::Names => check_names(input).map_err(FieldError::Pod),
             PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
                 Some(choice) => Ok((*choice).to_owned()),
                 None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
@@ -85,6 +87,17 @@ fn check_heap(input: &str) -> Result<String, FieldError> {
 pub(super) fn check_heap_fits(memory: Option<&str>, heap_mb: Option<&str>) -> Result<(), FieldError> {
     let parsed = memory.and_then(Quantity::parse).zip(heap_mb.and_then(|heap_mb| heap_mb.parse().ok()));
     parsed.map_or(Ok(()), |(memory, heap_mb)| check_heap_share(heap_mb, memory))
+}
+
+fn check_name(name: &str) -> Result<String, PodFieldError> {
+    if is_domain(name) { Ok(name.to_owned()) } else { Err(PodFieldError::NotAName { name: name.to_owned() }) }
+}
+
+/// Returns the names as sorted lines, or the first error. Commas and spaces separate them too.
+fn check_names(input: &str) -> Result<String, PodFieldError> {
+    let words = input.split(|c: char| c.is_whitespace() || [',', '，'].contains(&c)).filter(|word| !word.is_empty());
+    let names: BTreeSet<String> = words.map(check_name).collect::<Result<_, _>>()?;
+    Ok(Vec::from_iter(names).join("\n"))
 }
 
 /// Returns the tolerations as sorted lines, or the first error.

@@ -46,6 +46,18 @@ pub enum PodKey {
     LivenessProbe,
     #[strum(serialize = "readinessProbe")]
     ReadinessProbe,
+    #[strum(serialize = "imagePullSecrets")]
+    ImagePullSecrets,
+    #[strum(serialize = "priorityClass")]
+    PriorityClass,
+    #[strum(serialize = "serviceAccount")]
+    ServiceAccount,
+    /// Whether the container's root file system is read-only.
+    #[strum(serialize = "readOnlyRoot")]
+    ReadOnlyRoot,
+    /// How Kubernetes probes the members. Ensembles that an earlier release created use TCP.
+    #[strum(serialize = "probeType")]
+    ProbeType,
 }
 
 /// The format of a field's value.
@@ -65,6 +77,10 @@ pub enum PodValueFormat {
     JvmOptions,
     /// One timing of a probe per line, as `name=number`.
     Probe,
+    /// The name of a Kubernetes object.
+    Name,
+    /// One such name per line.
+    Names,
     /// One of these values.
     OneOf(&'static [&'static str]),
 }
@@ -74,7 +90,7 @@ pub const LOG_LEVELS: [&str; 5] = ["ERROR", "WARN", "INFO", "DEBUG", "TRACE"];
 
 impl PodKey {
     /// All fields, in form order.
-    pub const ALL: [PodKey; 17] = [
+    pub const ALL: [PodKey; 22] = [
         PodKey::Cpu,
         PodKey::Memory,
         PodKey::HeapMb,
@@ -92,7 +108,16 @@ impl PodKey {
         PodKey::LogCollection,
         PodKey::LivenessProbe,
         PodKey::ReadinessProbe,
+        PodKey::ImagePullSecrets,
+        PodKey::PriorityClass,
+        PodKey::ServiceAccount,
+        PodKey::ReadOnlyRoot,
+        PodKey::ProbeType,
     ];
+
+    /// The fields that a cluster's rules may demand, and for which a policy can therefore have defaults.
+    pub const WITH_DEFAULTS: [PodKey; 5] =
+        [PodKey::CpuLimit, PodKey::ImagePullSecrets, PodKey::PriorityClass, PodKey::ServiceAccount, PodKey::ReadOnlyRoot];
 
     /// Returns the key used in forms and API responses.
     pub const fn key(self) -> &'static str {
@@ -117,6 +142,10 @@ impl PodKey {
             PodKey::ZoneSpread => PodValueFormat::OneOf(&["off", "preferred", "required"]),
             PodKey::LogCollection => PodValueFormat::OneOf(&["both", "stdout", "files", "off"]),
             PodKey::LivenessProbe | PodKey::ReadinessProbe => PodValueFormat::Probe,
+            PodKey::ImagePullSecrets => PodValueFormat::Names,
+            PodKey::PriorityClass | PodKey::ServiceAccount => PodValueFormat::Name,
+            PodKey::ReadOnlyRoot => PodValueFormat::OneOf(&["off", "on"]),
+            PodKey::ProbeType => PodValueFormat::OneOf(&["http", "tcp"]),
         }
     }
 
@@ -124,7 +153,22 @@ impl PodKey {
     pub const fn is_multiline(self) -> bool {
         matches!(
             self.format(),
-            PodValueFormat::Pairs | PodValueFormat::Taints | PodValueFormat::NodeRules | PodValueFormat::JvmOptions | PodValueFormat::Probe
+            PodValueFormat::Pairs
+                | PodValueFormat::Taints
+                | PodValueFormat::NodeRules
+                | PodValueFormat::JvmOptions
+                | PodValueFormat::Probe
+                | PodValueFormat::Names
         )
+    }
+
+    /// Returns whether a value gives the pods rights, so that it must come from a policy's list.
+    pub const fn grants_rights(self) -> bool {
+        matches!(self, PodKey::PriorityClass | PodKey::ServiceAccount)
+    }
+
+    /// Returns whether the field may be unset in a template, and Kubernetes may then give the pods a value of its own.
+    pub const fn is_defaulted_by_admission(self) -> bool {
+        matches!(self, PodKey::CpuLimit | PodKey::ImagePullSecrets | PodKey::PriorityClass | PodKey::ServiceAccount)
     }
 }

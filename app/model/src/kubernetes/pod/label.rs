@@ -26,7 +26,8 @@ fn is_segment(text: &str) -> bool {
         && is_valid_edge(text.bytes().last())
 }
 
-fn is_domain(text: &str) -> bool {
+/// Returns whether `text` is a DNS subdomain, as the names of most objects must be.
+pub fn is_domain(text: &str) -> bool {
     let label = |part: &str| crate::name::check_label(part, MAX_SEGMENT_LEN as u8).is_ok();
     text.len() <= MAX_DOMAIN_LEN && text.split('.').all(label)
 }

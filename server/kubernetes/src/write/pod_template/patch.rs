@@ -15,6 +15,10 @@ use super::{
 };
 use crate::flags::TOOL_OPTIONS_VAR;
 
+const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
+/// The JVM and its native libraries write to `/tmp`, so a read-only root needs a volume there.
+const TMP_VOLUME: &str = "menagerie-tmp";
+
 /// Builds a strategic merge patch for a StatefulSet, or a JSON merge patch for a custom resource.
 pub(super) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
     let mut patch = Value::Null;
@@ -66,6 +70,24 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
         (PodTemplateSource::StatefulSet, PodKey::ZoneSpread) => {
             vec![(under_root(&["spec", "topologySpreadConstraints"]), json!([zone_spread(object, body, after)]))]
         }
+        (PodTemplateSource::StatefulSet, PodKey::CpuLimit) => {
+            vec![(under_root(&["spec", "container", "resources", "limits", "cpu"]), json!(change.after))]
+        }
+        (PodTemplateSource::StatefulSet, PodKey::ImagePullSecrets) => {
+            vec![(under_root(&["spec", "imagePullSecrets"]), pull_secrets(change))]
+        }
+        (PodTemplateSource::StatefulSet, PodKey::PriorityClass) => vec![(under_root(&["spec", "priorityClassName"]), json!(change.after))],
+        // The API server keeps a copy in the deprecated field, from which it would restore a removed name.
+        (PodTemplateSource::StatefulSet, PodKey::ServiceAccount) => {
+            vec![(under_root(&["spec", "serviceAccountName"]), json!(change.after)), (under_root(&["spec", "serviceAccount"]), Value::Null)]
+        }
+        (PodTemplateSource::StatefulSet, PodKey::ReadOnlyRoot) => {
+            read_only_root(body, after == "on").into_iter().map(|(path, value)| (under_root(path), value)).collect()
+        }
+        (PodTemplateSource::StatefulSet, PodKey::ProbeType) => PROBES
+            .into_iter()
+            .filter_map(|probe| Some((under_root(&["spec", "container", probe]), probe_handler(body, probe, after)?)))
+            .collect(),
         (PodTemplateSource::Pravega, PodKey::Cpu) => vec![(under_root(&["resources", "requests", "cpu"]), json!(after))],
         (PodTemplateSource::Pravega, PodKey::Memory) => {
             vec![
@@ -98,7 +120,17 @@ fn fields(object: &PodObject, body: &Value, change: &PodChange) -> Vec<Field> {
         (_, PodKey::Tolerations) => vec![(under_root(&field_path(source, PodKey::Tolerations)), tolerations(source, after))],
         (_, PodKey::AntiAffinity) => vec![(under_root(&field_path(source, PodKey::AntiAffinity)), anti_affinity(object, body, after))],
         // Field validation rejects these.
-        (PodTemplateSource::Stackable, PodKey::HeapMb) | (_, PodKey::LogLevel | PodKey::ZoneSpread) => Vec::new(),
+        (PodTemplateSource::Stackable, PodKey::HeapMb)
+        | (
+            _,
+            PodKey::LogLevel
+            | PodKey::ZoneSpread
+            | PodKey::ImagePullSecrets
+            | PodKey::PriorityClass
+            | PodKey::ServiceAccount
+            | PodKey::ReadOnlyRoot
+            | PodKey::ProbeType,
+        ) => Vec::new(),
         // `opensaola` writes these.
         (_, PodKey::NodeAffinity | PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe) => Vec::new(),
         // They share a variable, which `tool_options` builds.
@@ -217,6 +249,42 @@ fn anti_affinity(object: &PodObject, body: &Value, after: &str) -> Value {
         "requiredDuringSchedulingIgnoredDuringExecution": list(required),
         "preferredDuringSchedulingIgnoredDuringExecution": list(preferred),
     })
+}
+
+/// Builds the entries of a strategic merge patch.
+fn pull_secrets(change: &PodChange) -> Value {
+    let (removed, added) = change.line_diff();
+    let removals = removed.into_iter().map(|name| json!({"name": name, "$patch": "delete"}));
+    removals.chain(added.into_iter().map(|name| json!({"name": name}))).collect()
+}
+
+/// Returns paths below the pod template with their values. A volume that the user has at `/tmp` stays.
+fn read_only_root(body: &Value, is_on: bool) -> Vec<(&'static [&'static str], Value)> {
+    let mounts = read::container(&body["spec"]["template"]["spec"])["volumeMounts"].as_array();
+    let mounted = mounts.into_iter().flatten().find(|mount| mount["mountPath"] == "/tmp");
+    let entries = match mounted {
+        None if is_on => {
+            Some((json!({"name": TMP_VOLUME, "emptyDir": {"sizeLimit": "256Mi"}}), json!({"name": TMP_VOLUME, "mountPath": "/tmp"})))
+        }
+        Some(mount) if !is_on && mount["name"] == TMP_VOLUME => {
+            Some((json!({"name": TMP_VOLUME, "$patch": "delete"}), json!({"mountPath": "/tmp", "$patch": "delete"})))
+        }
+        _ => None,
+    };
+    let mut fields: Vec<(&[&str], Value)> = vec![(&["spec", "container", "securityContext", "readOnlyRootFilesystem"], json!(is_on))];
+    if let Some((volume, mount)) = entries {
+        fields.push((&["spec", "volumes"], json!([volume])));
+        fields.push((&["spec", "container", "volumeMounts"], json!([mount])));
+    }
+    fields
+}
+
+/// Builds the patch that changes a probe's protocol and keeps its port. Returns `None` if the server has no such probe of a port.
+fn probe_handler(body: &Value, probe: &str, probe_type: &str) -> Option<Value> {
+    let probe = &read::container(&body["spec"]["template"]["spec"])[probe];
+    let port = probe["tcpSocket"].get("port").or_else(|| probe["httpGet"].get("port"))?;
+    let (new, old) = if probe_type == "http" { ("httpGet", "tcpSocket") } else { ("tcpSocket", "httpGet") };
+    Some(json!({new: {"port": port}, old: null}))
 }
 
 /// Builds the value of `JAVA_TOOL_OPTIONS`, if a change affects it.

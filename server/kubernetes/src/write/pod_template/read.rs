@@ -3,7 +3,8 @@
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::action::pod_template::{
-    AntiAffinity, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect, is_reserved, is_tuning,
+    AntiAffinity, DEFAULT_SERVICE_ACCOUNT, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect,
+    is_reserved, is_tuning,
 };
 use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Value, json};
@@ -99,7 +100,9 @@ pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
 }
 
 /// Extracts the fields that only Menagerie's own ensembles have.
-fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 4] {
+fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 10] {
+    let server = container(spec);
+    let is_read_only = server["securityContext"]["readOnlyRootFilesystem"] == true;
     let (has_json_log, options) = tool_options(spec);
     let zones = spec["topologySpreadConstraints"].as_array().and_then(|all| all.iter().find(|spread| spread["topologyKey"] == ZONE));
     let zone_spread = match zones {
@@ -113,7 +116,25 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 4] {
         (PodKey::JvmOptions, (!options.is_empty() && !has_custom_options(spec)).then(|| options.join("\n"))),
         (PodKey::NodeAffinity, node_affinity(spec).filter(|lines| !lines.is_empty())),
         (PodKey::ZoneSpread, Some(zone_spread.to_owned())),
+        (PodKey::CpuLimit, text(&server["resources"]["limits"]["cpu"])),
+        (PodKey::ImagePullSecrets, names(&spec["imagePullSecrets"])),
+        (PodKey::PriorityClass, text(&spec["priorityClassName"]).filter(|name| !name.is_empty())),
+        (PodKey::ServiceAccount, text(&spec["serviceAccountName"]).filter(|name| !["", DEFAULT_SERVICE_ACCOUNT].contains(&name.as_str()))),
+        (PodKey::ReadOnlyRoot, Some(if is_read_only { "on" } else { "off" }.to_owned())),
+        (PodKey::ProbeType, probe_type(spec).map(str::to_owned)),
     ]
+}
+
+/// Returns `None` unless the server has the probes of `Probes.java`. A mesh may redirect a pod's HTTP probes to a port of its own.
+pub(super) fn probe_type(spec: &Value) -> Option<&'static str> {
+    let probe = &container(spec)["readinessProbe"];
+    if probe["tcpSocket"]["port"] == "serving" { Some("tcp") } else { probe["httpGet"].is_object().then_some("http") }
+}
+
+fn names(references: &Value) -> Option<String> {
+    let mut names: Vec<String> = references.as_array()?.iter().filter_map(|reference| text(&reference["name"])).collect();
+    names.sort();
+    (!names.is_empty()).then(|| names.join("\n"))
 }
 
 /// Returns whether `JAVA_TOOL_OPTIONS` turns on the JSON log, and its other options.

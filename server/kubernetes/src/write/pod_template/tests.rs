@@ -58,6 +58,7 @@ fn read_skips_sidecars_and_reserved_labels() {
             (PodKey::LogLevel, text("INFO")),
             (PodKey::LogFormat, text("text")),
             (PodKey::ZoneSpread, text("off")),
+            (PodKey::ReadOnlyRoot, text("off")),
         ]
     );
 }
@@ -217,4 +218,25 @@ fn opensaola_options_set_by_hand_are_hidden_and_read_only() {
     let spec = json!({"parameters": {"pod": {"env": [{"name": "SERVER_JVMFLAGS", "value": "-Dssl.password=hunter2"}]}}});
     assert_eq!(opensaola::declared(&spec).get(&PodKey::JvmOptions), None);
     assert_eq!(opensaola::read_only(&spec), [(PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions)]);
+}
+
+#[test]
+fn own_cpu_limit_rises_with_its_request_and_can_be_removed() {
+    let mut body = managed_set();
+    body["spec"]["template"]["spec"]["containers"][1]["resources"]["limits"]["cpu"] = json!("1");
+    let limits = |input: &[(PodKey, &str)]| {
+        patch_for(PodTemplateSource::StatefulSet, &body, input)["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"].clone()
+    };
+    assert_eq!(limits(&[(PodKey::Cpu, "500m"), (PodKey::CpuLimit, "1")]), Value::Null);
+    assert_eq!(limits(&[(PodKey::Cpu, "2"), (PodKey::CpuLimit, "1")]), json!({"cpu": "2"}));
+    assert_eq!(limits(&[(PodKey::CpuLimit, " ")]), json!({"cpu": null}));
+}
+
+#[test]
+fn read_only_root_leaves_the_users_volume_at_tmp() {
+    let mut body = managed_set();
+    body["spec"]["template"]["spec"]["containers"][1]["volumeMounts"] = json!([{"name": "scratch", "mountPath": "/tmp"}]);
+    let patch = patch_for(PodTemplateSource::StatefulSet, &body, &[(PodKey::ReadOnlyRoot, "on")]);
+    let server = json!({"name": "zookeeper", "securityContext": {"readOnlyRootFilesystem": true}});
+    assert_eq!(patch["spec"]["template"]["spec"], json!({"containers": [server]}));
 }

@@ -51,7 +51,7 @@ pub(in crate::engine) async fn verify_new_pod(run: &mut Run<'_>, pod: &str) -> R
             None => None,
         };
         if let Some(values) = values {
-            let met = all_applied(&changes, &values);
+            let met = changes.iter().all(|change| change.is_met_by_new_pod(&values));
             let actual = format_evidence(&changes, &values);
             let mut checks = run.progress.steps[run.step_index].checks.clone();
             checks.push(check(Condition::PodAsWritten, met, actual.clone(), run.services.clock.now()));

@@ -1,0 +1,91 @@
+//! The values that policies give the pod template of a new ensemble.
+
+use super::{Policy, PolicyError, validate::excerpt};
+use crate::{
+    action::{create::CreateForm, pod_template::PodTemplateSource},
+    ensemble::driver::DriverKind,
+    form_field::FieldError,
+    kubernetes::pod::PodKey,
+};
+
+impl Policy {
+    pub fn pod_default(&self, key: PodKey) -> Option<&str> {
+        self.pod_defaults.iter().filter_map(|line| parse(line)).find_map(|(field, value)| (field == key).then_some(value))
+    }
+
+    /// Returns why this line of `pod_defaults` is invalid, if it is.
+    pub(super) fn default_error(&self, line: &str) -> Option<FieldError> {
+        match parse(line) {
+            Some((key, value)) if self.pod_default(key) == Some(value) => key.check(PodTemplateSource::StatefulSet, value).err(),
+            _ => Some(PolicyError::NotADefault { value: excerpt(line) }.into()),
+        }
+    }
+}
+
+fn parse(line: &str) -> Option<(PodKey, &str)> {
+    let (name, value) = line.split_once('=')?;
+    Some((PodKey::WITH_DEFAULTS.into_iter().find(|key| key.key() == name)?, value))
+}
+
+/// Trims each line's field and value, and sorts the lines.
+pub(super) fn normalize(lines: Vec<String>) -> Vec<String> {
+    let trim = |line: String| match line.split_once('=') {
+        Some((name, value)) => format!("{}={}", name.trim(), value.trim()),
+        None => line.trim().to_owned(),
+    };
+    let mut lines: Vec<String> = lines.into_iter().map(trim).collect();
+    lines.sort();
+    lines.dedup();
+    lines
+}
+
+impl CreateForm {
+    /// Fills in the empty fields for which one of `policies`, widest first, has a default. The narrowest one counts.
+    #[must_use]
+    pub fn with_defaults_of(mut self, policies: &[Policy]) -> Self {
+        if self.driver.trim() != DriverKind::StatefulSet.key() {
+            return self;
+        }
+        let request = self.cpu.trim();
+        let fields = [
+            (PodKey::CpuLimit, &mut self.cpu_limit),
+            (PodKey::ImagePullSecrets, &mut self.image_pull_secrets),
+            (PodKey::PriorityClass, &mut self.priority_class),
+            (PodKey::ServiceAccount, &mut self.service_account),
+            (PodKey::ReadOnlyRoot, &mut self.read_only_root),
+        ];
+        for (key, input) in fields.into_iter().filter(|(_, input)| input.trim().is_empty()) {
+            let Some(default) = policies.iter().rev().find_map(|policy| policy.pod_default(key)) else { continue };
+            let is_below_request = key == PodKey::CpuLimit && PodKey::Cpu.may_exceed(Some(request), Some(default));
+            *input = if is_below_request { request } else { default }.to_owned();
+        }
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::policy::PolicyField;
+
+    fn policy(scope: &str, lines: &[&str]) -> Policy {
+        Policy { pod_defaults: lines.iter().map(|&line| line.into()).collect(), ..Policy::new(scope.parse().unwrap()) }.normalized()
+    }
+
+    #[test]
+    fn own_value_comes_before_the_narrowest_default() {
+        let policies = [policy("*", &["cpuLimit=4", "readOnlyRoot=on", "imagePullSecrets=a"]), policy("alpha/shop", &[" cpuLimit = 1 "])];
+        let form = CreateForm { read_only_root: "off".into(), ..CreateForm::default() }.with_defaults_of(&policies);
+        assert_eq!([form.cpu_limit, form.read_only_root, form.image_pull_secrets], ["1", "off", "a"]);
+        assert_eq!(CreateForm { cpu: "2".into(), ..CreateForm::default() }.with_defaults_of(&policies).cpu_limit, "2");
+        assert_eq!(CreateForm { driver: "pravega".into(), ..CreateForm::default() }.with_defaults_of(&policies).cpu_limit, "");
+    }
+
+    #[test]
+    fn invalid_default_is_reported() {
+        for lines in [&["heapMb=100"][..], &["cpuLimit"], &["cpuLimit=1", "cpuLimit=2"], &["cpuLimit=much"], &["serviceAccount=A B"]] {
+            let fields: Vec<_> = policy("*", lines).errors().into_iter().map(|invalid| invalid.field).collect();
+            assert_eq!(fields, [crate::form_field::Field::Policy(PolicyField::PodDefaults)], "{lines:?}");
+        }
+    }
+}
