@@ -34,6 +34,7 @@ access:
   platformActions: {enabled: true, namespaces: []} # create MiddlewareActions, for OpenSaola's own restart
   portForward: false # connect to members through the API server, if network policies block access to their pods
   files: false # run commands in pods, for exact backups and their restores
+  admission: false # create pods, which Menagerie does only as a dry run, so that plans show what admission policies refuse
   operators: false # manage OpenSaola's MiddlewareOperators
   packages: false # manage OpenSaola's packages
   packagesNamespace: middleware-operator

@@ -1,6 +1,7 @@
 //! The English catalogue.
 
 mod access;
+mod admission;
 mod adoption;
 mod alert_rules;
 mod alerts;

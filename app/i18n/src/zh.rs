@@ -9,6 +9,7 @@
 //! - audit 审计, role 角色, scope 范围, token 令牌, session 会话
 
 mod access;
+mod admission;
 mod adoption;
 mod alert_rules;
 mod alerts;

@@ -1,5 +1,6 @@
 //! Plans, which preview an operation: its guards, its steps with the quorum at each, and its writes.
 
+pub mod admission;
 pub mod adopt;
 pub mod configure;
 mod context;

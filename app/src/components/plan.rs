@@ -122,6 +122,7 @@ fn guard_row(guard: Guard) -> impl IntoView {
     let shape = match guard.outcome {
         GuardOutcome::Blocks => Shape::Down,
         GuardOutcome::Warns => Shape::Warn,
+        GuardOutcome::Passes if guard.fact.is_unchecked() => Shape::Unknown,
         GuardOutcome::Passes => Shape::Ok,
     };
     let running = match &guard.fact {

@@ -47,10 +47,12 @@ rules:
   - apiGroups: [""]
     resources:
       - persistentvolumes # which nodes can access a member's volume
+      - namespaces # Pod Security and OpenShift's user IDs, if Menagerie is limited to one namespace and can't watch them
     verbs: [get]
   - apiGroups: [""]
     resources:
       - resourcequotas # whether the namespace has room for a new pod
+      - limitranges # the defaults and bounds of its requests and limits
     verbs: [list]
   - apiGroups: [apps]
     resources:

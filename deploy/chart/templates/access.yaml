@@ -8,7 +8,7 @@ metadata:
   {{- end }}
 {{- /* Creates and binds the roles of each enabled file in roles/, cluster-wide (the empty namespace) or in namespaces. */}}
 {{- $access := .Values.access }}
-{{- $wished := dict "read" true "act" $access.change "reach" $access.portForward "files" $access.files "operators" $access.operators "packages" $access.packages }}
+{{- $wished := dict "read" true "act" $access.change "reach" $access.portForward "files" $access.files "admission" $access.admission "operators" $access.operators "packages" $access.packages }}
 {{- $separate := dict "menagerie-secrets" $access.secrets "menagerie-platform-actions" $access.platformActions }}
 {{- range $file, $is := $wished }}
 {{- if $is }}

@@ -93,7 +93,7 @@ impl Cluster {
     pub async fn convert(&self, live: &LiveSet, running: &Running, image: &str) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
         let EnsembleName { namespace, name, .. } = &live.name;
         let maps = self.fetch_config_maps(namespace, live.references().1).await?;
-        let mut conversion = match convert(live, &maps, running, image, self.assigns_uids(namespace)) {
+        let mut conversion = match convert(live, &maps, running, image, self.assigns_uids(namespace).await) {
             Ok(conversion) => conversion,
             Err(refusal) => return Ok(Err(refusal)),
         };

@@ -34,6 +34,7 @@ mod log;
 pub mod manifest;
 mod mark;
 mod metrics;
+mod namespace;
 mod node;
 mod orphans;
 mod owned;
@@ -66,7 +67,7 @@ pub use metrics::{MANAGE_SERVICE_MONITORS, metrics_switch};
 pub use orphans::HiddenStatefulSet;
 pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
 pub use platform::PackageStatus;
-pub use preflight::PreflightRequest;
+pub use preflight::{PodsChange, PreflightRequest};
 pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
 pub use write::{
     DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, ImageTarget, LeaseHolder, LeaseState, LiveImage, LiveLogin,

@@ -36,11 +36,14 @@ const DISCOVERY_RETRY_DELAY: Duration = Duration::from_secs(2);
 const MAX_CHAIN_LEN: usize = 4;
 
 /// The kinds to discover: group, version and plurals.
-const KINDS: [(&str, &str, &[&str]); 3] = [
+const KINDS: [(&str, &str, &[&str]); 4] = [
     (Middleware::GROUP, Middleware::VERSION, PLATFORM_PLURALS),
     (Pravega::GROUP, Pravega::VERSION, &[Pravega::PLURAL]),
     (Stackable::GROUP, Stackable::VERSION, &[Stackable::PLURAL]),
+    (OPENSHIFT_KIND.1, "v1", &[OPENSHIFT_KIND.0]),
 ];
+/// Only its presence matters.
+const OPENSHIFT_KIND: KindName = ("securitycontextconstraints", "security.openshift.io");
 const PLATFORM_PLURALS: &[&str] =
     &[Middleware::PLURAL, MiddlewarePackage::PLURAL, MiddlewareBaseline::PLURAL, MiddlewareOperator::PLURAL, MiddlewareAction::PLURAL];
 
@@ -115,6 +118,10 @@ impl Owners {
             DriverKind::StatefulSet | DriverKind::Foreign => return false,
         };
         self.has_kind(&name)
+    }
+
+    pub(super) fn is_openshift(&self) -> bool {
+        self.has_kind(&OPENSHIFT_KIND)
     }
 
     fn has_kind(&self, name: &KindName) -> bool {

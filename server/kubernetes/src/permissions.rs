@@ -94,6 +94,11 @@ impl Cluster {
         Some(cluster_wide.into_iter().filter(|permission| denied.values().all(|missing| missing.contains(permission))).collect())
     }
 
+    /// Asks the API server for a permission that few installations grant, and that the cache therefore leaves out.
+    pub(crate) async fn is_granted(&self, permission: &Permission, namespace: &str) -> bool {
+        review::is_allowed(&self.client, permission, Some(namespace)).await == Some(true)
+    }
+
     /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the cache.
     pub fn missing_for_action(&self, action: ActionKind, driver: DriverKind, namespace: &str) -> Vec<Permission> {
         let mut missing = self.missing_permissions(required_permissions(action, driver), namespace);

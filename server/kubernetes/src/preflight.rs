@@ -3,6 +3,7 @@
 //! The new pod needs a node that can reach its volumes, its images, the objects that its template references, and free quota. All checks
 //! are read-only, and are skipped if the read is forbidden or fails.
 
+mod admission;
 mod image;
 mod quota;
 pub(crate) mod references;
@@ -24,14 +25,16 @@ use menagerie_model::{
 };
 use tracing::debug;
 
+pub use self::admission::PodsChange;
 use super::{Cluster, WriteError, write::with_timeout};
 
 const GET_VOLUMES: Permission = Permission::new("get", "", "persistentvolumes");
 const LIST_QUOTAS: Permission = Permission::new("list", "", "resourcequotas");
+const LIST_LIMIT_RANGES: Permission = Permission::new("list", "", "limitranges");
 const GET_REVISIONS: Permission = Permission::new("get", "apps", "controllerrevisions");
 
 /// Permissions for the objects that are read here and aren't watched.
-pub(super) const PERMISSIONS: [Permission; 3] = [GET_VOLUMES, LIST_QUOTAS, GET_REVISIONS];
+pub(super) const PERMISSIONS: [Permission; 4] = [GET_VOLUMES, LIST_QUOTAS, LIST_LIMIT_RANGES, GET_REVISIONS];
 
 /// The pods to be replaced, in order.
 pub struct PreflightRequest<'a> {
@@ -63,7 +66,7 @@ impl Cluster {
             let Some(set) = self.load_set_context(request, name).await else { continue };
             if request.uses_current_template {
                 preflight.missing.extend(self.missing_references(namespace, &set.pod_spec).await);
-                let labels = self.objects.namespaces.find("", namespace).and_then(|object| object.metadata.labels.clone());
+                let labels = self.namespace_metadata(namespace).await.and_then(|metadata| metadata.labels);
                 preflight.security = preflight.security.or(labels.and_then(|labels| security::violations(&labels, &set.pod_spec)));
             }
             for pod in request.pods.iter().filter(|pod| stateful_set_name(pod) == name) {
@@ -74,9 +77,8 @@ impl Cluster {
     }
 
     /// Returns whether the namespace enforces Pod Security `restricted`, in any version.
-    pub fn is_restricted(&self, namespace: &str) -> bool {
-        let namespace = self.objects.namespaces.find("", namespace);
-        namespace.is_some_and(|namespace| namespace.metadata.labels.as_ref().is_some_and(security::is_restricted))
+    pub async fn is_restricted(&self, namespace: &str) -> bool {
+        self.namespace_metadata(namespace).await.and_then(|metadata| metadata.labels).is_some_and(|labels| security::is_restricted(&labels))
     }
 
     async fn load_set_context<'a>(&self, request: &'a PreflightRequest<'a>, name: &str) -> Option<SetContext<'a>> {

@@ -25,6 +25,7 @@ mod trigger;
 use menagerie_model::MyId;
 use std::time::Duration;
 
+pub(crate) use self::{image::image_patch, pod_template::pod_template_patch};
 pub(crate) use delete::is_part_of;
 pub use error::WriteError;
 pub use evict::EvictOutcome;

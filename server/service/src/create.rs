@@ -213,7 +213,7 @@ impl Services {
             adopted_claims: retained,
             namespace_exists: options.namespaces.contains(&name.namespace),
             watched_elsewhere: spec.package.as_ref().and_then(|_| options.watched_elsewhere(&name.namespace)),
-            is_restricted: cluster.is_restricted(&name.namespace),
+            is_restricted: cluster.is_restricted(&name.namespace).await,
             image_seen: self.is_image_in_use(&name.cluster, &spec.image),
             nodes: self.nodes(&name.cluster),
             running: self.running_operation(&name),
@@ -237,13 +237,16 @@ impl Services {
         }
         let dry_run = async {
             if !can_dry_run || plan.verdict == PlanVerdict::Blocked {
-                return None;
+                return Vec::new();
             }
-            Some(dry_run_guard(cluster.apply_bundle(&plan.ensemble, &spec, plan.planned_at, true).await.map(|_| ())))
+            let (applied, mut guards) =
+                tokio::join!(cluster.apply_bundle(&plan.ensemble, &spec, plan.planned_at, true), self.admission_guards(&plan));
+            guards.insert(0, dry_run_guard(applied.map(drop)));
+            guards
         };
         // Ceilings take a second query and a sum over their scope, which fit into the wait for Kubernetes.
-        let (guard, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.decide_plan(&plan)));
-        if let Some(guard) = guard {
+        let (guards, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.decide_plan(&plan)));
+        for guard in guards {
             plan.add_guard(guard);
         }
         if let Some(decision) = decision? {

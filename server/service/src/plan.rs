@@ -1,6 +1,7 @@
 //! Plans changes without writing anything: runs the pure planner on the latest status, then a Kubernetes dry run of the first write.
 
 mod abilities;
+mod admission;
 mod adopt;
 mod authorize;
 mod deployed;
@@ -51,6 +52,9 @@ impl Services {
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan, inputs).await;
             self.dry_run(&mut plan).await?;
+        }
+        if plan.verdict != PlanVerdict::Blocked {
+            Box::pin(self.admission_guards(&plan)).await.into_iter().for_each(|guard| plan.add_guard(guard));
         }
         // Only informative, so the plan neither fails without Postgres nor waits for it twice.
         if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) && !matches!(intent, Intent::RestartMember { .. }) {

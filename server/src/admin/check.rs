@@ -135,8 +135,12 @@ async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
     if !responded {
         return vec![Row::new(component, Err(format!("no response within {} s", TIMEOUT.as_secs())))];
     }
+    let is_optional = |permission: &Permission| config.namespace.is_some() && is_cluster_scoped(permission);
     let read_access = match state.forbidden.as_slice() {
         [] => Ok("reachable and readable".into()),
+        missing if missing.iter().all(is_optional) => {
+            Ok(format!("reachable, and its namespace is readable. Plans leave out the checks that need: {}", format_permissions(missing)))
+        }
         missing => Err(format!(
             "reachable, but Menagerie lacks read permissions. Bind the role menagerie-read; missing: {}",
             format_permissions(missing)
@@ -150,6 +154,11 @@ async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
     rows.push(Row::new(format!("{component}, changes"), Ok(describe_allowed_actions(&missing))));
     rows.push(Row::new(format!("{component}, files"), Ok(describe_file_access(&missing))));
     rows
+}
+
+/// Returns whether the permission is for objects outside any namespace, so that no Role can grant it.
+fn is_cluster_scoped(permission: &Permission) -> bool {
+    ["namespaces", "nodes", "storageclasses"].contains(&&*permission.resource)
 }
 
 /// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it isn't a failure.

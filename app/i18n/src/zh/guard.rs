@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 
 use super::{
-    adoption, configure, count, data_at_risk, deployment, exact_backups, expand_volumes,
+    admission, adoption, configure, count, data_at_risk, deployment, exact_backups, expand_volumes,
     finding::down_cause,
     list, node, outage,
     owner::OWNER,
@@ -47,6 +47,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk(risk),
         GuardFact::Expansion(fact) => expand_volumes::guard(fact),
         GuardFact::Outage(fact) => outage::guard(*fact).into(),
+        GuardFact::Admission(fact) => admission::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
         GuardFact::Security(fact) => security::guard(fact),
         GuardFact::Restore(fact) => exact_backups::guard(fact),
@@ -189,6 +190,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Setting(risk) => configure::risk_note(risk).into(),
         GuardFact::Expansion(fact) => expand_volumes::guard_note(fact).into(),
         GuardFact::Outage(fact) => outage::guard_note(*fact).into(),
+        GuardFact::Admission(fact) => admission::guard_note(fact),
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
         GuardFact::Security(fact) => security::guard_note(fact).into(),
         GuardFact::Restore(fact) => exact_backups::guard_note(fact).into(),

@@ -1,6 +1,9 @@
 //! Writes a bundle idempotently, using server-side apply. Never takes over an existing object that Menagerie didn't create.
 
-use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
+use k8s_openapi::{
+    api::{apps::v1::StatefulSet, core::v1::Secret},
+    apimachinery::pkg::apis::meta::v1::ObjectMeta,
+};
 use kube::{
     Api,
     api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
@@ -14,7 +17,6 @@ use crate::{
     Cluster, MANAGE_NETWORK_POLICY, WriteError, mark,
     metrics::{self, METRICS_PORT, metrics_switch},
     owned::Parent,
-    prune::UID_RANGE,
     security::dependency::Dependency,
     write::with_timeout,
 };
@@ -49,7 +51,7 @@ impl Cluster {
             // The dry run reports an error.
             optional.extend(metrics::describe(name, &self.metrics_objects(&parent, METRICS_PORT).await.unwrap_or_default()));
         }
-        let mut writes = writes(name, spec, &self.bundle_target(name));
+        let mut writes = writes(name, spec, &self.bundle_target(name).await);
         let before_last = writes.len().saturating_sub(1);
         writes.splice(before_last..before_last, optional.into_iter().map(|(object, lines)| Write { object, step: 0, lines }));
         writes
@@ -57,7 +59,7 @@ impl Cluster {
 
     /// Writes the bundle and returns the UID of the object that identifies the ensemble. With `dry_run`, the API server only validates it.
     pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, now: Timestamp, dry_run: bool) -> Result<String, WriteError> {
-        let mut objects = build_objects(name, spec, &self.bundle_target(name));
+        let mut objects = build_objects(name, spec, &self.bundle_target(name).await);
         objects.iter_mut().for_each(opensaola::set_random_password);
         let (namespaces, rest) = objects.split_at(objects.iter().take_while(|object| object.namespace.is_empty()).count());
         for object in namespaces {
@@ -76,6 +78,13 @@ impl Cluster {
             }
         }
         Ok(uid)
+    }
+
+    /// Builds the StatefulSet of a new ensemble. Returns `None` if an operator would.
+    pub(crate) async fn new_stateful_set(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<StatefulSet> {
+        let object =
+            build_objects(name, spec, &self.bundle_target(name).await).pop().filter(|object| object.resource.kind == "StatefulSet")?;
+        serde_json::from_value(object.value).ok()
     }
 
     async fn create_optional_objects(&self, parent: &Parent, spec: &CreateSpec, dry_run: bool) -> Result<(), WriteError> {
@@ -103,7 +112,7 @@ impl Cluster {
         self.read_secret_key(namespace, secret, secret::PASSWORD_KEY).await
     }
 
-    fn bundle_target(&self, name: &EnsembleName) -> Target {
+    async fn bundle_target(&self, name: &EnsembleName) -> Target {
         let poller = match (self.is_in_cluster, self.route) {
             (true, _) => PollSource::Namespace(self.access.namespace().unwrap_or_default()),
             (false, Route::Direct) => PollSource::Anywhere,
@@ -111,15 +120,7 @@ impl Cluster {
         };
         let is_policy_forbidden = !self.missing_permissions(MANAGE_NETWORK_POLICY, &name.namespace).is_empty();
         let creates_namespace = !self.offer().namespaces.contains(&name.namespace);
-        Target { creates_namespace, poller, is_policy_forbidden, assigns_uids: self.assigns_uids(&name.namespace) }
-    }
-
-    /// Returns whether the namespace assigns user IDs to pods. One that doesn't exist yet is assumed to be like `default`.
-    pub(crate) fn assigns_uids(&self, namespace: &str) -> bool {
-        let namespaces = self.objects.namespaces.all();
-        let find = |name: &str| namespaces.iter().find(|object| object.metadata.name.as_deref() == Some(name));
-        let annotations = find(namespace).or_else(|| find("default")).and_then(|object| object.metadata.annotations.as_ref());
-        annotations.is_some_and(|annotations| annotations.contains_key(UID_RANGE))
+        Target { creates_namespace, poller, is_policy_forbidden, assigns_uids: self.assigns_uids(&name.namespace).await }
     }
 
     /// Applies an object and returns its UID.

@@ -9,7 +9,10 @@ use menagerie_model::{
     plan::{RestartBy, restore::EXEC},
 };
 
-use crate::{MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, metrics::MANAGE_SERVICE_MONITORS, preflight::PERMISSIONS};
+use crate::{
+    MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, metrics::MANAGE_SERVICE_MONITORS, namespace::GET_NAMESPACE,
+    preflight::PERMISSIONS,
+};
 
 /// Reaches members to which there is no direct route.
 pub(crate) const PORT_FORWARD: Permission = Permission::new("get", "", "pods/portforward");
@@ -412,7 +415,7 @@ pub(super) fn all_permissions() -> BTreeSet<Permission> {
     let for_action = |action| DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver));
     let for_restart = |method| DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver));
     let restarts = RestartBy::ALL.into_iter().flat_map(for_restart);
-    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC].into_iter().chain(PERMISSIONS);
+    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC, GET_NAMESPACE].into_iter().chain(PERMISSIONS);
     ActionKind::ALL
         .into_iter()
         .flat_map(for_action)

@@ -9,7 +9,7 @@ use crate::{Cluster, write::with_timeout};
 
 impl Cluster {
     pub(super) async fn quotas(&self, namespace: &str) -> Vec<QuotaUsage> {
-        self.list_quotas(namespace).await.into_iter().flat_map(pod_usage).collect()
+        self.list_quotas(namespace).await.into_iter().flatten().flat_map(pod_usage).collect()
     }
 
     /// Returns the quotas on all storage, and on that of one StorageClass.
@@ -17,18 +17,29 @@ impl Cluster {
         self.list_quotas(namespace)
             .await
             .into_iter()
+            .flatten()
             .flat_map(|quota| usage(quota, |resource| resource.ends_with("requests.storage")))
             .collect()
     }
 
-    async fn list_quotas(&self, namespace: &str) -> Vec<ResourceQuota> {
+    /// Returns the quotas without scopes, and whether the namespace may have others.
+    pub(super) async fn all_quotas(&self, namespace: &str) -> (Vec<QuotaUsage>, bool) {
+        let Some(quotas) = self.list_quotas(namespace).await else { return (Vec::new(), true) };
+        let has_scoped = quotas.iter().any(is_scoped);
+        (quotas.into_iter().flat_map(|quota| usage(quota, |_| true)).collect(), has_scoped)
+    }
+
+    async fn list_quotas(&self, namespace: &str) -> Option<Vec<ResourceQuota>> {
         if !self.missing_permissions(&[LIST_QUOTAS], namespace).is_empty() {
-            return Vec::new();
+            return None;
         }
         let quotas: Api<ResourceQuota> = Api::namespaced(self.client.clone(), namespace);
-        let list = ok_or_log(with_timeout("the quotas".into(), quotas.list(&ListParams::default())).await);
-        list.into_iter().flatten().collect()
+        ok_or_log(with_timeout("the quotas".into(), quotas.list(&ListParams::default())).await).map(|list| list.items)
     }
+}
+
+fn is_scoped(quota: &ResourceQuota) -> bool {
+    quota.spec.as_ref().is_some_and(|spec| spec.scope_selector.is_some() || spec.scopes.as_ref().is_some_and(|scopes| !scopes.is_empty()))
 }
 
 fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
@@ -37,8 +48,7 @@ fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
 
 /// Returns a quota's usage of the wanted resources. Skips scoped quotas, because it is unknown which objects they count.
 fn usage(quota: ResourceQuota, is_wanted: fn(&str) -> bool) -> Vec<QuotaUsage> {
-    let spec = quota.spec.unwrap_or_default();
-    if spec.scope_selector.is_some() || spec.scopes.is_some_and(|scopes| !scopes.is_empty()) {
+    if is_scoped(&quota) {
         return Vec::new();
     }
     let name = quota.metadata.name.unwrap_or_default();

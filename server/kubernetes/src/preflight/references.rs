@@ -31,7 +31,7 @@ impl Cluster {
         missing
     }
 
-    async fn find_missing<K: Resource<DynamicType = ()>>(
+    pub(super) async fn find_missing<K: Resource<DynamicType = ()>>(
         &self,
         namespace: &str,
         permission: &Permission,

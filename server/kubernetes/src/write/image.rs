@@ -132,14 +132,18 @@ impl Cluster {
 }
 
 fn stateful_set_patch(image: &str, version: &str, resource_version: &str) -> Value {
-    json!({
-        "metadata": {"resourceVersion": resource_version, "labels": {"app.kubernetes.io/version": version}},
-        "spec": {
-            // The API server rejects `OnDelete` while `rollingUpdate` is set.
-            "updateStrategy": {"type": ON_DELETE, "rollingUpdate": null},
-            "template": {"spec": {"containers": [{"name": CONTAINER, "image": image}]}},
-        },
-    })
+    let mut patch = image_patch(image);
+    patch["metadata"] = json!({"resourceVersion": resource_version, "labels": {"app.kubernetes.io/version": version}});
+    patch
+}
+
+/// Builds the strategic merge patch that gives a StatefulSet an image.
+pub(crate) fn image_patch(image: &str) -> Value {
+    json!({"spec": {
+        // The API server rejects `OnDelete` while `rollingUpdate` is set.
+        "updateStrategy": {"type": ON_DELETE, "rollingUpdate": null},
+        "template": {"spec": {"containers": [{"name": CONTAINER, "image": image}]}},
+    }})
 }
 
 fn pravega_patch(image: &str, resource_version: &str) -> Value {

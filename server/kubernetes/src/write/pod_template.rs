@@ -19,7 +19,7 @@ use menagerie_model::{
 };
 use serde_json::Value;
 
-pub(crate) use self::read::is_effective;
+pub(crate) use self::{patch::build as pod_template_patch, read::is_effective};
 use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,

@@ -4,8 +4,8 @@ use crate::action::{restore::RestoreFact, security::SecurityFact};
 use serde::{Deserialize, Serialize};
 
 use crate::plan::{
-    TriggerBlocker, Unverified, configure::SettingRisk, data_loss::DataAtRisk, deployment::DeploymentFact, expand_volumes::ExpansionFact,
-    outage::OutageFact, replace::AgreementFact, scale::StaticListRisk, upgrade::VersionChange,
+    TriggerBlocker, Unverified, admission::AdmissionFact, configure::SettingRisk, data_loss::DataAtRisk, deployment::DeploymentFact,
+    expand_volumes::ExpansionFact, outage::OutageFact, replace::AgreementFact, scale::StaticListRisk, upgrade::VersionChange,
 };
 use crate::{
     MyId, OperationId, Permission, ServerFault,
@@ -522,6 +522,7 @@ pub enum GuardFact {
     CannotPause,
     /// A policy refuses the change.
     Policy(Box<PolicyCheck>),
+    Admission(AdmissionFact),
     Agreement(AgreementFact),
     Expansion(ExpansionFact),
     Outage(OutageFact),
@@ -532,6 +533,11 @@ pub enum GuardFact {
 }
 
 impl GuardFact {
+    /// Returns whether the guard passes only because its check couldn't be made.
+    pub const fn is_unchecked(&self) -> bool {
+        matches!(self, Self::Admission(fact) if fact.is_unchecked())
+    }
+
     /// Returns whether this blocker follows from how the ensemble is managed, so that waiting doesn't lift it.
     pub const fn is_permanent(&self) -> bool {
         matches!(

@@ -20,7 +20,7 @@ const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 const TMP_VOLUME: &str = "menagerie-tmp";
 
 /// Builds a strategic merge patch for a StatefulSet, or a JSON merge patch for a custom resource.
-pub(super) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
+pub(crate) fn build(object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
     let mut patch = Value::Null;
     if object.source == PodTemplateSource::StatefulSet {
         // The API server rejects `OnDelete` while `rollingUpdate` is set.

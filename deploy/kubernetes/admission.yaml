@@ -1,0 +1,1 @@
+../chart/roles/admission.yaml
