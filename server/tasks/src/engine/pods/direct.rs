@@ -4,9 +4,11 @@
 use menagerie_model::{
     MyId, Timestamp,
     ensemble::member::{PodFacts, UNSCHEDULABLE},
+    kubernetes::node::{NodeFit, PodRequirements},
     operation::{Condition, FailureReason},
     plan::{Intent, Step},
 };
+use tokio::time::Instant;
 
 use super::{
     super::{
@@ -64,7 +66,7 @@ pub(in crate::engine) async fn verify_new_pod(run: &mut Run<'_>, pod: &str) -> R
 }
 
 impl Run<'_> {
-    /// Fails the operation if the new pod can't be scheduled, since waiting won't help. The failure names the pod and the reason, and the
+    /// Fails the operation if the new pod can't be scheduled. The failure names the pod and the reason, and the
     /// other members stay untouched.
     pub fn check_scheduling(&mut self, snapshot: &Snapshot) -> Result<(), Halt> {
         let Intent::PodTemplate { .. } = &self.plan.intent else { return Ok(()) };
@@ -78,18 +80,24 @@ impl Run<'_> {
         self.check_scheduling_timeout(snapshot.at, unschedulable.map(|message| (pod, message)))
     }
 
-    /// Fails the operation once a pod has been unschedulable for too long.
+    /// Fails the operation once a pod has been unschedulable for too long. If a node may still be added, it has the whole step.
     pub(super) fn check_scheduling_timeout(&mut self, at: Timestamp, unschedulable: Option<(String, String)>) -> Result<(), Halt> {
         let Some((pod, message)) = unschedulable else {
             self.unschedulable_since = None;
             return Ok(());
         };
         let since = *self.unschedulable_since.get_or_insert(at);
-        if since.seconds_until(at) < SCHEDULING_TIMEOUT_S {
+        if since.seconds_until(at) < SCHEDULING_TIMEOUT_S || Instant::now() < self.deadline && self.may_get_node() {
             Ok(())
         } else {
             Err(Halt::Failed(FailureReason::PodUnschedulable { pod, message }))
         }
+    }
+
+    /// Returns whether the cluster has node pools, or may have some because its nodes can't be read.
+    fn may_get_node(&self) -> bool {
+        let nodes = self.services.clusters.find(&self.name.cluster).and_then(|cluster| cluster.nodes());
+        nodes.is_none_or(|nodes| NodeFit::evaluate(&nodes, &PodRequirements::default()).may_grow)
     }
 }
 
