@@ -8,6 +8,22 @@ pub fn split(image: &str) -> (&str, &str) {
     }
 }
 
+/// Returns the tag, without a digest that follows it.
+pub fn tag(image: &str) -> &str {
+    split(without_digest(image)).1
+}
+
+fn without_digest(image: &str) -> &str {
+    image.split_once('@').map_or(image, |(name, _)| name)
+}
+
+/// Returns whether admission may have made `actual` of `declared`, by adding a digest or by redirecting it to a mirror.
+pub fn may_stand_for(actual: &str, declared: &str) -> bool {
+    let name = |image| split(without_digest(image)).0.rsplit('/').next();
+    let has_only_digest = actual.contains('@') && split(without_digest(actual)).0 == without_digest(actual);
+    name(actual) == name(declared) && (has_only_digest || tag(actual) == tag(declared))
+}
+
 /// Returns the first component if it is a host, otherwise `docker.io`.
 pub fn registry(image: &str) -> &str {
     let host = image.split_once('/').map(|(host, _)| host);
@@ -40,6 +56,16 @@ mod tests {
             ("quay.io/x/zookeeper@sha256:12", "quay.io", "quay.io/x/zookeeper@sha256:12"),
         ] {
             assert_eq!((registry(image), canonical(image).as_str()), (host, name), "{image}");
+        }
+    }
+
+    #[test]
+    fn rewritten_image_keeps_its_name_and_tag() {
+        for actual in ["zookeeper:3.9.4", "zookeeper:3.9.4@sha256:12", "mirror:5000/hub/library/zookeeper:3.9.4", "zookeeper@sha256:12"] {
+            assert!(may_stand_for(actual, "docker.io/library/zookeeper:3.9.4"), "{actual}");
+        }
+        for actual in ["zookeeper:3.8.6", "zookeeper:3.8.6@sha256:12", "zookeeper", "exporter:3.9.4"] {
+            assert!(!may_stand_for(actual, "docker.io/library/zookeeper:3.9.4"), "{actual}");
         }
     }
 

@@ -5,6 +5,7 @@ use kube::Api;
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     ensemble::member::PodFacts,
+    kubernetes::image::may_stand_for,
     plan::{DiffLine, preflight::TemplateChange},
 };
 use serde_json::Value;
@@ -85,9 +86,11 @@ fn diff_templates(before: &Value, after: &Value, image: Option<&str>) -> Option<
 /// Returns the new image of the container that runs `image`, if it changes.
 fn changed_image(before: &Value, after: &Value, image: &str) -> Option<String> {
     let containers = |template: &Value| template.pointer("/spec/containers").and_then(Value::as_array).cloned().unwrap_or_default();
-    let name = containers(before).into_iter().find(|container| container["image"] == image)?["name"].clone();
-    let next = containers(after).into_iter().find(|container| container["name"] == name)?["image"].as_str()?.to_owned();
-    (next != image).then_some(next)
+    let earlier = containers(before);
+    let is_origin = |container: &&Value| container["image"].as_str().is_some_and(|declared| may_stand_for(image, declared));
+    let server = earlier.iter().find(|container| container["image"] == image).or_else(|| earlier.iter().find(is_origin))?;
+    let next = containers(after).into_iter().find(|container| container["name"] == server["name"])?["image"].as_str()?.to_owned();
+    (server["image"] != next.as_str()).then_some(next)
 }
 
 /// Returns the volumes and mounts that can hold data.

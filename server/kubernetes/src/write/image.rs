@@ -10,11 +10,11 @@ use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     action::create::platform::image_parameters,
     ensemble::driver::{DriverKind, ScalingMethod},
-    kubernetes::image::split,
+    kubernetes::image::{may_stand_for, split},
 };
 use serde_json::{Value, json};
 
-use super::{WriteError, with_timeout};
+use super::{WriteError, patch_params, with_timeout};
 use crate::{Cluster, mark};
 
 /// The name of the ZooKeeper container in Menagerie's bundle.
@@ -39,8 +39,10 @@ pub enum ImageTarget {
 pub struct LiveImage {
     pub uid: String,
     pub resource_version: String,
-    /// Whether the object already has the change.
+    /// Whether the object already has the change, as admission would have stored it.
     pub is_written: bool,
+    /// The image in the StatefulSet's template. `None` for an operator's resource.
+    pub template_image: Option<String>,
 }
 
 impl ImageTarget {
@@ -71,15 +73,21 @@ impl Cluster {
             uid: self.ensemble_uid(&meta.uid.unwrap_or_default()),
             resource_version: meta.resource_version.unwrap_or_default(),
             is_written,
+            template_image: None,
         };
         match target {
             ImageTarget::StatefulSet(name) => {
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-                let live = with_timeout(target.title(), sets.get_opt(name)).await?;
-                Ok(live.map(|set| {
-                    let is_written = stateful_set_has_image(&set, image);
-                    to_live(set.metadata, is_written)
-                }))
+                let Some(set) = with_timeout(target.title(), sets.get_opt(name)).await? else { return Ok(None) };
+                let current = template_image(&set).map(str::to_owned);
+                let mut is_written = stateful_set_has_image(&set, image);
+                if !is_written && current.as_deref().is_some_and(|current| may_stand_for(current, image)) {
+                    // Only the API server knows whether it would make the current image of this one.
+                    let patch = Patch::Strategic(image_patch(image));
+                    let admitted = with_timeout(target.title(), sets.patch(name, &patch_params(true), &patch)).await?;
+                    is_written = template_image(&admitted).is_some_and(|admitted| stateful_set_has_image(&set, admitted));
+                }
+                Ok(Some(LiveImage { template_image: current, ..to_live(set.metadata, is_written) }))
             }
             ImageTarget::Middleware(name) => {
                 let live = with_timeout(target.title(), self.owners_api(namespace, DriverKind::OpenSaola).get_opt(name)).await?;
@@ -175,12 +183,13 @@ fn contains(value: &Value, patch: &Value) -> bool {
     patch.as_object().map_or_else(|| value == patch, |fields| fields.iter().all(|(key, field)| contains(&value[key], field)))
 }
 
+fn template_image(set: &StatefulSet) -> Option<&str> {
+    set.spec.as_ref()?.template.spec.as_ref()?.containers.iter().find(|container| container.name == CONTAINER)?.image.as_deref()
+}
+
 fn stateful_set_has_image(set: &StatefulSet, image: &str) -> bool {
-    let Some(spec) = &set.spec else { return false };
-    let strategy = spec.update_strategy.as_ref().and_then(|strategy| strategy.type_.as_deref());
-    let containers = spec.template.spec.iter().flat_map(|pod| &pod.containers);
-    let has_image = containers.filter(|container| container.name == CONTAINER).any(|container| container.image.as_deref() == Some(image));
-    has_image && strategy == Some(ON_DELETE)
+    let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
+    template_image(set) == Some(image) && strategy == Some(ON_DELETE)
 }
 
 fn pravega_has_image(object: &Value, image: &str) -> bool {

@@ -15,7 +15,7 @@ use kube::{Api, api::Patch};
 use menagerie_model::{
     action::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
     ensemble::{driver::DriverKind, release},
-    kubernetes::image::split,
+    kubernetes::image::tag,
 };
 use serde_json::Value;
 
@@ -118,7 +118,7 @@ impl Cluster {
         let image = server_container(set).and_then(|server| server.image.as_deref());
         let unsupported = [
             (!supports_log_level, PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap),
-            (image.is_some_and(|image| !release::has_logback(split(image).1)), PodKey::LogFormat, ReadOnlyReason::LogByImage),
+            (image.is_some_and(|image| !release::has_logback(tag(image))), PodKey::LogFormat, ReadOnlyReason::LogByImage),
             (read::probe_type(&pod).is_none(), PodKey::ProbeType, ReadOnlyReason::LogByOldConfigMap),
             (read::node_affinity(&pod).is_none(), PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity),
             (read::has_custom_options(&pod), PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions),

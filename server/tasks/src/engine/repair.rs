@@ -58,7 +58,7 @@ pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), 
         }
         let snapshot = run.snapshot().await?;
         let observed_image = snapshot.as_ref().and_then(|snapshot| snapshot.observed.image.clone());
-        let met = observed_image.as_deref() == Some(image);
+        let met = observed_image.as_deref().is_some_and(|actual| may_stand_for(actual, image));
         let now = run.services.clock.now();
         let status = check(Condition::StatusCleared, !current.is_blocked, if current.is_blocked { "Error, Upgrading" } else { "" }, now);
         run.save_checks(vec![status, check(Condition::ImageWritten, met, observed_image.unwrap_or_default(), now)]).await?;

@@ -94,7 +94,7 @@ async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option
     }
     loop {
         if let Some(snapshot) = run.snapshot().await? {
-            let is_old = |facts: &&PodFacts| !facts.terminating && (facts.uid == uid || upgrade::runs_another_image(run, facts));
+            let is_old = |facts: &&PodFacts| !facts.terminating && (facts.uid == uid || upgrade::runs_another_image(run, &snapshot, facts));
             return Ok(snapshot.pod(pod).filter(is_old).map(|facts| facts.uid.clone()));
         }
         run.tick().await?;

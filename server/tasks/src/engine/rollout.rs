@@ -14,7 +14,7 @@ use super::{
     operator_scale,
     run::Run,
     snapshot::{Snapshot, serving_srvr},
-    upgrade::is_same_version,
+    upgrade::{is_same_version, runs_image},
 };
 
 /// Waits until every pod runs the new image and reports the new version, and the operator has caught up. Each member gets a full step
@@ -38,7 +38,7 @@ pub(super) async fn await_rollout(run: &mut Run<'_>, version: &str) -> Result<()
 
 fn rollout_checks(snapshot: &Snapshot, image: &str, version: &str, (required, total): (usize, usize)) -> Vec<Check> {
     let is_new = |member: &&Member| {
-        member.facts.as_ref().is_some_and(|facts| facts.image.as_deref() == Some(image) && facts.ready && !facts.terminating)
+        member.facts.as_ref().is_some_and(|facts| runs_image(snapshot, facts, image) && facts.ready && !facts.terminating)
     };
     let reports_version = |member: &&Member| serving_srvr(member).is_some_and(|srvr| is_same_version(&srvr.version, version));
     let pods = snapshot.status.members.iter().filter(is_new);

@@ -7,6 +7,7 @@ use menagerie_kubernetes::{ImageTarget, LiveImage, WriteError};
 use menagerie_model::{
     Member,
     ensemble::member::PodFacts,
+    kubernetes::image::may_stand_for,
     operation::{Check, Condition, FailureReason},
     plan::{GuardFact, Intent, deployment::DeploymentFact, upgrade::deployed},
 };
@@ -37,6 +38,9 @@ pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Ha
     if is_operator_managed {
         return run.save_checks(vec![check(Condition::ImageWritten, true, image, now)]).await;
     }
+    // Admission may have added a digest, or changed the registry.
+    let stored = read(run, &target, image).await?.template_image.filter(|stored| may_stand_for(stored, image));
+    let image = stored.as_deref().unwrap_or(image);
     run.wait_until(0, |snapshot| {
         let met = snapshot.observed.image.as_deref() == Some(image) && !snapshot.observed.rolling_out;
         let evidence = snapshot.observed.image.clone().unwrap_or_default();
@@ -54,9 +58,15 @@ pub(super) fn version_reported(snapshot: &Snapshot, member: &Member, version: &s
 
 /// Returns whether the pod lacks the upgrade's image. If it was replaced externally before the image was written, it needs a restart
 /// despite its new UID.
-pub(super) fn runs_another_image(run: &Run<'_>, facts: &PodFacts) -> bool {
+pub(super) fn runs_another_image(run: &Run<'_>, snapshot: &Snapshot, facts: &PodFacts) -> bool {
     let Intent::Upgrade { image, version } = &run.plan.intent else { return false };
-    if run.plan.awaits_deployment() { !deployed::has_version(facts.image.as_deref(), version) } else { facts.image.as_ref() != Some(image) }
+    if run.plan.awaits_deployment() { !deployed::has_version(facts.image.as_deref(), version) } else { !runs_image(snapshot, facts, image) }
+}
+
+/// Returns whether the pod has this image, or is from the newest template and has what admission made of the image.
+pub(super) fn runs_image(snapshot: &Snapshot, facts: &PodFacts, image: &str) -> bool {
+    let is_newest = facts.revision.is_some() && facts.revision == snapshot.observed.last_known_good.newest;
+    facts.image.as_deref().is_some_and(|actual| actual == image || is_newest && may_stand_for(actual, image))
 }
 
 impl Run<'_> {
@@ -80,7 +90,7 @@ impl Run<'_> {
 
 fn find_pull_failure(snapshot: &Snapshot, image: &str) -> Option<(String, String)> {
     snapshot.status.members.iter().find_map(|member| {
-        let facts = member.facts.as_deref().filter(|facts| facts.image.as_deref() == Some(image) && !facts.terminating)?;
+        let facts = member.facts.as_deref().filter(|facts| runs_image(snapshot, facts, image) && !facts.terminating)?;
         let reason = facts.reason.as_ref().filter(|reason| PULL_FAILURES.contains(&reason.as_str()))?;
         Some((member.pod.clone(), reason.clone()))
     })

@@ -28,7 +28,7 @@ pub fn image_for(status: &EnsembleStatus, version: &str) -> Option<String> {
 
 /// Returns whether the image's tag is this version, with any suffix such as `-debian-12-r21`.
 pub fn has_version(image: Option<&str>, version: &str) -> bool {
-    image.is_some_and(|image| release(split(image).1) == release(version))
+    image.is_some_and(|image| release(crate::kubernetes::image::tag(image)) == release(version))
 }
 
 /// Lists the fields in which a new template differs by more than the server's tag.

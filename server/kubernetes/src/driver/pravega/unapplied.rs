@@ -1,5 +1,6 @@
 //! Fields of a `ZookeeperCluster` that the operator hasn't applied, because it isn't running or never applies them.
 
+use menagerie_model::kubernetes::image::may_stand_for;
 use menagerie_model::{
     ensemble::operator_problem::{OperatorProblem, UnappliedChange},
     kubernetes::quantity::Quantity,
@@ -51,7 +52,8 @@ pub(super) fn template(owner: &OwnerObject, objects: &EnsembleObjects) -> Option
 
 fn image(spec: &Value, objects: &EnsembleObjects) -> Option<UnappliedChange> {
     let declared = format!("{}:{}", str_at(spec, &["image", "repository"])?, str_at(spec, &["image", "tag"])?);
-    let actual = objects.sets.iter().find_map(|set| stateful_set::image(&set.stateful_set)).filter(|actual| *actual != declared)?;
+    let actual =
+        objects.sets.iter().find_map(|set| stateful_set::image(&set.stateful_set)).filter(|actual| !may_stand_for(actual, &declared))?;
     Some(UnappliedChange::Image { declared, actual })
 }
 
