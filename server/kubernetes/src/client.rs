@@ -1,7 +1,7 @@
 //! A Kubernetes cluster's client, caches and reachability. Construction never waits for the network, so an unreachable cluster blocks
 //! nothing.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
 use kube::Client;
@@ -46,7 +46,7 @@ pub struct Cluster {
     pub(super) client: Client,
     pub(super) access: Access,
     pub(super) objects: ObjectCache,
-    pub(super) transports: TransportCache,
+    pub(super) transports: Arc<TransportCache>,
     pub(super) candidates: Candidates,
     pub(super) recreated: RwLock<super::recreated::Recreated>,
     pub(super) permissions: Permissions,
@@ -91,7 +91,7 @@ impl Cluster {
             client: access.client.clone(),
             access,
             objects: ObjectCache::default(),
-            transports: TransportCache::default(),
+            transports: Arc::default(),
             candidates: Candidates::default(),
             recreated: RwLock::default(),
             permissions: Permissions::default(),

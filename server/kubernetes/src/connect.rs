@@ -5,6 +5,7 @@
 
 mod bridge;
 mod forward;
+mod trial;
 
 use std::{
     collections::HashMap,
@@ -24,10 +25,11 @@ use tokio::{
     net::TcpStream,
     time::{Instant, timeout},
 };
+use tracing::debug;
 
-use self::bridge::Bridge;
 pub use self::bridge::Tls;
-use super::Cluster;
+use self::{bridge::Bridge, trial::TrialStream};
+use super::{Cluster, permissions::PORT_FORWARD};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 /// Cached transports expire because routes and policies change.
@@ -72,37 +74,74 @@ enum Transport {
     PortForward,
 }
 
+/// The transport to use for a namespace and port.
+#[derive(Clone, Copy)]
+struct Choice {
+    transport: Transport,
+    /// Whether streams must still show that a member responds through it.
+    is_on_trial: bool,
+    made_at: Instant,
+}
+
 /// The last working transport by namespace and port, and whether the last detection failed for both.
 #[derive(Default)]
 pub(super) struct TransportCache {
-    working: Mutex<HashMap<(String, u16), (Transport, Instant)>>,
+    working: Mutex<HashMap<(String, u16), Choice>>,
     both_failed: AtomicBool,
 }
 
 impl TransportCache {
-    fn get(&self, target: &PodPort) -> Option<Transport> {
-        let working = self.working.lock();
-        working
-            .get(&(target.namespace.clone(), target.port))
-            .filter(|(_, cached_at)| cached_at.elapsed() < TRANSPORT_TTL)
-            .map(|(transport, _)| *transport)
+    fn get(&self, target: &PodPort) -> Option<Choice> {
+        self.working.lock().get(&(target.namespace.clone(), target.port)).filter(|choice| choice.made_at.elapsed() < TRANSPORT_TTL).copied()
     }
 
-    fn insert(&self, target: &PodPort, transport: Transport) {
+    fn insert(&self, target: &PodPort, transport: Transport, is_on_trial: bool) {
         let key = (target.namespace.clone(), target.port);
-        self.working.lock().insert(key, (transport, Instant::now()));
+        self.working.lock().insert(key, Choice { transport, is_on_trial, made_at: Instant::now() });
         self.both_failed.store(false, Ordering::Relaxed);
+    }
+
+    /// Records what a stream has shown. A silent direct connection gives the port-forward a trial, and if that is silent too, the member is.
+    fn record_trial(&self, target: &PodPort, transport: Transport, has_responded: bool) {
+        let is_open = self.get(target).is_some_and(|choice| choice.is_on_trial && choice.transport == transport);
+        match (transport, has_responded) {
+            (Transport::Direct, true) => self.insert(target, Transport::Direct, false),
+            _ if !is_open => {}
+            (Transport::PortForward, true) => self.insert(target, Transport::PortForward, false),
+            (Transport::Direct, false) => self.insert(target, Transport::PortForward, true),
+            (Transport::PortForward, false) => self.insert(target, Transport::Direct, true),
+        }
     }
 }
 
 impl Cluster {
     /// Opens a stream to a member.
     pub async fn open_stream(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
-        match self.transport(target) {
-            Some(Transport::Direct) => connect_direct(target).await,
-            Some(Transport::PortForward) => self.forward(target, Duration::ZERO).await,
-            None => self.detect_transport(target).await,
+        let on_trial = self.transports.get(target).filter(|choice| choice.is_on_trial);
+        match (self.transport(target), on_trial) {
+            (None, _) => self.detect_transport(target).await,
+            (Some(Transport::Direct), None) => connect_direct(target).await,
+            (Some(Transport::PortForward), None) => self.forward(target, Duration::ZERO).await,
+            (Some(Transport::Direct), Some(_)) => Ok(self.on_trial(target, Transport::Direct, connect_direct(target).await?)),
+            (Some(Transport::PortForward), Some(_)) => self.try_forward(target).await,
         }
+    }
+
+    /// Opens a port-forward in place of direct connections that got no response, or returns to those if it can't.
+    async fn try_forward(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+        if self.missing_permissions(&[PORT_FORWARD], &target.namespace).is_empty() {
+            match self.forward(target, Duration::ZERO).await {
+                Ok(stream) => return Ok(self.on_trial(target, Transport::PortForward, stream)),
+                Err(error) => debug!(pod = target.pod, %error, "could not try a port-forward"),
+            }
+        }
+        self.transports.insert(target, Transport::Direct, false);
+        connect_direct(target).await
+    }
+
+    fn on_trial(&self, target: &PodPort, transport: Transport, stream: Box<dyn MemberStream>) -> Box<dyn MemberStream> {
+        let (transports, target) = (self.transports.clone(), target.clone());
+        Box::new(TrialStream::new(stream, move |has_responded| transports.record_trial(&target, transport, has_responded)))
     }
 
     /// Returns an endpoint for libraries that only accept a socket address.
@@ -122,9 +161,9 @@ impl Cluster {
         self.bridge(target, None).await
     }
 
-    /// Returns whether the port accepts a connection at the pod's address. False if members are reached by port-forward.
-    pub async fn is_open_directly(&self, target: &PodPort) -> bool {
-        self.transport(target) == Some(Transport::Direct) && connect_direct(target).await.is_ok()
+    /// Connects to the pod's address. Returns `None` if that fails, or if members are only reached by port-forward.
+    pub async fn open_directly(&self, target: &PodPort) -> Option<Box<dyn MemberStream>> {
+        if self.transport(target) == Some(Transport::Direct) { connect_direct(target).await.ok() } else { None }
     }
 
     /// Returns a plaintext loopback endpoint that forwards to a TLS port.
@@ -141,7 +180,7 @@ impl Cluster {
         match self.route {
             Route::Direct => Some(Transport::Direct),
             Route::PortForward => Some(Transport::PortForward),
-            Route::Auto => self.transports.get(target),
+            Route::Auto => self.transports.get(target).map(|choice| choice.transport),
         }
     }
 
@@ -151,12 +190,12 @@ impl Cluster {
     async fn detect_transport(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
         let direct_result = connect_direct(target).await;
         if matches!(direct_result, Ok(_) | Err(ConnectError::Refused)) {
-            self.transports.insert(target, Transport::Direct);
-            return direct_result;
+            self.transports.insert(target, Transport::Direct, true);
+            return direct_result.map(|stream| self.on_trial(target, Transport::Direct, stream));
         }
         match self.forward(target, forward::REFUSAL_TIMEOUT).await {
             Ok(stream) => {
-                self.transports.insert(target, Transport::PortForward);
+                self.transports.insert(target, Transport::PortForward, false);
                 Ok(stream)
             }
             Err(ConnectError::Refused) => Err(ConnectError::Refused),

@@ -2,15 +2,16 @@
 //!
 //! Each pod's own configuration decides, so Menagerie keeps its access in the middle of a round.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
-use menagerie_kubernetes::{Cluster, Tls};
+use menagerie_kubernetes::{Cluster, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member,
     ensemble::security::{CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
 };
 use menagerie_zookeeper::{
     certificates::Certificates,
+    four_letter::{self, CommandError},
     login,
     session::{Host, Hosts, SaslLogin},
 };
@@ -18,6 +19,8 @@ use secrecy::ExposeSecret;
 use tracing::warn;
 
 use crate::Services;
+
+const PLAINTEXT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// What one member requires of a client.
 #[derive(Clone, Default)]
@@ -102,11 +105,17 @@ impl Services {
         if !security.allows_plaintext() {
             // A port-forward would arrive on the loopback address, where the port stays open.
             for (port, _) in self.member_ports(name, std::slice::from_ref(member)) {
-                results.push(("no plaintext".into(), !cluster.is_open_directly(&port).await));
+                results.push(("no plaintext".into(), !serves_plaintext(&cluster, &port).await));
             }
         }
         results
     }
+}
+
+/// Sends a command, because a mesh's sidecar accepts connections to a closed port too. Only its end without a response shows that.
+async fn serves_plaintext(cluster: &Cluster, port: &PodPort) -> bool {
+    let Some(stream) = cluster.open_directly(port).await else { return false };
+    !matches!(four_letter::srvr(stream, PLAINTEXT_TIMEOUT).await, Err(CommandError::UnexpectedEof(0) | CommandError::Io(_)))
 }
 
 async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security) -> MemberAccess {

@@ -18,7 +18,8 @@ impl ActivePoll<'_> {
         let prober = self.prober;
         let started_at = Instant::now();
         let (mut response, mut source) = self.query_srvr().await;
-        if matches!(response, ProbeOutcome::Refused) && Box::pin(self.find_tls_port()).await {
+        // A mesh's sidecar doesn't refuse a connection, but ends it.
+        if matches!(response, ProbeOutcome::Refused | ProbeOutcome::TimedOut) && Box::pin(self.find_tls_port()).await {
             (response, source) = Box::pin(self.query_srvr()).await;
         }
         prober.metrics.record_probe(
@@ -107,9 +108,7 @@ impl ActivePoll<'_> {
         for &port in &observed.startup.tls_candidates {
             let Ok(stream) = self.open(port).await else { continue };
             // A server that was starting may have opened both ports by now.
-            if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true)
-                && self.open(self.poll.target.port).await.is_err()
-            {
+            if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true) && self.is_client_port_closed().await {
                 state.update_probe(&self.poll.name, &self.poll.target.pod, |probe| {
                     probe.bind_to_pod(&self.poll.uid);
                     probe.tls_only = Some(true);
@@ -119,6 +118,11 @@ impl ActivePoll<'_> {
             }
         }
         false
+    }
+
+    async fn is_client_port_closed(&mut self) -> bool {
+        let Ok(stream) = self.open(self.poll.target.port).await else { return true };
+        matches!(four_letter::srvr(stream, self.request_timeout).await, Err(CommandError::UnexpectedEof(0) | CommandError::Io(_)))
     }
 
     /// Queries the AdminServer if it is preferred. Accepts only a serving response; any other state must come from the client port.
