@@ -119,13 +119,45 @@ pub struct ClusterConfig {
     /// The namespace of OpenSaola's packages (its `data_namespace` setting).
     #[serde(default = "defaults::opensaola_namespace")]
     pub opensaola_namespace: String,
+    /// The cluster's DNS domain, for the full names in the members' certificates.
+    #[serde(default = "defaults::cluster_domain")]
+    pub domain: String,
+    #[serde(default)]
+    pub issuers: IssuersConfig,
+}
+
+/// The kinds of cert-manager's issuers. An external issuer, such as AWS Private CA, has kinds of its own.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct IssuersConfig {
+    /// The API group of the issuers that cert-manager is to ask, such as `awspca.cert-manager.io`.
+    pub group: String,
+    /// The kind that `tls=issuer/NAME` refers to, such as `AWSPCAIssuer`.
+    pub kind: String,
+    /// The kind that `tls=cluster-issuer/NAME` refers to, such as `AWSPCAClusterIssuer`.
+    pub cluster_kind: String,
+}
+
+impl Default for IssuersConfig {
+    fn default() -> Self {
+        Self { group: "cert-manager.io".into(), kind: "Issuer".into(), cluster_kind: "ClusterIssuer".into() }
+    }
 }
 
 impl ClusterConfig {
     /// Returns a cluster with the defaults of the configuration file.
     pub fn named(name: String) -> Self {
         let opensaola_namespace = defaults::opensaola_namespace();
-        Self { name, kubeconfig: None, context: None, namespace: None, route: Route::default(), opensaola_namespace }
+        Self {
+            name,
+            kubeconfig: None,
+            context: None,
+            namespace: None,
+            route: Route::default(),
+            opensaola_namespace,
+            domain: defaults::cluster_domain(),
+            issuers: IssuersConfig::default(),
+        }
     }
 }
 

@@ -38,6 +38,7 @@ use serde_json::{Value, json};
 
 use self::policy::PollSource;
 use super::{
+    Cluster,
     custom::{Custom, Pravega, Stackable},
     mark,
     owned::Parent,
@@ -162,7 +163,7 @@ impl Bundle<'_> {
         BTreeMap::from([("app.kubernetes.io/name", "zookeeper".into()), ("app.kubernetes.io/instance", self.ensemble.name.clone())])
     }
 
-    fn as_parent(&self, config_map_uid: String, now: Timestamp) -> Parent {
+    fn as_parent(&self, cluster: &Cluster, config_map_uid: String, now: Timestamp) -> Parent {
         let selector = self.selector().into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
         Parent {
             ensemble: self.ensemble.clone(),
@@ -171,6 +172,7 @@ impl Bundle<'_> {
             headless_service: self.headless_service(),
             selector,
             now,
+            certificates: cluster.certificates.clone(),
         }
     }
 

@@ -24,6 +24,7 @@ use super::{
     candidates::Candidates,
     changes::{Changed, Changes},
     connect::TransportCache,
+    owned::CertificateSettings,
     permissions::{PORT_FORWARD, Permissions},
     reflect::{ObjectCache, WatchContext},
 };
@@ -43,6 +44,7 @@ pub struct Cluster {
     /// The namespace that Menagerie is restricted to, if any.
     pub(super) namespace: Option<String>,
     pub(super) package_namespace: String,
+    pub(super) certificates: CertificateSettings,
     pub(super) client: Client,
     pub(super) access: Access,
     pub(super) objects: ObjectCache,
@@ -88,6 +90,7 @@ impl Cluster {
             route: config.route,
             namespace: config.namespace.clone(),
             package_namespace: config.opensaola_namespace.clone(),
+            certificates: config.into(),
             client: access.client.clone(),
             access,
             objects: ObjectCache::default(),

@@ -40,7 +40,7 @@ impl Cluster {
     ) -> Result<Vec<(String, Vec<DiffLine>)>, WriteError> {
         let objects = self.fetch_own_objects(name).await?;
         let (set, config_map) = objects.ok_or_else(|| WriteError::NotFound { object: format!("StatefulSet {}", name.name) })?;
-        let parent = Parent::new(name, &set, &config_map, now);
+        let parent = Parent::new(self, name, &set, &config_map, now);
         // An adopted ensemble may have brought another port.
         let port = config_map.data.as_ref().and_then(|data| configured_port(data.get("zoo.cfg")?)).unwrap_or(METRICS_PORT);
         let objects = self.metrics_objects(&parent, port).await?;

@@ -9,6 +9,7 @@ use kube::{
     Api,
     api::{ApiResource, DynamicObject, PostParams},
 };
+use menagerie_core::config::{ClusterConfig, IssuersConfig};
 use menagerie_model::{EnsembleName, Timestamp};
 use serde_json::{Value, json};
 
@@ -26,10 +27,24 @@ pub(crate) struct Parent {
     pub selector: BTreeMap<String, String>,
     /// The time from which new certificates are valid.
     pub now: Timestamp,
+    pub certificates: CertificateSettings,
+}
+
+/// What the members' certificates depend on in a cluster.
+#[derive(Clone)]
+pub(crate) struct CertificateSettings {
+    pub domain: String,
+    pub issuers: IssuersConfig,
+}
+
+impl From<&ClusterConfig> for CertificateSettings {
+    fn from(config: &ClusterConfig) -> Self {
+        Self { domain: config.domain.clone(), issuers: config.issuers.clone() }
+    }
 }
 
 impl Parent {
-    pub fn new(ensemble: &EnsembleName, set: &StatefulSet, config_map: &ConfigMap, now: Timestamp) -> Self {
+    pub fn new(cluster: &Cluster, ensemble: &EnsembleName, set: &StatefulSet, config_map: &ConfigMap, now: Timestamp) -> Self {
         let spec = set.spec.as_ref();
         Self {
             ensemble: ensemble.clone(),
@@ -38,6 +53,7 @@ impl Parent {
             headless_service: spec.and_then(|spec| spec.service_name.clone()).unwrap_or_default(),
             selector: spec.and_then(|spec| spec.selector.match_labels.clone()).unwrap_or_default(),
             now,
+            certificates: cluster.certificates.clone(),
         }
     }
 

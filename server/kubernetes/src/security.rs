@@ -136,7 +136,7 @@ impl Cluster {
             uid: self.ensemble_uid(set.metadata.uid.as_deref().unwrap_or_default()),
             security: from_metadata(spec.template.metadata.as_ref()),
             is_effective: is_template_effective(&set),
-            parent: Parent::new(name, &set, &config_map, now),
+            parent: Parent::new(self, name, &set, &config_map, now),
             set,
             config_map,
         }))

@@ -45,12 +45,10 @@ pub fn client_builder() -> ClientBuilder {
 /// Returns the test cluster, accessed with Menagerie's service account.
 pub fn test_cluster() -> ClusterConfig {
     ClusterConfig {
-        name: "test".into(),
         kubeconfig: Some(kube::server_kubeconfig()),
-        context: None,
-        namespace: None,
         route: Route::Auto,
         opensaola_namespace: PACKAGE_NAMESPACE.into(),
+        ..ClusterConfig::named("test".into())
     }
 }
 

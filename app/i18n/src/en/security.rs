@@ -129,6 +129,7 @@ pub fn guard(fact: &SecurityFact) -> String {
         SecurityFact::NoCertManager => "cert-manager isn't installed in this cluster.".into(),
         SecurityFact::Certificate { secret, problem } => match problem {
             CertificateProblem::NoSecret => format!("There is no Secret {secret} with a tls.crt."),
+            CertificateProblem::NotIssued(message) => format!("cert-manager hasn't issued the certificate {secret}: “{message}”"),
             CertificateProblem::Missing(key) => format!("The Secret {secret} has no usable {key}."),
             CertificateProblem::WrongKey => format!("The key in the Secret {secret} doesn't fit its certificate."),
             CertificateProblem::NotValidNow => format!("The certificate in the Secret {secret} has expired, or isn't valid yet."),
@@ -160,6 +161,9 @@ pub const fn guard_note(fact: &SecurityFact) -> &'static str {
         SecurityFact::ConfiguredElsewhere { .. } => "They stay in effect, and Menagerie doesn't combine them with its own.",
         SecurityFact::Certificate { problem: CertificateProblem::NoSecret, .. } => {
             "Create it in the ensemble's namespace. If cert-manager issues it, see the status of the Certificate with that name."
+        }
+        SecurityFact::Certificate { problem: CertificateProblem::NotIssued(_), .. } => {
+            "Check the issuer, and the CertificateRequest that has this name."
         }
         SecurityFact::Certificate { problem: CertificateProblem::WrongUsage, .. } => {
             "Members also present it to each other, so its extended key usage needs serverAuth and clientAuth."

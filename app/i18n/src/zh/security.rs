@@ -124,6 +124,7 @@ pub fn guard(fact: &SecurityFact) -> String {
         SecurityFact::NoCertManager => "此 Kubernetes 集群未安装 cert-manager。".into(),
         SecurityFact::Certificate { secret, problem } => match problem {
             CertificateProblem::NoSecret => format!("不存在包含 tls.crt 的 Secret {secret}。"),
+            CertificateProblem::NotIssued(message) => format!("cert-manager 尚未签发证书 {secret}。原文：“{message}”"),
             CertificateProblem::Missing(key) => format!("Secret {secret} 中没有可用的 {key}。"),
             CertificateProblem::WrongKey => format!("Secret {secret} 中的私钥与证书不匹配。"),
             CertificateProblem::NotValidNow => format!("Secret {secret} 中的证书已过期或尚未生效。"),
@@ -151,6 +152,7 @@ pub const fn guard_note(fact: &SecurityFact) -> &'static str {
         SecurityFact::Certificate { problem: CertificateProblem::NoSecret, .. } => {
             "请在集群所在的命名空间中创建。如果由 cert-manager 签发，请查看同名 Certificate 的状态。"
         }
+        SecurityFact::Certificate { problem: CertificateProblem::NotIssued(_), .. } => "请检查签发者以及对应的 CertificateRequest。",
         SecurityFact::Certificate { problem: CertificateProblem::WrongUsage, .. } => {
             "成员之间也会出示该证书，因此其扩展密钥用法需包含 serverAuth 和 clientAuth。"
         }

@@ -199,6 +199,8 @@ pub enum SecurityFact {
 pub enum CertificateProblem {
     /// It doesn't exist, or has no `tls.crt`.
     NoSecret,
+    /// cert-manager hasn't issued it, and gives this reason.
+    NotIssued(String),
     /// This key of the Secret is missing, or isn't PEM.
     Missing(String),
     /// The private key is neither RSA nor ECDSA, or belongs to another certificate.

@@ -64,6 +64,10 @@ pub(super) fn database_connections() -> u32 {
     super::DEFAULT_DATABASE_CONNECTIONS
 }
 
+pub(super) fn cluster_domain() -> String {
+    "cluster.local".into()
+}
+
 /// Returns OpenSaola's default namespace.
 pub(super) fn opensaola_namespace() -> String {
     "middleware-operator".into()

@@ -19,14 +19,7 @@ use super::{
 impl ClusterConfig {
     /// Creates a cluster with default settings for a kubeconfig context.
     pub fn from_context(name: String, kubeconfig: PathBuf, context: String) -> Self {
-        Self {
-            name,
-            kubeconfig: Some(kubeconfig),
-            context: Some(context),
-            namespace: None,
-            route: super::Route::default(),
-            opensaola_namespace: super::defaults::opensaola_namespace(),
-        }
+        Self { kubeconfig: Some(kubeconfig), context: Some(context), ..Self::named(name) }
     }
 }
 

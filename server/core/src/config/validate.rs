@@ -102,6 +102,14 @@ impl Config {
             if self.clusters[..i].iter().any(|other| other.name == cluster.name) {
                 return Err(invalid(key, format!("`{}` is named twice", cluster.name)));
             }
+            for (key, name) in [("domain", &cluster.domain), ("issuers.group", &cluster.issuers.group)] {
+                if !menagerie_model::kubernetes::pod::is_domain(name) {
+                    return Err(invalid(
+                        format!("clusters[{i}].{key}"),
+                        format!("`{name}` is not a DNS name in lowercase, without a final dot"),
+                    ));
+                }
+            }
             let namespaces = [("namespace", cluster.namespace.as_ref()), ("opensaola_namespace", Some(&cluster.opensaola_namespace))];
             for (key, name) in namespaces.into_iter().filter_map(|(key, name)| Some((key, name?))) {
                 check_label(name, 63).map_err(|error| {

@@ -44,7 +44,7 @@ impl Cluster {
 
     /// Renders the objects that [`Cluster::apply_bundle`] would write, for review. Contains no secrets.
     pub async fn render_bundle(&self, name: &EnsembleName, spec: &CreateSpec, now: Timestamp) -> Vec<Write> {
-        let parent = Bundle { ensemble: name, spec }.as_parent(String::new(), now);
+        let parent = Bundle { ensemble: name, spec }.as_parent(self, String::new(), now);
         let mut optional: Vec<_> =
             Dependency::added_by(&spec.security).iter().flat_map(|dependency| dependency.describe(&parent)).collect();
         if metrics_switch(&spec.settings) == Some(true) {
@@ -74,7 +74,7 @@ impl Cluster {
         for object in rest {
             uid = self.apply(object, dry_run).await?;
             if object.resource.kind == "ConfigMap" {
-                self.create_optional_objects(&Bundle { ensemble: name, spec }.as_parent(uid.clone(), now), spec, dry_run).await?;
+                self.create_optional_objects(&Bundle { ensemble: name, spec }.as_parent(self, uid.clone(), now), spec, dry_run).await?;
             }
         }
         Ok(uid)

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
-use kube::Api;
+use kube::{Api, api::DynamicObject};
 use menagerie_model::{
     EnsembleName, Timestamp,
     action::security::{CertificateProblem, SecurityFact},
@@ -24,6 +24,8 @@ use x509_cert::{Certificate, der::Decode, time::Time};
 
 use super::dependency::certificate_resource;
 use crate::{Cluster, WriteError, write::with_timeout};
+
+const MAX_CONDITION_CHARS: usize = 500;
 
 /// The keys of a Secret or ConfigMap.
 type Files = BTreeMap<String, Vec<u8>>;
@@ -77,7 +79,22 @@ impl Cluster {
         if *source == CertificateSource::Menagerie {
             return Ok(None);
         }
-        Ok(self.certificate_files(name, source).await?.ok_or(CertificateProblem::NoSecret).and_then(|files| check(&files, now)).err())
+        if let Some(files) = self.certificate_files(name, source).await? {
+            return Ok(check(&files, now).err());
+        }
+        let condition = if matches!(source, CertificateSource::Secret(_)) { None } else { self.issuing_condition(name, source).await? };
+        Ok(Some(condition.map_or(CertificateProblem::NoSecret, CertificateProblem::NotIssued)))
+    }
+
+    /// Returns what cert-manager says about a Certificate that isn't ready. `Issuing` has the issuer's error, if there is one.
+    async fn issuing_condition(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<String>, WriteError> {
+        let object = source.object_name(&name.name);
+        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), &name.namespace, &certificate_resource());
+        let Some(certificate) = with_timeout(format!("Certificate {object}"), api.get_opt(&object)).await? else { return Ok(None) };
+        let conditions = certificate.data["status"]["conditions"].as_array().map(Vec::as_slice).unwrap_or_default();
+        let find = |kind| conditions.iter().find(|condition| condition["type"] == kind && condition["status"] == "False");
+        let message = ["Issuing", "Ready"].into_iter().find_map(|kind| find(kind)?["message"].as_str());
+        Ok(message.map(|message| message.chars().take(MAX_CONDITION_CHARS).collect()))
     }
 
     async fn certificate_files(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<Files>, WriteError> {
@@ -170,6 +187,7 @@ mod tests {
             headless_service: "peers".into(),
             selector: BTreeMap::new(),
             now: NOW,
+            certificates: (&menagerie_core::config::ClusterConfig::named("alpha".into())).into(),
         };
         let key = KeyPair::generate().unwrap();
         let mut files = issue(&parent, ca_key, &key).unwrap();

@@ -19,6 +19,7 @@ use crate::{
 
 pub(super) const PASSWORD_KEY: &str = secret::PASSWORD_KEY;
 pub(super) const MEMBERS_KEY: &str = "members";
+const MAX_COMMON_NAME_LEN: usize = 64;
 const CERT_MANAGER: &str = "cert-manager.io";
 
 /// Needed only for certificates from cert-manager.
@@ -53,7 +54,14 @@ impl Parent {
         let service = tls_service(&self.ensemble.name);
         let short = [service.clone(), format!("{service}.{namespace}")];
         let qualified = [service, format!("*.{}", self.headless_service)].map(|name| format!("{name}.{namespace}.svc"));
-        short.into_iter().chain(qualified.into_iter().flat_map(|name| [format!("{name}.cluster.local"), name])).collect()
+        short.into_iter().chain(qualified.into_iter().flat_map(|name| [format!("{name}.{}", self.certificates.domain), name])).collect()
+    }
+
+    /// Returns one of the [`Self::dns_names`] that fits into a common name, without which Vault's roles refuse a request.
+    fn common_name(&self) -> String {
+        let service = tls_service(&self.ensemble.name);
+        let qualified = format!("{service}.{}.svc", self.ensemble.namespace);
+        if qualified.len() <= MAX_COMMON_NAME_LEN { qualified } else { service }
     }
 }
 
@@ -111,12 +119,14 @@ impl Dependency {
                 json!({"immutable": true, "stringData": {MENAGERIE_USER: own.expose_secret(), MEMBERS_KEY: members.expose_secret()}})
             }
             Self::Certificate(source) => {
-                let kind = if matches!(source, CertificateSource::ClusterIssuer(_)) { "ClusterIssuer" } else { "Issuer" };
+                let issuers = &parent.certificates.issuers;
+                let kind = if matches!(source, CertificateSource::ClusterIssuer(_)) { &issuers.cluster_kind } else { &issuers.kind };
                 json!({"spec": {
                     "secretName": source.object_name(&parent.ensemble.name),
-                    "issuerRef": {"group": CERT_MANAGER, "kind": kind, "name": source.name()},
+                    "issuerRef": {"group": issuers.group, "kind": kind, "name": source.name()},
                     // Java rejects a certificate with an empty subject unless its names are marked as critical.
                     "subject": {"organizations": ["ZooKeeper"]},
+                    "commonName": parent.common_name(),
                     "dnsNames": parent.dns_names(),
                     "usages": ["digital signature", "key encipherment", "server auth", "client auth"],
                 }})

@@ -4,7 +4,7 @@
 
 use menagerie_kubernetes::LiveSecurity;
 use menagerie_model::{
-    action::security::{SecurityFact, SecurityStep},
+    action::security::{CertificateProblem, SecurityFact, SecurityStep},
     ensemble::security::{Security, SecurityState},
     operation::{Condition, FailureReason},
     plan::{GuardFact, Step, security::current_state},
@@ -72,7 +72,8 @@ async fn await_certificates(run: &mut Run<'_>, security: &Security) -> Result<()
         && let Some(problem) = run.with_retry(|| cluster.certificate_problem(&name, &source, clock.now())).await?
     {
         let secret = source.object_name(&name.name);
-        run.save_checks(vec![check(Condition::CertificateReady, false, secret.clone(), clock.now())]).await?;
+        let evidence = if let CertificateProblem::NotIssued(message) = &problem { format!("{secret}: {message}") } else { secret.clone() };
+        run.save_checks(vec![check(Condition::CertificateReady, false, evidence, clock.now())]).await?;
         if Instant::now() >= run.deadline {
             return Err(Halt::Blocked(FailureReason::GuardFailed {
                 fact: GuardFact::Security(SecurityFact::Certificate { secret, problem }),
