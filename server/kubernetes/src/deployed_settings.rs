@@ -52,6 +52,11 @@ impl LiveDeployment {
         fragment::render(&self.set.metadata, &self.template, changes)
     }
 
+    /// Returns the keys of the changes that no value of the chart can deploy.
+    pub fn unsupported(&self, changes: &[SettingChange]) -> Vec<String> {
+        fragment::find_unsupported(&self.set.metadata, &self.template, changes)
+    }
+
     /// Returns whether the changes explain a difference in this field of the pod template.
     pub fn explains(&self, changes: &[SettingChange], field: &str) -> bool {
         changes.iter().any(|change| match self.template.place(change.key) {

@@ -8,6 +8,7 @@ pub fn guard(fact: &DeploymentFact) -> String {
         DeploymentFact::AwaitsImage { image } => format!("You deploy the image {image}; Menagerie waits for it."),
         DeploymentFact::AwaitsSettings { settings } => format!("You deploy {}; Menagerie waits for it.", settings.join(", ")),
         DeploymentFact::SettingsUnreadable { subject } => format!("Menagerie can't tell the members' settings, because of {subject}."),
+        DeploymentFact::NotInChart { settings } => format!("The chart has no value for {}.", settings.join(", ")),
         DeploymentFact::ConfigMapChanged { name } => {
             format!("ConfigMap {name} was written after a member started, so members may run other settings.")
         }
@@ -26,13 +27,14 @@ pub fn guard(fact: &DeploymentFact) -> String {
 pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
     match fact {
         DeploymentFact::NeedsOnDelete => {
-            "First deploy the value updateStrategy: {type: OnDelete, rollingUpdate: null}, which restarts nothing. Or adopt the ensemble."
+            "First run kubectl patch statefulset NAME -p '{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\",\"rollingUpdate\":null}}}', which restarts nothing. Then deploy the value updateStrategy: {type: OnDelete, rollingUpdate: null}, or with Confluent's chart updateStrategy: OnDelete. Or adopt the ensemble."
         }
         DeploymentFact::AwaitsImage { .. } => {
             "In most charts the value is image.tag, below the subchart's name if there is one. Check that the tag exists; it can have a suffix."
         }
         DeploymentFact::AwaitsSettings { .. } => "Merge the values into your own, below the subchart's name if there is one.",
         DeploymentFact::SettingsUnreadable { .. } => "Deploy the settings yourself with updateStrategy OnDelete, and then choose Restart.",
+        DeploymentFact::NotInChart { .. } => "Adopt the ensemble to change that.",
         DeploymentFact::ConfigMapChanged { .. } => {
             "Any restart applies that change too, and Menagerie can't check it. To apply only that change, choose Restart."
         }

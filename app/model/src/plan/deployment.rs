@@ -25,6 +25,10 @@ pub enum DeploymentFact {
     SettingsUnreadable {
         subject: String,
     },
+    /// The chart has no value for these settings.
+    NotInChart {
+        settings: Vec<String>,
+    },
     /// This ConfigMap was written after a member started, whose settings are therefore unknown.
     ConfigMapChanged {
         name: String,

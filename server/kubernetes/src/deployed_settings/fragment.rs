@@ -21,8 +21,8 @@ const CURRENT_VALUE: &str = "<current value>";
 struct Chart {
     /// Each variable with the path of the value that sets it.
     values: &'static [(&'static str, &'static str)],
-    /// The list for other variables.
-    variables: &'static str,
+    /// The list for other variables. `None` if the chart has none.
+    variables: Option<&'static str>,
 }
 
 const BITNAMI: Chart = Chart {
@@ -39,7 +39,7 @@ const BITNAMI: Chart = Chart {
         ("ZOO_AUTOPURGE_RETAIN_COUNT", "autopurge.snapRetainCount"),
         ("JVMFLAGS", "jvmFlags"),
     ],
-    variables: "extraEnvVars",
+    variables: Some("extraEnvVars"),
 };
 
 const CONFLUENT: Chart = Chart {
@@ -52,10 +52,24 @@ const CONFLUENT: Chart = Chart {
         ("ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL", "autoPurgePurgeInterval"),
         ("KAFKA_HEAP_OPTS", "heapOptions"),
     ],
-    ..UNKNOWN
+    variables: None,
 };
 
-const UNKNOWN: Chart = Chart { values: &[], variables: "env" };
+const UNKNOWN: Chart = Chart { values: &[], variables: Some("env") };
+
+/// Returns the changed settings for which the chart has no value.
+pub(super) fn find_unsupported(set: &ObjectMeta, template: &TemplateSettings, changes: &[SettingChange]) -> Vec<String> {
+    let chart = recognize(set, template.family);
+    let deployed = template.summary().values;
+    let lacks_value = |change: &&SettingChange| match template.place(change.key) {
+        Place::Variable(name) | Place::Word(name) => {
+            chart.variables.is_none() && chart.values.iter().all(|(variable, _)| *variable != name)
+        }
+        Place::File => false,
+    };
+    let pending = changes.iter().filter(|change| !change.is_applied(&deployed, SettingsSource::Deployer));
+    pending.filter(lacks_value).map(|change| change.key.key().to_owned()).collect()
+}
 
 pub(super) fn render(set: &ObjectMeta, template: &TemplateSettings, changes: &[SettingChange]) -> Vec<String> {
     let source = SettingsSource::Deployer;
@@ -119,8 +133,10 @@ fn to_yaml(chart: &Chart, mut variables: BTreeMap<String, String>) -> Vec<String
             None => lines.push(format!("{path}: {}", json!(value))),
         }
     }
-    if !variables.is_empty() {
-        lines.push(format!("{}:", chart.variables));
+    if let Some(list) = chart.variables
+        && !variables.is_empty()
+    {
+        lines.push(format!("{list}:"));
         lines.extend(variables.into_iter().flat_map(|(name, value)| [format!("  - name: {name}"), format!("    value: {}", json!(value))]));
     }
     lines

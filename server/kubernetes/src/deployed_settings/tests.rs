@@ -69,6 +69,14 @@ fn bitnami_chart_gets_its_own_values_and_keeps_its_flags() {
 }
 
 #[test]
+fn confluents_chart_has_no_value_for_other_variables() {
+    let changes = changes("syncLimit=8\njute.maxbuffer=4000000");
+    let unsupported = |chart| read(chart, &server(CONFLUENT, &[]), "").unwrap().unsupported(&changes);
+    assert_eq!(unsupported("cp-zookeeper-0.1.0"), ["jute.maxbuffer"]);
+    assert!(unsupported("platform-2.0.0").is_empty());
+}
+
+#[test]
 fn passwords_are_neither_handed_out_nor_hashed() {
     let [first, second] = ["hunter2", "letmein"].map(|password| {
         read("", &server(OFFICIAL, &[("JVMFLAGS", &format!("-Dzookeeper.ssl.keyStore.password={password}"))]), "").unwrap()

@@ -31,6 +31,10 @@ impl Services {
                 Ok(live) => live,
                 Err(fact) => return Ok(Err(fact)),
             };
+            let settings = live.unsupported(changes);
+            if !settings.is_empty() {
+                return Ok(Err(DeploymentFact::NotInChart { settings }));
+            }
             let running = cluster.running_settings(&status, &live).await?;
             let changed_config_map = cluster.changed_config_map(&status, &live).await?;
             Ok(Ok(DeployedInputs { running, changed_config_map, template: live.settings(), fragment: live.fragment(changes) }))
