@@ -11,7 +11,7 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,targe
 
 FROM gcr.io/distroless/cc-debian13:nonroot
 COPY --from=build /menagerie /menagerie
-ENV MENAGERIE_LISTEN=0.0.0.0:8080
+ENV MENAGERIE_LISTEN=[::]:8080
 EXPOSE 8080
 ENTRYPOINT ["/menagerie"]
 CMD ["serve"]

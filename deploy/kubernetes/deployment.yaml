@@ -27,7 +27,7 @@ spec:
           image: menagerie
           # Any setting from docs/install/install.md can be set here.
           env:
-            - {name: MENAGERIE_LISTEN, value: "0.0.0.0:8080"}
+            - {name: MENAGERIE_LISTEN, value: "[::]:8080"}
             - {name: MENAGERIE_CLUSTERS__0__NAME, value: local}
             - {name: MENAGERIE_CLUSTERS__0__ROUTE, value: direct}
             - name: MENAGERIE_DATABASE_URL

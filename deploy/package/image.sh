@@ -22,6 +22,6 @@ mkdir "$work/program"
 install "$program" "$work/program/menagerie"
 
 user=65532:65532
-for name in "$@"; do image "$name" '"/menagerie"' '"serve"' / 'PATH=/ MENAGERIE_LISTEN=0.0.0.0:8080' "$root" "$work/program"; done
+for name in "$@"; do image "$name" '"/menagerie"' '"serve"' / 'PATH=/ "MENAGERIE_LISTEN=[::]:8080"' "$root" "$work/program"; done
 mkdir -p "$(dirname "$archive")"
 archive "$archive"

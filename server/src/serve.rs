@@ -5,7 +5,13 @@
 mod log_filter;
 mod panics;
 
-use std::{net::SocketAddr, process::ExitCode, sync::Arc, time::Duration};
+use std::{
+    io::ErrorKind,
+    net::{Ipv4Addr, Ipv6Addr, SocketAddr},
+    process::ExitCode,
+    sync::Arc,
+    time::Duration,
+};
 
 use menagerie_core::config::{Config, LogConfig, LogFormat};
 use menagerie_middleware::{JsonLog, LogGuard};
@@ -91,11 +97,16 @@ async fn bind_listeners(config: &Config) -> Option<(TcpListener, Option<TcpListe
 }
 
 /// Binds a listener. On failure, logs the error with the configuration key and returns `None`.
+///
+/// `[::]` serves IPv4 too, and stands for `0.0.0.0` on a host without IPv6.
 async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
-    TcpListener::bind(address)
-        .await
-        .inspect_err(|error| error!(error = %error, "could not listen on {address} (configuration key `{key}`)"))
-        .ok()
+    let bound = match TcpListener::bind(address).await {
+        Err(error) if address.ip() == Ipv6Addr::UNSPECIFIED && error.kind() != ErrorKind::AddrInUse => {
+            TcpListener::bind((Ipv4Addr::UNSPECIFIED, address.port())).await
+        }
+        bound => bound,
+    };
+    bound.inspect_err(|error| error!(error = %error, "could not listen on {address} (configuration key `{key}`)")).ok()
 }
 
 /// Serves metrics until shutdown.
