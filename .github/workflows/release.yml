@@ -24,9 +24,14 @@ jobs:
           echo "version=$version" >>"$GITHUB_OUTPUT"
 
   linux:
-    name: Archive, Debian package, image and chart
+    name: Archive, Debian package, image and chart on ${{ matrix.machine }}
     needs: version
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.runner }}
+    strategy:
+      matrix:
+        include:
+          - { runner: ubuntu-24.04, machine: amd64 }
+          - { runner: ubuntu-24.04-arm, machine: arm64 }
     timeout-minutes: 180
     # An older C library than the runner's, so that the program runs on more systems.
     container: rust:1.95-bookworm
@@ -41,9 +46,12 @@ jobs:
         run: |
           sed -i "s|^  repository: menagerie$|  repository: ghcr.io/${GITHUB_REPOSITORY,,}|" deploy/chart/values.yaml
       - run: make dist
+      - name: Leave the chart and the checksums to one job
+        if: matrix.machine != 'amd64'
+        run: rm dist/menagerie-*.tgz dist/SHA256SUMS
       - uses: actions/upload-artifact@v4
         with:
-          name: linux
+          name: linux-${{ matrix.machine }}
           path: dist
 
   macos:
@@ -92,7 +100,11 @@ jobs:
         run: |
           repository=ghcr.io/${GITHUB_REPOSITORY,,}
           skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          skopeo copy "oci-archive:dist/menagerie-$VERSION-image-amd64.tar" "docker://$repository:$VERSION"
+          for machine in amd64 arm64; do
+            skopeo copy "oci-archive:dist/menagerie-$VERSION-image-$machine.tar" "docker://$repository:$VERSION-$machine"
+          done
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          docker buildx imagetools create --tag "$repository:$VERSION" "$repository:$VERSION"-{amd64,arm64}
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           helm push "dist/menagerie-$VERSION.tgz" "oci://$repository/charts"
       - name: Create the release

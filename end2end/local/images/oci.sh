@@ -45,11 +45,15 @@ image() {
   manifest=$(blob "$work/manifest")
   printf '{"mediaType":"application/vnd.oci.image.manifest.v1+json","digest":"sha256:%s","size":%s,"annotations":{"io.containerd.image.name":"%s"},"platform":{"architecture":"%s","os":"linux"}}\n' \
     "$manifest" "$(size "$manifest")" "$name" "$architecture" >>"$work/index"
+  printf '{"Config":"blobs/sha256/%s","RepoTags":["%s"],"Layers":[%s]}\n' \
+    "$config" "$name" "$(joined "${digests[@]/sha256:/blobs/sha256/}")" >>"$work/docker-index"
 }
 
 # archive FILE: all images made so far.
 archive() {
   printf '{"schemaVersion":2,"manifests":[%s]}' "$(paste -sd, "$work/index")" >"$work/oci/index.json"
+  # For `docker load` with Docker's classic image store.
+  printf '[%s]' "$(paste -sd, "$work/docker-index")" >"$work/oci/manifest.json"
   echo '{"imageLayoutVersion":"1.0.0"}' >"$work/oci/oci-layout"
   tar -C "$work/oci" -cf "$1" .
 }
