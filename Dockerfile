@@ -7,7 +7,7 @@ RUN rustup target add wasm32-unknown-unknown
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/src/target \
-    cargo build --release --locked -p menagerie && cp target/release/menagerie /menagerie
+    cargo build --profile dist --locked -p menagerie && cp target/dist/menagerie /menagerie
 
 FROM gcr.io/distroless/cc-debian13:nonroot
 COPY --from=build /menagerie /menagerie

@@ -52,11 +52,11 @@ lint: ## run the format check and clippy, for the server and then the frontend
 lint-scripts: ## run shellcheck, ruff, mypy, eslint, tsc and actionlint
 	@$(TIERS)/static.sh scripts
 
-image: ## build only the container image, as an OCI archive in dist/, without Docker
-	@deploy/package/dist.sh release image
+image: ## build only the container image, as an OCI archive in dist/, without Docker; PROFILE=release leaves out LTO
+	@deploy/package/dist.sh $(or $(PROFILE),dist) image
 
 dist: ## build the release in dist/: archive, .deb, image and chart, with checksums
-	@deploy/package/dist.sh release
+	@deploy/package/dist.sh $(or $(PROFILE),dist)
 
 deny: ## check the licences, sources and bans of all dependencies
 	@$(LOCAL)/deny.sh

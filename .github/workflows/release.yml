@@ -73,9 +73,9 @@ jobs:
           targets: wasm32-unknown-unknown
       - name: Build
         run: |
-          cargo build --release --locked -p menagerie
+          cargo build --profile dist --locked -p menagerie
           mkdir -p "$NAME" dist
-          cp target/release/menagerie LICENSE docs/install/install.md "$NAME"
+          cp target/dist/menagerie LICENSE docs/install/install.md "$NAME"
           tar -czf "dist/$NAME.tar.gz" "$NAME"
       - uses: actions/upload-artifact@v4
         with:

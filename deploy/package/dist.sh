@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# dist.sh release|dev [image]: the release of this version for the machine it is made on, into dist/: an archive, a .deb, the image and the chart, with
+# dist.sh dist|release|dev [image]: the release of this version for the machine it is made on, into dist/: an archive, a .deb, the image and the chart, with
 # checksums; or the image alone.
 set -euo pipefail
 . "$(dirname "$0")/../../end2end/local/lib.sh"
 . "$LOCAL/step.sh"
-profile=${1:?release or dev}
+profile=${1:?dist, release or dev}
 version=$(sed -n 's/^version = "\(.*\)"/\1/p' "$REPO/Cargo.toml" | head -n 1)
 machine=$(dpkg --print-architecture)
 out=$REPO/dist
@@ -12,7 +12,7 @@ package=$REPO/deploy/package
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 case $profile in
-  release) program=$CARGO_TARGET_DIR/release/menagerie effort=9 ;;
+  dist | release) program=$CARGO_TARGET_DIR/$profile/menagerie effort=9 ;;
   dev) program=$CARGO_TARGET_DIR/debug/menagerie effort=1 ;;
 esac
 
@@ -91,7 +91,7 @@ chart() { tar -C "$REPO/deploy" --owner=0 --group=0 --exclude=kustomization.yaml
 checksums() { (cd "$out" && sha256sum -- * >SHA256SUMS); }
 
 toolchains
-if [ "$profile" = release ]; then need brotli "Install it: apt-get install brotli"; fi
+if [ "$profile" != dev ]; then need brotli "Install it: apt-get install brotli"; fi
 ready_for_page
 rm -rf "$out"
 mkdir -p "$out"

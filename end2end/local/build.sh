@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# build.sh dev|release: the panel, its page, the demo's clients and the stand-in for OpenSaola's operator, into cargo's target folder.
+# build.sh dev|release|dist: the panel, its page, the demo's clients and the stand-in for OpenSaola's operator, into cargo's target folder.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-profile=${1:?dev or release}
+profile=${1:?dev, release or dist}
 cd "$REPO"
-if [ "$profile" = release ]; then
+if [ "$profile" != dev ]; then
   "$REPO/frontend/build.sh" release
-  MENAGERIE_PAGE=$SITE/pkg cargo build --release -p menagerie -p menagerie-clients -p fake-opensaola
+  MENAGERIE_PAGE=$SITE/pkg cargo build --profile "$profile" -p menagerie -p menagerie-clients -p fake-opensaola
 else
   # All that the tests build, too: chosen together, cargo unites the same features of dependencies, and builds them once for both.
   cargo build "${NATIVE_CRATES[@]}"
