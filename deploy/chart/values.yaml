@@ -39,7 +39,7 @@ access:
   packages: false # manage OpenSaola's packages
   packagesNamespace: middleware-operator
 
-# Any setting from docs/install/install.md, as a dotted key (`session.idle_minutes: 30`) or nested maps and lists (`session: {idle_minutes: 30}`).
+# Any setting from docs/reference/configuration.md, as a dotted key (`session.idle_minutes: 30`) or nested maps and lists (`session: {idle_minutes: 30}`).
 settings: {}
 
 # Extra environment variables, and volumes for files that `settings` refers to, such as kubeconfigs and certificates.

@@ -1,4 +1,4 @@
-# The Menagerie server. Create the Secret `menagerie-database` with the database URL under the key `url`; see docs/install/install.md.
+# The Menagerie server. Create the Secret `menagerie-database` with the database URL under the key `url`; see docs/install/kustomize.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -25,7 +25,7 @@ spec:
       containers:
         - name: menagerie
           image: menagerie
-          # Any setting from docs/install/install.md can be set here.
+          # Any setting from docs/reference/configuration.md can be set here.
           env:
             - {name: MENAGERIE_LISTEN, value: "[::]:8080"}
             - {name: MENAGERIE_CLUSTERS__0__NAME, value: local}

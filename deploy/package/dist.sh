@@ -34,7 +34,7 @@ contents() {
   "$program" completion bash >"$1/completion/menagerie"
   "$program" completion zsh >"$1/completion/_menagerie"
   "$program" completion fish >"$1/completion/menagerie.fish"
-  cp "$REPO/LICENSE" "$REPO/docs/install/install.md" "$REPO/docs/install/upgrades.md" "$package/menagerie.service" "$package/menagerie.toml" "$1/"
+  cp "$REPO/LICENSE" "$REPO"/docs/{install/server,install/upgrades,reference/configuration}.md "$package/menagerie.service" "$package/menagerie.toml" "$1/"
   licences "$1/LICENSES-OF-DEPENDENCIES"
   sbom "$1/menagerie.cdx.json"
 }
@@ -62,7 +62,7 @@ deb() {
   install -D -m 640 "$package/menagerie.toml" "$root/etc/menagerie/menagerie.toml"
   mkdir -p "$share"/{man/man1,bash-completion/completions,zsh/vendor-completions,fish/vendor_completions.d,doc/menagerie} "$root/DEBIAN"
   gzip -9nc "$work/contents/LICENSES-OF-DEPENDENCIES" >"$share/doc/menagerie/LICENSES-OF-DEPENDENCIES.gz"
-  cp "$work/contents/install.md" "$work/contents/upgrades.md" "$work/contents/menagerie.cdx.json" "$share/doc/menagerie/"
+  cp "$work/contents/"*.md "$work/contents/menagerie.cdx.json" "$share/doc/menagerie/"
   cp "$work/contents/LICENSE" "$share/doc/menagerie/copyright"
   cp "$work/contents/man/"* "$share/man/man1/"
   gzip -9n "$share/man/man1/"*

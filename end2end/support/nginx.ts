@@ -1,4 +1,4 @@
-// A second replica of the demo's panel below /menagerie/, behind an nginx with TLS whose location is the one in docs/install/install.md.
+// A second replica of the demo's panel below /menagerie/, behind an nginx with TLS whose location is the one in docs/install/https.md.
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { createHash, generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, request } from '@playwright/test';
 
-const documented = /```nginx\n([^`]+)```/.exec(readFileSync('../docs/install/install.md', 'utf8'))![1];
+const documented = /```nginx\n([^`]+)```/.exec(readFileSync('../docs/install/https.md', 'utf8'))![1];
 
 const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
 const fingerprint = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' })).digest('base64');

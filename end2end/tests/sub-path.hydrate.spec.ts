@@ -1,4 +1,4 @@
-// Below a path of a shared host, behind nginx as docs/install/install.md has it: nothing that a page asks for or leads to lies outside that path.
+// Below a path of a shared host, behind nginx as docs/install/https.md has it: nothing that a page asks for or leads to lies outside that path.
 import { behindNginx, trusting } from '../support/nginx.ts';
 import { person } from '../support/sign-in.ts';
 import { expect, hydrated, signingOut, test, you } from '../support/story.ts';

@@ -1,4 +1,4 @@
-//! A realm of a real Keycloak, set up as docs/install/install.md describes it.
+//! A realm of a real Keycloak, set up as docs/install/single-sign-on.md describes it.
 
 use reqwest::Method;
 use serde_json::{Value, json};

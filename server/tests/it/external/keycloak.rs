@@ -1,4 +1,4 @@
-//! Sign-in with a real Keycloak, configured as docs/install/install.md describes it.
+//! Sign-in with a real Keycloak, configured as docs/install/single-sign-on.md describes it.
 
 use menagerie_core::config::Config;
 use menagerie_model::access::{GroupRuleForm, OidcQuery};
