@@ -20,6 +20,7 @@ mod driver_pravega_votes;
 mod driver_stackable;
 mod exact_backups;
 mod forbidden;
+mod getting_started;
 mod installed;
 mod logs;
 mod operation_adopt;
