@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 LOCAL := end2end/local
 TIERS := end2end/tiers
-.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts image dist deny sqlx sqlx-check page dev-up dev-down incidents harm harm-down bench bench-down
+.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts manual image dist deny sqlx sqlx-check page dev-up dev-down incidents harm harm-down bench bench-down
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -51,6 +51,9 @@ lint: ## run the format check and clippy, for the server and then the frontend
 
 lint-scripts: ## run shellcheck, ruff, mypy, eslint, tsc and actionlint
 	@$(TIERS)/static.sh scripts
+
+manual: ## build the manual in target/manual, and check the links of all Markdown files
+	@$(TIERS)/static.sh manual
 
 image: ## build only the container image, as an OCI archive in dist/, without Docker; PROFILE=release leaves out LTO
 	@deploy/package/dist.sh $(or $(PROFILE),dist) image

@@ -29,6 +29,8 @@ describe() {
     actionlint) conda=actionlint=$ACTIONLINT_VERSION debian='' ;;
     ruff) conda=ruff=$RUFF_VERSION debian='' ;;
     shellcheck) conda=shellcheck=$SHELLCHECK_VERSION ;;
+    mdbook) conda=mdbook=$MDBOOK_VERSION debian='' ;;
+    lychee) conda=lychee=$LYCHEE_VERSION debian='' ;;
     mypy | openssl) ;;
     *) echo "programs.sh: unknown program: $1" >&2; exit 2 ;;
   esac

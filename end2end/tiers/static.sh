@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# static.sh all | scripts: the static checks beside clippy. `scripts` lints shell, Python, TypeScript and workflows; `all` adds dependencies and queries.
+# static.sh all | scripts | manual: the static checks beside clippy. `scripts` lints shell, Python, TypeScript and workflows; `manual` builds the book and checks links; `all` adds dependencies and queries.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -36,14 +36,37 @@ scripts() {
   check tsc '*.ts :!*/tests/*' tsc --noEmit --strict --skipLibCheck --target es2022 --module esnext --moduleResolution bundler --typeRoots end2end/node_modules/@types
 }
 
+# check_summary: fails if a page is missing from the table of contents, and so from the book.
+check_summary() {
+  local page status=0
+  while read -r page; do
+    if ! grep -qF "](${page#docs/})" docs/SUMMARY.md; then
+      echo "docs/SUMMARY.md doesn't list $page" >&2
+      status=1
+    fi
+  done < <(checked_files 'docs/*.md' ':!docs/SUMMARY.md')
+  return "$status"
+}
+
+manual() {
+  local lychee=(lychee --offline --include-fragments --no-progress)
+  timed "mdBook and lychee" "$SERVICES/programs.sh" mdbook lychee
+  timed "Every page is in the manual" check_summary
+  timed "Manual, in target/manual" mdbook build
+  # In the book, a link to a file outside docs/ fails too. The links of the 404 page need a web server.
+  timed "Links in the manual" "${lychee[@]}" --exclude-path '404\.html$' 'target/manual/**/*.html'
+  check "Links in Markdown" '*.md' "${lychee[@]}"
+}
+
 all() {
   scripts
+  manual
   timed "Licences, sources and bans" "$LOCAL/deny.sh"
   timed "Clippy: wasm splitter" cargo clippy -p menagerie-bindgen -- -D warnings
   timed "Offline query data" "$LOCAL/sqlx.sh" check
 }
 
 case ${1:-} in
-  all | scripts) "$1" ;;
+  all | scripts | manual) "$1" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac
