@@ -17,6 +17,7 @@ mod ensemble;
 mod expand_volumes;
 mod findings;
 mod fleet;
+mod help;
 mod lazy;
 mod login;
 mod logs;

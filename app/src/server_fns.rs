@@ -85,6 +85,17 @@ pub(crate) use self::resource::{PageResource, page_resource};
 #[derive(Clone)]
 pub struct BackendHandle(pub Option<std::sync::Arc<dyn Backend>>);
 
+/// A page of the manual.
+#[derive(Clone, Debug, serde::Serialize, serde::Deserialize)]
+pub struct HelpPage {
+    pub title: String,
+    pub html: String,
+    /// The table of contents, as HTML.
+    pub contents: String,
+    /// Whether the page is in English, although the user has another language.
+    pub is_untranslated: bool,
+}
+
 /// Reads an ensemble for its frame. Unless `sets_status`, a failure leaves the HTTP status to the page inside.
 pub(crate) async fn get_framed_ensemble(name: EnsembleName, sets_status: bool) -> Result<EnsemblePage, RawError> {
     if sets_status {
@@ -212,6 +223,8 @@ reads! {
     "get_onboarding" => fn get_onboarding(#[server(default)] scope: String) -> Result<OnboardingPage, AppError>;
     /// Lists the names that a form offers.
     "list_names" => fn list_names(kind: NameKind) -> Result<Vec<String>, AppError>;
+    /// Returns the page of the manual at a path below `/help`.
+    "get_help" => fn get_help(#[server(default)] path: String) -> Result<HelpPage, AppError>;
     /// Runs the global search.
     "search" => fn search(#[server(default)] q: String, #[server(default)] origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError>;
     /// Returns an ensemble's past events and metrics.

@@ -34,6 +34,7 @@ const pages = {
   views: '/views?cluster=beta',
   why: '/access/why?verb=scale&on=alpha',
   search: '/search?q=zk',
+  help: '/help/runbooks/no-quorum',
   packages: '/packages',
   publish: '/packages/beta/publish',
   operator: '/packages/beta/operator',

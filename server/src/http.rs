@@ -12,6 +12,7 @@ mod credentials;
 pub mod events;
 pub mod forms;
 pub mod health;
+mod help;
 pub mod language;
 pub mod metrics;
 mod multipart;

@@ -30,6 +30,10 @@ pub struct ShellMessages {
     pub packages: &'static str,
     pub audit: &'static str,
     pub access: &'static str,
+    pub help: &'static str,
+    pub help_contents: &'static str,
+    /// Stands above a page of the manual that has no translation.
+    pub help_untranslated: &'static str,
     pub create: &'static str,
     pub znodes: &'static str,
     pub restart: &'static str,

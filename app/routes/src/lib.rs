@@ -12,6 +12,7 @@ mod base;
 mod clusters;
 mod ensemble_tabs;
 mod form_error;
+mod help;
 mod history;
 mod list;
 mod packages;
@@ -43,6 +44,7 @@ pub use base::{base, set_base, split_base, strip_base};
 pub use clusters::{cluster_manifest, clusters, remove_cluster};
 pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations};
 pub use form_error::FormError;
+pub use help::{help, help_file, help_page};
 pub use history::{diagnosis_file, logs, logs_file, logs_in, timeline, timeline_in};
 pub use list::ListQuery;
 use menagerie_model::{

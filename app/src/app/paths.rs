@@ -1,6 +1,6 @@
 //! Path matchers for the router.
 
-use leptos_router::{ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment};
+use leptos_router::{ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment, WildcardSegment};
 use menagerie_routes as routes;
 
 /// The base path. URLs in the browser start with it, but those that reach the server don't.
@@ -20,7 +20,7 @@ impl PossibleRouteMatch for Base {
     fn generate_path(&self, _path: &mut Vec<PathSegment>) {}
 }
 
-/// A route pattern. Segments that start with a colon are parameters.
+/// A route pattern. Segments that start with a colon are parameters, and one that starts with a star takes the rest of the path.
 #[derive(Clone, Copy, Debug)]
 pub struct Pattern(pub &'static str);
 
@@ -39,8 +39,11 @@ impl PossibleRouteMatch for Pattern {
         let mut rest = path;
         let mut params = Vec::new();
         for segment in self.segments() {
-            let matched =
-                segment.strip_prefix(':').map_or_else(|| StaticSegment(segment).test(rest), |name| ParamSegment(name).test(rest))?;
+            let matched = match segment.split_at_checked(1) {
+                Some((":", name)) => ParamSegment(name).test(rest)?,
+                Some(("*", name)) => WildcardSegment(name).test(rest)?,
+                _ => StaticSegment(segment).test(rest)?,
+            };
             rest = matched.remaining();
             params.extend(matched.params());
         }
@@ -48,8 +51,10 @@ impl PossibleRouteMatch for Pattern {
     }
 
     fn generate_path(&self, path: &mut Vec<PathSegment>) {
-        let to_segment = |segment: &'static str| {
-            segment.strip_prefix(':').map_or(PathSegment::Static(segment.into()), |name| PathSegment::Param(name.into()))
+        let to_segment = |segment: &'static str| match segment.split_at_checked(1) {
+            Some((":", name)) => PathSegment::Param(name.into()),
+            Some(("*", name)) => PathSegment::Splat(name.into()),
+            _ => PathSegment::Static(segment.into()),
         };
         path.extend(self.segments().map(to_segment));
     }

@@ -90,4 +90,6 @@ pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/requests/:id", Page::Request),
     ("/operations", Page::Operations),
     ("/operations/:id", Page::Operation),
+    ("/help", Page::Help),
+    ("/help/*path", Page::Help),
 ];

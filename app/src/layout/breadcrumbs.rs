@@ -97,6 +97,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
             let list_url = routes::policies(&PoliciesQuery::default()).to_string();
             vec![Crumb(text.title.into(), Some(list_url)), last(if *page == "edit" { text.edit } else { text.restrictions })]
         }
+        ["help", ..] => vec![last(text.help)],
         ["audit", ..] => vec![last(text.audit)],
         ["access", ..] => vec![last(text.access)],
         ["ensembles", cluster, namespace, name, rest @ ..] => {

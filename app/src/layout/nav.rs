@@ -72,6 +72,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
                 <NavLink href=routes::packages().to_string() icon=IconName::Folder name=text.packages key="k" prefix="/packages"/>
                 {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" prefix="/audit"/> }))}
                 <NavLink href=access icon=IconName::Access name=text.access key="p" prefix="/access"/>
+                <NavLink href=routes::help().to_string() icon=IconName::File name=text.help prefix="/help"/>
             </nav>
             {views}
             <nav class="nav" aria-label=text.clusters>

@@ -67,7 +67,7 @@ lazy_pages! {
         new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
     }
     admin {
-        access::Access audit::Audit audit::EnsembleAudit clusters::Clusters oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings search::Search sessions::Sessions tokens::Tokens views::Views why::Why
+        access::Access audit::Audit audit::EnsembleAudit clusters::Clusters oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings help::Help search::Search sessions::Sessions tokens::Tokens views::Views why::Why
     }
 }
 

@@ -23,14 +23,16 @@ use super::AppState;
 /// The files needed for live updates in the browser.
 const SCRIPTS: [&str; 2] = ["pkg/menagerie.js", "pkg/menagerie.wasm"];
 
-/// Builds the routes for `/pkg`, `/editor`, `/fonts` and the logo.
+/// Builds the routes for `/pkg`, `/editor`, `/fonts`, the logo and the manual's images.
 pub fn router(state: &AppState) -> Router<AppState> {
     // File names have no content hash, so browsers must revalidate. A font never changes without a new name.
     let cache_control = |value| SetResponseHeaderLayer::if_not_present(header::CACHE_CONTROL, HeaderValue::from_static(value));
     let revalidate = cache_control("no-cache");
     let immutable = cache_control("public, max-age=31536000, immutable");
-    // The editor needs no build step, so it always comes from the binary.
-    let router = Router::new().route("/editor/{file}", get(embedded::serve).layer((revalidate.clone(), CompressionLayer::new())));
+    // The editor and the manual need no build step, so they always come from the binary.
+    let router = Router::new()
+        .route("/manual/{*file}", get(embedded::serve).layer(revalidate.clone()))
+        .route("/editor/{file}", get(embedded::serve).layer((revalidate.clone(), CompressionLayer::new())));
     let Some(root) = &state.services.config.site_root else {
         return router
             .route("/pkg/{file}", get(embedded::serve).layer((revalidate.clone(), CompressionLayer::new())))

@@ -101,6 +101,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ensembles/{e}/status-links", OnEnsemble(Verb::Configure), Independent),
     ("GET", "/views", SignedIn, Independent),
     ("GET", "/search?q=zk", SignedIn, Independent),
+    ("GET", "/help", SignedIn, Independent),
+    ("GET", "/help/nothing", SignedIn, Independent),
     ("GET", "/objects/{e}/hide", OnEnsemble(Verb::Configure), Policy(Action::Delete)),
     ("GET", "/requests", SignedIn, RequestState),
     ("GET", "/requests/{r}", OnEnsemble(Verb::View), RequestState),
@@ -197,6 +199,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ui/what_if", SignedIn, Independent),
     ("GET", "/ui/list_status_links?{n}", OnEnsemble(Verb::Configure), Independent),
     ("GET", "/ui/search?q=zk", SignedIn, Independent),
+    ("GET", "/ui/get_help", SignedIn, Independent),
     (
         "GET",
         "/ui/plan_object?query%5Bcluster%5D=test&query%5Bnamespace%5D={ns}&query%5Bname%5D=zk&query%5Bdeed%5D=hide",

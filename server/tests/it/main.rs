@@ -34,6 +34,7 @@ mod expand_volumes;
 mod forbidden;
 mod group_roles;
 mod helm_release;
+mod help;
 mod kustomize;
 mod language;
 mod least_privilege;

@@ -59,6 +59,8 @@ fn every_link_matches_a_page_route() {
         status("secret"),
         save_view(&FleetQuery::default()),
         search(),
+        help(),
+        help_page("getting-started.md"),
         object(&name(), ObjectAction::Remove),
         packages(),
         publish("alpha eu"),

@@ -10,10 +10,13 @@ use menagerie_model::{
 use crate::support::{kube::offline_cluster, test_server::signed_in_to, users::signed_in_user};
 
 /// Pages that are no destination of their own.
-const NOT_SEARCHED: [&str; 12] = [
+const NOT_SEARCHED: [&str; 14] = [
     "/login",
     "/status",
     "/search",
+    // The manual has its own table of contents.
+    "/help",
+    "/help/{*path}",
     // Each of these shows one row of a list that the search reaches, or one refusal.
     "/access/why",
     "/ensembles/{cluster}/{namespace}/{name}/backups/znode",

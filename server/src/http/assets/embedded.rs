@@ -1,4 +1,4 @@
-//! Assets embedded in the binary: always the styles, fonts and logo, and the scripts if the build had them (see `build.rs`).
+//! Assets embedded in the binary: always the styles, fonts, logo and manual, and the scripts if the build had them (see `build.rs`).
 
 use std::{
     borrow::Cow,
@@ -16,6 +16,8 @@ use flate2::bufread::GzDecoder;
 use parking_lot::Mutex;
 use rust_embed::{Embed, EmbeddedFile};
 use sha2::{Digest, Sha256};
+
+use crate::http::help::Manual;
 
 #[derive(Embed)]
 #[folder = "$CARGO_MANIFEST_DIR/../style"]
@@ -65,6 +67,9 @@ fn find_stored(path: &str, find: fn(&str) -> Option<File>) -> Option<(File, bool
 }
 
 fn find(path: &str) -> Option<File> {
+    if let Some(file) = path.strip_prefix("manual/") {
+        return Manual::get(file).map(File::from);
+    }
     match path.strip_prefix("pkg/") {
         Some("menagerie.css") => Some(STYLE.clone()),
         Some(script) => Scripts::get(script).map(File::from),
@@ -124,6 +129,10 @@ fn content_type(path: &str) -> &'static str {
         Some("js") => "text/javascript",
         Some("wasm") => "application/wasm",
         Some("css") => "text/css",
+        Some("json") => "application/json",
+        Some("png") => "image/png",
+        Some("jpg" | "jpeg") => "image/jpeg",
+        Some("webp") => "image/webp",
         Some("svg") => "image/svg+xml",
         Some("woff2") => "font/woff2",
         _ => "text/plain",

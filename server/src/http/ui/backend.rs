@@ -2,7 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
-use app::{response::set_status, server_fns::Backend};
+use app::{
+    response::set_status,
+    server_fns::{Backend, HelpPage},
+};
 use async_trait::async_trait;
 use menagerie_api::problem;
 use menagerie_core::{context::RequestContext, error::Result};
@@ -85,7 +88,7 @@ use menagerie_service::{
 };
 use tokio::time::sleep;
 
-use crate::http::{forms::RejectedForm, policies::SubmittedPage};
+use crate::http::{forms::RejectedForm, help, policies::SubmittedPage};
 
 /// Retry count and delay for a page that shows a new secret.
 const MAX_RETRIES: u8 = 5;
@@ -272,6 +275,9 @@ impl Backend for UserBackend {
         self.map_error(self.services.get_cluster_connections(&self.cx).await)
     }
 
+    async fn get_help(&self, path: String) -> Result<HelpPage, AppError> {
+        help::page(&path, self.language).ok_or(AppError::NoPage)
+    }
     async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError> {
         Ok(self.services.what_if(&self.cx, &query))
     }
