@@ -34,7 +34,7 @@ test('an alert names its cause, and is muted with a reason and unmuted', async (
 test('a threshold changes a rule for a namespace until it is removed', async ({ page }) => {
   const latency = page.getByRole('row', { name: /^High latency/ });
   await page.goto('/alerts/rules?scope=alpha/orders');
-  await latency.getByRole('link').click();
+  await latency.getByRole('cell').getByRole('link').click();
   await expect(page.locator('#rule')).toHaveValue('latency');
   await page.fill('#limit', '250');
   await page.getByRole('button', { name: 'Set threshold' }).click();

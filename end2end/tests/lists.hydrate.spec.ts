@@ -40,11 +40,11 @@ test('a node is ticked in what if, and stays when a pod is added', async ({ page
 
 test("a rule's form opens with that rule's settings", async ({ page }) => {
   await open(page, '/alerts/rules');
-  await page.getByRole('row', { name: /^High latency/ }).getByRole('link').click();
+  await page.getByRole('row', { name: /^High latency/ }).getByRole('cell').getByRole('link').click();
   await expect(page.locator('#limit')).toHaveValue('10');
   await page.fill('#seconds', '999');
   // Playwright can't compute the name of the form's row: it takes the field called `labels` for the DOM property.
-  await page.getByRole('row').filter({ hasText: /^No quorum/ }).getByRole('link').click();
+  await page.getByRole('row').filter({ hasText: /^No quorum/ }).getByRole('cell').getByRole('link').click();
   await expect(page.locator('#seconds')).toHaveValue('15');
   await expect(page.locator('#limit')).toHaveCount(0);
 });

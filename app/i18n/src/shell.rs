@@ -34,6 +34,7 @@ pub struct ShellMessages {
     pub help_contents: &'static str,
     /// Stands above a page of the manual that has no translation.
     pub help_untranslated: &'static str,
+    pub runbook: &'static str,
     pub create: &'static str,
     pub znodes: &'static str,
     pub restart: &'static str,

@@ -20,6 +20,7 @@ mod page_kind;
 mod policies;
 mod query;
 mod requests;
+mod runbook;
 mod search_results;
 mod teams;
 mod znodes;
@@ -66,6 +67,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 pub use policies::{delete_policy, edit_policy, new_team, policies, policy};
 pub use query::{clear_field, parse_query};
 pub use requests::{SubmitForm, bulk, bulk_of, control_bulk, decide_request, request, requests};
+pub use runbook::Runbook;
 pub use search_results::search_result;
 pub use teams::{team, team_with, teams, teams_csv, teams_with};
 pub use znodes::{

@@ -10,7 +10,7 @@ use menagerie_model::{
     form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
-use menagerie_routes::ListQuery;
+use menagerie_routes::{ListQuery, Runbook};
 
 use super::alerts::AlertsHeader;
 use crate::{
@@ -173,10 +173,11 @@ fn rule_row(row: &RuleRow, has_values: bool, edit_url: Option<String>) -> AnyVie
         _ => ().into_any(),
     };
     let shape = if rule.severity() == Severity::Critical { Shape::Down } else { Shape::Warn };
+    let runbook = Runbook::for_rule(rule).href().to_string();
     let label = if has_values { text.firing.into() } else { format!("{} {firing}", text.firing) };
     erased(view! {
         <tr>
-            <th scope="row">{(text.rule)(rule)}</th>
+            <th scope="row"><a rel="external" href=runbook title=messages().shell.runbook>{(text.rule)(rule)}</a></th>
             <td class="opt soft">{(text.severity)(rule.severity())}</td>
             <td><span class="row">{condition}{state}</span></td>
             <td><span class="row">{(firing > 0).then(|| view! { <Badge shape label/> })}{value}</span></td>

@@ -7,9 +7,10 @@ use menagerie_model::{
     fleet::findings::{Acceptance, FindingGroup, FindingRow, FindingsPage},
 };
 use menagerie_routes as routes;
+use menagerie_routes::Runbook;
 
 use crate::{
-    components::{PageTitle, finding_shape, remedy_buttons},
+    components::{PageTitle, finding_shape, remedy_buttons, runbook_link},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error},
@@ -58,7 +59,9 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
     let unlisted = u64::from(group.ensembles).saturating_sub(listed);
     let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();
-    let rows = group.rows.into_iter().map(|item| finding_row(item, &advice, now)).collect_view();
+    let runbook = Runbook::for_finding(&first);
+    let shares_runbook = group.rows.iter().all(|item| Runbook::for_finding(&item.finding) == runbook);
+    let rows = group.rows.into_iter().map(|item| finding_row(item, &advice, shares_runbook, now)).collect_view();
     let advice = (!advice.is_empty()).then(|| view! { <p class="body soft">{advice}</p> });
     let shape = finding_shape(&first);
     Some(view! {
@@ -67,6 +70,7 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
                 <span data-s=shape.key()><Mark shape/></span>
                 <h2 id=kind>{(text.fleet.kind)(kind)}</h2>
                 <span class="dim">{(text.fleet.count)(group.ensembles.into())}</span>
+                {shares_runbook.then(|| runbook_link(runbook))}
             </header>
             {advice}
             <ul class="others">{rows}</ul>
@@ -76,15 +80,17 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     })
 }
 
-fn finding_row(item: FindingRow, group_advice: &str, now: Timestamp) -> impl IntoView + use<> {
+fn finding_row(item: FindingRow, group_advice: &str, shares_runbook: bool, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().finding;
     let advice = text.advice_for(&item.finding, &item.remedies);
     let specific_advice = (advice != group_advice).then(|| format!("{}{advice}", punctuation().space.unwrap_or_default()));
+    let runbook = (!shares_runbook).then(|| runbook_link(Runbook::for_finding(&item.finding)));
     view! {
         <li>
             <div>
                 <a href=routes::ensemble(&item.ensemble).to_string()><strong>{item.ensemble.to_string()}</strong></a>
                 <p class="soft">{(text.fact)(&item.finding, now)}{specific_advice}</p>
+                {runbook}
             </div>
             {remedy_buttons(&item.ensemble, &item.remedies)}
         </li>

@@ -48,6 +48,11 @@ impl ApiClient {
         Ok(Self { client, server, token, language: args.language.clone(), timeouts })
     }
 
+    /// Returns the server's scheme, host and port.
+    pub fn origin(&self) -> String {
+        self.server.origin().ascii_serialization()
+    }
+
     pub async fn get<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)]) -> Result<T, Failure> {
         fetch_json(self.request(Method::GET, path)?.query(query)).await
     }

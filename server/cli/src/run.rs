@@ -47,7 +47,7 @@ impl ClientCommand {
             Self::Ensembles(Ensembles::Get { ensemble }) => {
                 let response = client.get(&ensemble_path(ensemble, &[])?, &[]).await?;
                 let members: Page<Member> = client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
-                show(output, &response, |response| table::ensemble(response, &members.items))
+                show(output, &response, |response| table::ensemble(response, &members.items, &client.origin()))
             }
             Self::Diagnose { ensemble } => print_lines(client.get_lines(&ensemble_path(ensemble, &["diagnosis"])?, &[]).await?).await,
             Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,

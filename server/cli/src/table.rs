@@ -47,7 +47,7 @@ pub fn ensemble_cells(row: &EnsembleRow, format_time: fn(&str) -> String) -> [St
     ]
 }
 
-pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
+pub fn ensemble(ensemble: &Ensemble, members: &[Member], origin: &str) -> String {
     let mut table = table(&["MYID", "POD", "STATE", "VOTES", "ZXID", "BEHIND", "CLIENTS", "NODE"]);
     for member in members {
         table.add_row([
@@ -65,17 +65,19 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member]) -> String {
     let health = label(health, messages().health.label);
     let since = ago(since);
     let head = format!("{cluster}/{namespace}/{name}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}");
-    format!("{head}\n\n{}\n{}", table.trim_fmt(), ensemble.findings.iter().map(finding).collect::<String>())
+    format!("{head}\n\n{}\n{}", table.trim_fmt(), ensemble.findings.iter().map(|item| finding(item, origin)).collect::<String>())
 }
 
-fn finding(menagerie_wire::Finding { fact, advice, diagnosis, .. }: &menagerie_wire::Finding) -> String {
+fn finding(menagerie_wire::Finding { fact, advice, runbook, diagnosis, .. }: &menagerie_wire::Finding, origin: &str) -> String {
     let text = &messages().finding.explanation;
     let evidence = diagnosis.evidence.iter().map(|clue| {
         let quote = clue.text.as_deref().unwrap_or(text.hidden);
         format!("{} {}, {}: {quote}", clue.at, (messages().timeline.member)(clue.member), clue.source)
     });
     let consequences = diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences));
-    let details: Vec<String> = evidence.chain(diagnosis.cause_unknown.clone()).chain(consequences).collect();
+    // An older server sends none.
+    let runbook = (!runbook.is_empty()).then(|| format!("{}: {origin}{runbook}", messages().shell.runbook));
+    let details: Vec<String> = evidence.chain(diagnosis.cause_unknown.clone()).chain(consequences).chain(runbook).collect();
     std::iter::once(format!("\n{fact} {advice}")).chain(details).collect::<Vec<_>>().join("\n    ")
 }
 

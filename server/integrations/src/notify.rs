@@ -23,6 +23,7 @@ use menagerie_model::{
     receiver::Event,
 };
 use menagerie_routes as routes;
+use menagerie_routes::Runbook;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -54,11 +55,14 @@ struct Summary {
     title: String,
     text: String,
     link: String,
+    /// The label and URL of the runbook, for a firing alert.
+    runbook: Option<(&'static str, String)>,
 }
 
 impl Summary {
     fn to_plain_text(&self) -> String {
-        format!("{}\n{}\n{}", self.title, self.text, self.link)
+        let runbook = self.runbook.as_ref().map(|(label, url)| format!("\n{label}: {url}")).unwrap_or_default();
+        format!("{}\n{}\n{}{runbook}", self.title, self.text, self.link)
     }
 }
 
@@ -126,8 +130,12 @@ impl Message<'_> {
 
     /// Summarizes each alert, or the event. Empty for a test.
     fn summaries(&self) -> impl Iterator<Item = Summary> {
-        let alerts =
-            self.alerts().iter().map(|alert| Summary { title: self.title(alert), text: self.description(alert), link: self.link(alert) });
+        let alerts = self.alerts().iter().map(|alert| Summary {
+            title: self.title(alert),
+            text: self.description(alert),
+            link: self.link(alert),
+            runbook: alert.resolved_at.is_none().then(|| (self.messages().shell.runbook, self.runbook_url(alert))),
+        });
         alerts.chain(self.event().map(|event| event::summarize(self, event)))
     }
 
@@ -157,6 +165,10 @@ impl Message<'_> {
     fn link(&self, alert: &Alert) -> String {
         let page = if let Scope::Ensemble(name) = &alert.scope { routes::ensemble(name) } else { routes::alerts("") };
         format!("{}{page}", self.origin)
+    }
+
+    fn runbook_url(&self, alert: &Alert) -> String {
+        format!("{}{}", self.origin, Runbook::for_alert(alert).href())
     }
 
     /// Formats the message body, calling `render` for each listed alert, or for the event.

@@ -5,6 +5,7 @@ use menagerie_model::{
     alert::{MuteForm, ThresholdForm, page::RuleRow},
     ensemble::gauge::Unit,
 };
+use menagerie_routes::Runbook;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -15,7 +16,7 @@ use crate::{Diagnosis, language::messages};
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha/orders/zk-orders", "rule": "latency", "severity": "warning", "since": "2026-12-25T03:04:11Z",
     "fact": "zk-orders-1 reached 42 ms; the limit is 10 ms.", "advice": "compare fsync time and connections on the timeline.", "sentTo": ["on-call"],
-    "resolvedAt": null, "acknowledgedBy": "mei", "mutedUntil": null, "diagnosis": null}))]
+    "resolvedAt": null, "acknowledgedBy": "mei", "mutedUntil": null, "runbook": "/help/runbooks/slow-ensemble", "diagnosis": null}))]
 pub struct Alert {
     pub id: String,
     /// `cluster/namespace/name` for an ensemble, `cluster` for a cluster, or `*` for Menagerie itself.
@@ -31,6 +32,8 @@ pub struct Alert {
     /// Why the alert fired; empty if the rule is self-explanatory.
     pub fact: String,
     pub advice: String,
+    /// The path of its runbook in the console, relative to the server's origin.
+    pub runbook: String,
     /// Null unless the alert is about a finding that still lasts.
     pub diagnosis: Option<Diagnosis>,
     pub acknowledged_by: Option<String>,
@@ -49,6 +52,7 @@ impl Alert {
         };
         Self {
             diagnosis,
+            runbook: Runbook::for_alert(&alert).href().to_string(),
             id: alert.id,
             scope: alert.scope.to_string(),
             rule: alert.rule.key(),
@@ -107,7 +111,8 @@ impl From<NewMute> for MuteForm {
 
 /// An alert rule with its effective threshold.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"rule": "latency", "severity": "warning", "unit": "milliseconds", "limit": 10, "seconds": 60, "off": false, "value": 2}))]
+#[schema(example = json!({"rule": "latency", "severity": "warning", "unit": "milliseconds", "limit": 10, "seconds": 60, "off": false, "value": 2,
+    "runbook": "/help/runbooks/slow-ensemble"}))]
 pub struct AlertRule {
     /// The rule's stable identifier.
     pub rule: &'static str,
@@ -120,6 +125,8 @@ pub struct AlertRule {
     pub off: bool,
     /// The worst member's current value, if the requested scope is a single ensemble.
     pub value: Option<u32>,
+    /// The path of its runbook in the console, relative to the server's origin.
+    pub runbook: String,
 }
 
 impl From<RuleRow> for AlertRule {
@@ -139,6 +146,7 @@ impl From<RuleRow> for AlertRule {
             seconds: effective.for_s,
             off: effective.is_off,
             value,
+            runbook: Runbook::for_rule(rule).href().to_string(),
         }
     }
 }

@@ -5,6 +5,7 @@ use menagerie_model::{
     ensemble::{explanation, page::EnsembleSummary},
     fleet::FleetRow,
 };
+use menagerie_routes::Runbook;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -221,6 +222,9 @@ pub struct Finding {
     pub fact: String,
     /// The recommended action; empty if none is needed.
     pub advice: String,
+    /// The path of its runbook in the console, relative to the server's origin.
+    #[serde(default)]
+    pub runbook: String,
     /// The severity, as a `health` value.
     pub severity: String,
     #[serde(default)]
@@ -234,6 +238,7 @@ impl Finding {
             kind: finding.kind().into(),
             fact: (text.fact)(finding, now),
             advice: text.advice_text(finding, &diagnosis.remedies),
+            runbook: Runbook::for_finding(finding).href().to_string(),
             diagnosis: Diagnosis::new(finding, diagnosis, now),
             severity: finding.severity().key().into(),
         }

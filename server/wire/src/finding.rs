@@ -1,6 +1,7 @@
 //! Findings, grouped by kind.
 
 use menagerie_model::{Timestamp, fleet::findings::FindingGroup};
+use menagerie_routes::Runbook;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -9,6 +10,7 @@ use crate::language::messages;
 /// A kind of finding, and the ensembles that have it.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"kind": "single_member", "advice": "scale to an odd number of voters, 3 or more.", "severity": "serves", "ensembles": 1,
+    "runbook": "/help/runbooks/risks",
     "found": [{"ensemble": "alpha/legacy/zk-single", "fact": "Single member: no redundancy."}]}))]
 pub struct FindingKind {
     /// A stable identifier.
@@ -16,6 +18,8 @@ pub struct FindingKind {
     pub kind: &'static str,
     /// The recommended action.
     pub advice: String,
+    /// The path of the runbook for the first of `found`, relative to the server's origin.
+    pub runbook: String,
     /// The severity, as a `health` value.
     pub severity: &'static str,
     /// The number of affected ensembles.
@@ -42,8 +46,9 @@ impl FindingKind {
         let first = &row.finding;
         let kind = first.kind();
         let advice = text.advice_text(first, &row.remedies);
+        let runbook = Runbook::for_finding(first).href().to_string();
         let severity = first.severity().key();
         let found = group.rows.iter().map(|row| FoundIn { ensemble: row.ensemble.to_string(), fact: (text.fact)(&row.finding, now) });
-        Some(Self { kind, advice, severity, ensembles: group.ensembles, found: found.collect() })
+        Some(Self { kind, advice, runbook, severity, ensembles: group.ensembles, found: found.collect() })
     }
 }

@@ -40,6 +40,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     help: "Help",
     help_contents: "Contents",
     help_untranslated: "This page is available only in English.",
+    runbook: "Runbook",
     create: "Create ensemble",
     znodes: "Znodes",
     restart: "Restart",

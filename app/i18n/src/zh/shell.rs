@@ -40,6 +40,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     help: "帮助",
     help_contents: "目录",
     help_untranslated: "此页面只有英文版。",
+    runbook: "处置手册",
     create: "创建集群",
     znodes: "Znode 浏览",
     restart: "重启",

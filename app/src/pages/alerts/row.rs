@@ -9,10 +9,11 @@ use menagerie_model::{
     time_range::{TimeQuery, TimeWindow},
 };
 use menagerie_routes as routes;
+use menagerie_routes::Runbook;
 
 use super::ListState;
 use crate::{
-    components::{explanation_list, member_class, remedy_buttons, zoned_time},
+    components::{explanation_list, member_class, remedy_buttons, runbook_link, zoned_time},
     i18n::messages,
     ui::{Badge, Shape, erased},
 };
@@ -36,7 +37,7 @@ pub(super) fn alert_row(state: &ListState, row: &AlertRow, grouping: Grouping, m
         <li>
             <div>
                 <div class="row">{rule}{subject}{fact}</div>
-                <p class="dim">{messages().alerts.since} " " {since} {notes(row, window)}</p>
+                <p class="dim">{messages().alerts.since} " " {since} {notes(row, window)} " · " {runbook_link(Runbook::for_alert(alert))}</p>
                 {alert.diagnosis.as_ref().and_then(|diagnosis| explanation_list(&diagnosis.explanation, window.now))}
                 {remedies}
             </div>

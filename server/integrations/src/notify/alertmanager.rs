@@ -42,7 +42,7 @@ fn to_json(message: &Message<'_>, alert: &Alert) -> Value {
     }
     json!({
         "labels": labels, "generatorURL": message.link(alert),
-        "annotations": { "summary": message.title(alert), "description": message.description(alert) },
+        "annotations": { "summary": message.title(alert), "description": message.description(alert), "runbook_url": message.runbook_url(alert) },
         "startsAt": alert.since.rfc3339(), "endsAt": alert.resolved_at.unwrap_or(message.now.plus_ms(ALERT_TTL_MS)).rfc3339(),
     })
 }

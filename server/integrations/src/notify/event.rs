@@ -24,6 +24,7 @@ pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
         title: format!("[{label}] {}: {}", (messages.access.scope)(scope), (messages.audit.action)(action)),
         text: if reason.is_empty() { sentence } else { format!("{sentence} {}", (text.reason)(&shorten(reason))) },
         link: format!("{}{page}", message.origin),
+        runbook: None,
     };
     match event {
         Event::Notice(_, notice) => {
@@ -61,7 +62,7 @@ fn shorten(reason: &str) -> String {
 
 /// Returns the body of a webhook. Only the audit topic carries what needs permission to read the audit.
 pub(super) fn to_json(message: &Message<'_>, event: &Event) -> Value {
-    let Summary { title, text, link } = summarize(message, event);
+    let Summary { title, text, link, .. } = summarize(message, event);
     let data = match event {
         Event::Notice(_, notice) => json!({
             "request": notice.request, "operation": notice.operation, "scope": notice.scope, "action": notice.action,

@@ -21,6 +21,7 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
             "cluster": cluster, "namespace": namespace, "ensemble": ensemble,
             "since": alert.since.rfc3339(), "resolvedAt": alert.resolved_at.map(Timestamp::rfc3339),
             "title": message.title(alert), "text": message.description(alert), "url": message.link(alert),
+            "runbookUrl": message.runbook_url(alert),
         })
     };
     let id = message.id();

@@ -1,5 +1,7 @@
 use std::path::Path;
 
+use menagerie_routes::Runbook;
+
 use super::*;
 
 fn pages() -> Vec<String> {
@@ -115,4 +117,11 @@ fn every_page_is_in_summary() {
     let mut unlisted = pages();
     unlisted.retain(|file| file != SUMMARY && !file.ends_with(".zh.md") && !listed.contains(file));
     assert_eq!(unlisted, [""; 0], "add them to docs/SUMMARY.md");
+}
+
+#[test]
+fn every_runbook_exists() {
+    for runbook in Runbook::ALL {
+        assert!(exists(runbook.target()), "{runbook:?}: docs/{} is missing", runbook.target());
+    }
 }
