@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 LOCAL := end2end/local
 TIERS := end2end/tiers
-.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts manual image dist deny sqlx sqlx-check page dev-up dev-down incidents harm harm-down bench bench-down
+.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts manual image dist deny sqlx sqlx-check reference page dev-up dev-down incidents harm harm-down bench bench-down
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -69,6 +69,10 @@ sqlx: ## regenerate the offline query data (.sqlx) after changing a query or mig
 
 sqlx-check: ## check that the committed .sqlx matches the migrations and queries
 	@$(LOCAL)/sqlx.sh check
+
+reference: ## regenerate the pages of docs/reference after changing a command, key, chart value, metric, alert rule or error
+	UPDATE_REFERENCE=1 cargo test --quiet --workspace --exclude frontend --exclude menagerie-bindgen --features menagerie-state/fixtures \
+	  --lib --bins reference_is_current
 
 page: ## build only the frontend (dev), into the directory that a running server loads it from
 	@$(LOCAL)/wasm.sh && frontend/build.sh dev

@@ -1,5 +1,8 @@
 //! The `menagerie` binary: parses the command line, then runs the server, an admin command or a REST client command.
 
+#[cfg(test)]
+mod reference;
+
 use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory, Parser, Subcommand};

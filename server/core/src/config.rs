@@ -2,6 +2,8 @@
 //!
 //! It is validated once at startup, and errors name the key. No other module reads the environment. Secrets are wrapped so that they can't
 //! be logged by accident.
+//!
+//! The doc comments of the fields become `docs/reference/configuration.md`, so write them for users, with links relative to that page.
 
 mod alerts;
 mod backup;
@@ -41,10 +43,10 @@ pub const MIN_DATABASE_CONNECTIONS: u32 = 4;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
-    /// Address to listen on.
+    /// The address of the pages and REST.
     #[serde(default = "defaults::listen")]
     pub listen: SocketAddr,
-    /// The external URL, such as `https://tools.example/menagerie/`. Required if it has a path.
+    /// Menagerie's address for people, such as `https://tools.example/menagerie/`. Required if it has a path.
     #[serde(default)]
     pub public_url: Option<String>,
     /// Address that serves `/metrics` without authentication; disabled if unset. The metrics reveal ensemble names.
@@ -52,7 +54,8 @@ pub struct Config {
     pub metrics_listen: Option<SocketAddr>,
     /// The Postgres URL. For a Unix socket, use `postgres:///NAME?host=/DIRECTORY`.
     pub database_url: SecretString,
-    /// The size of each replica's connection pool.
+    /// The size of each replica's connection pool, at least 4. A replica opens two more connections while it checks the database. A request
+    /// that waits 2 s for a connection fails.
     #[serde(default = "defaults::database_connections")]
     pub database_connections: u32,
     /// Directory of static assets (`pkg/menagerie.js` etc.) to serve instead of the embedded ones.
@@ -67,34 +70,45 @@ pub struct Config {
     /// OpenID Connect sign-in, in addition to password accounts.
     #[serde(default)]
     pub oidc: Option<OidcConfig>,
+    /// Web sessions.
     #[serde(default)]
     pub session: SessionConfig,
+    /// Polling of members.
     #[serde(default)]
     pub probe: ProbeConfig,
+    /// Timing of operations.
     #[serde(default)]
     pub operation: OperationConfig,
-    /// Versions offered for new ensembles, newest first.
+    /// Versions offered for new ensembles and upgrades, newest first. The table shows the first of the default list. `driver` is
+    /// `stateful_set`, `pravega`, `open_saola` or `stackable`.
     #[serde(default = "defaults::versions")]
     pub versions: Vec<VersionOffer>,
+    /// Limits per account, and per IP address for requests without a sign-in.
     #[serde(default)]
     pub limits: LimitsConfig,
-    /// A one-line file with the key that encrypts passwords in Postgres.
+    /// A one-line file with the key that encrypts [ZooKeeper credentials](../znodes/znodes.md) in Postgres. It has at least 32 characters
+    /// (`openssl rand -base64 32`), and is the same for every replica.
     #[serde(default)]
     pub encryption_key_file: Option<PathBuf>,
     /// Inline alternative to `encryption_key_file`, intended for the environment.
     #[serde(default)]
     pub encryption_key: Option<SecretString>,
+    /// Undo data and usage of znodes.
     #[serde(default)]
     pub znodes: ZnodesConfig,
+    /// [Backups of znodes](../backups/portable.md). Without a folder or a bucket there are none.
     #[serde(default)]
     pub backup: BackupConfig,
+    /// The history of ensembles.
     #[serde(default)]
     pub history: HistoryConfig,
+    /// [Alerts](../monitoring/alerts.md) and their receivers.
     #[serde(default)]
     pub alerts: AlertsConfig,
-    /// At most one Prometheus server per cluster.
+    /// The [Prometheus](../monitoring/alerts.md) servers that scrape the clusters, at most one per cluster.
     #[serde(default)]
     pub prometheus: Vec<PrometheusConfig>,
+    /// The log, which goes to standard error.
     #[serde(default)]
     pub log: LogConfig,
 }
@@ -103,7 +117,7 @@ pub struct Config {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterConfig {
-    /// The name shown and used in URLs: an RFC 1123 label.
+    /// The name shown and used in URLs: lower-case letters, digits and `-`.
     pub name: String,
     /// A kubeconfig file. If unset, the pod's service account is used.
     #[serde(default)]
@@ -114,6 +128,7 @@ pub struct ClusterConfig {
     /// Restricts Menagerie to one namespace. Defaults to all namespaces.
     #[serde(default)]
     pub namespace: Option<String>,
+    /// How members are reached: by pod address (`direct`), through the API server (`port_forward`), or by whichever works (`auto`).
     #[serde(default)]
     pub route: Route,
     /// The namespace of OpenSaola's packages (its `data_namespace` setting).
@@ -178,6 +193,7 @@ pub enum Route {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FirstAdminConfig {
+    /// The account's name.
     pub name: String,
     /// A one-line file with the password.
     #[serde(default)]
@@ -205,13 +221,14 @@ pub struct SessionConfig {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ProbeConfig {
-    /// Interval between `srvr` requests to a member.
+    /// Interval between `srvr` requests, which ask a member whether it serves.
     pub srvr_interval_ms: u64,
-    /// Interval between `mntr` requests to a member.
+    /// Interval between `mntr` requests, which ask a member for its figures.
     pub mntr_interval_ms: u64,
-    /// Upper bound to which the `srvr` interval may grow for stable ensembles in a large fleet.
+    /// With over 1,000 members, the longest `srvr` interval for [calm ensembles](../ensembles/platforms.md). 0 polls all alike.
     pub calm_interval_ms: u64,
-    /// Interval between checks of a member's clock and limits; 0 disables them.
+    /// Interval between checks of a member's connection limit, certificate and clock. 0 disables them, and also routine [comparisons of
+    /// members](../monitoring/agreement.md).
     pub survey_interval_s: u64,
     /// Timeout of one request.
     pub timeout_ms: u64,
@@ -229,7 +246,7 @@ pub struct OperationConfig {
     pub watch_s: u16,
     /// Timeout of a step that waits for one member.
     pub step_timeout_s: u32,
-    /// Seconds after which an engine's lease on an operation expires without a heartbeat.
+    /// Seconds without a heartbeat after which another replica takes an operation over.
     pub lease_s: u32,
 }
 
@@ -251,6 +268,7 @@ pub struct LimitsConfig {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct HistoryConfig {
+    /// Whether the [timeline](../monitoring/timeline.md) and the figures of members are recorded.
     pub enabled: bool,
 }
 
@@ -258,20 +276,24 @@ pub struct HistoryConfig {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ZnodesConfig {
-    /// Subtrees whose previous data is never stored in Postgres. Changes to them can't be undone.
+    /// Paths, such as `["/app/passwords"]`, at and below which earlier data is stored only in backups. No history shows it, and changes
+    /// there can't be undone.
     pub secret: Vec<ZnodePath>,
-    /// Whether to measure every tree daily, so that its growth is already known when a user looks.
+    /// Whether the [usage](../znodes/znodes.md) of each ensemble is measured once a day, so that its growth is already known when a user
+    /// looks.
     pub measure_daily: bool,
 }
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LogConfig {
-    /// `json` or `text`.
+    /// `json` or `text`. In JSON, a request's line is written within 100 ms, or at once for a server error.
     pub format: LogFormat,
-    /// A filter in `tracing`'s syntax.
+    /// A [filter](https://docs.rs/tracing-subscriber/latest/tracing_subscriber/filter/struct.EnvFilter.html) by the `target` of a log line,
+    /// such as `menagerie_tasks::engine=debug`. `server=debug` covers all of Menagerie, and the module paths of earlier releases still
+    /// select their messages.
     pub filter: String,
-    /// Whether audit rows are written to standard output as JSON lines.
+    /// Whether [audit rows](../monitoring/receivers.md) are written to standard output as JSON lines.
     pub audit: bool,
 }
 

@@ -1,7 +1,6 @@
 //! Prometheus metrics for requests, probes, operations and streams, plus the state of ensembles and clusters at each scrape.
 //!
-//! Labels hold only fixed values and Kubernetes names, never user input. `docs/install/permissions.md` documents every metric, and a test checks
-//! that it matches.
+//! Labels hold only fixed values and Kubernetes names, never user input. A test generates `docs/reference/metrics.md` from the help texts.
 
 #[cfg(test)]
 mod chart;
@@ -67,14 +66,17 @@ impl Default for Metrics {
 impl Metrics {
     fn register(&mut self) {
         let registry = &mut self.registry;
-        registry.register("build", "The running version.", Info::new([("version", env!("CARGO_PKG_VERSION"))]));
+        registry.register("build", "Always 1, with the running version.", Info::new([("version", env!("CARGO_PKG_VERSION"))]));
         self.requests.register(registry);
-        registry.register("probes_asked", "Probes sent to members.", self.probes_sent.clone());
+        registry.register("probes_asked", "Probes sent to members; `question` is `srvr` or `mntr`.", self.probes_sent.clone());
         registry.register("probes_failed", "Probes that did not return the member's state.", self.probes_failed.clone());
         registry.register("probe_duration_seconds", "Time until a probe completes or fails.", self.probe_seconds.clone());
-        registry.register("operations_begun", "Operations requested on this replica.", self.operations_started.clone());
-        registry.register("operations_ended", "Operations that ended on this replica.", self.operations_ended.clone());
-        registry.register("streams_open", "Open event streams.", self.streams.clone());
+        let actions = ActionKind::ALL.map(|action| format!("`{}`", action.key())).join(", ");
+        let help = format!("Operations requested on this replica; `action` is one of {actions}.");
+        registry.register("operations_begun", help, self.operations_started.clone());
+        let help = "Operations that ended on this replica; `state` is `succeeded`, `failed` or `aborted`.";
+        registry.register("operations_ended", help, self.operations_ended.clone());
+        registry.register("streams_open", "Open event streams; `door` is `page` or `rest`.", self.streams.clone());
         self.state.register(registry);
     }
 

@@ -24,8 +24,9 @@ use super::{ConfigError, oidc, validate::invalid};
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AlertsConfig {
-    /// Whether rules are evaluated.
+    /// Whether the [alert rules](alert-rules.md) are evaluated.
     pub enabled: bool,
+    /// Where notifications are sent.
     pub receivers: Vec<ReceiverConfig>,
 }
 
@@ -33,34 +34,36 @@ pub struct AlertsConfig {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReceiverConfig {
-    /// The name shown on pages and in the timeline.
+    /// The name shown on pages and in the timeline: lower-case letters, digits and `-`.
     pub name: String,
+    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
     pub kind: ReceiverKind,
     /// The URL, which often contains a secret.
     pub url: Option<SecretString>,
-    /// A file with the URL.
+    /// A file with the URL, read at each use.
     pub url_file: Option<PathBuf>,
     /// Further Alertmanager instances. Each must receive every alert.
     pub more_urls: Vec<SecretString>,
-    /// The webhook signing key, Alertmanager token or SMTP password.
+    /// The signing key of a webhook or a chat robot, the Alertmanager token or the SMTP password.
     pub secret: Option<SecretString>,
-    /// A file with the secret.
+    /// A file with the secret, read at each use.
     pub secret_file: Option<PathBuf>,
     /// The e-mail sender.
     pub from: String,
-    /// The e-mail recipients.
+    /// The list of e-mail recipients.
     pub to: Vec<String>,
-    /// The scopes to notify about. Empty means the whole fleet.
+    /// The scopes to notify about: a list of `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`. Empty means the whole fleet.
     pub ensembles: Vec<Scope>,
-    /// Selects ensembles within those scopes.
+    /// Selects ensembles within those scopes by their labels, such as `tier=prod,!muted`.
     pub labels: Selector,
-    /// The minimum severity.
+    /// The minimum severity. `critical` leaves warnings out.
     pub severity: Severity,
-    /// `en` or `zh-Hans`.
+    /// `en` (if absent) or `zh-Hans`.
     pub language: Option<String>,
-    /// Hours during which warnings are deferred.
+    /// The `from`, `to` and `time_zone` of the hours during which warnings wait.
     pub quiet: Option<QuietHours>,
-    /// What it subscribes to. [`Self::topics`] applies the default.
+    /// A list of [topics](../monitoring/receivers.md): `alerts`, `requests`, `operations`, `audit`. If absent, it gets alerts. A chat or
+    /// e-mail receiver that filters by neither severity nor labels then also gets requests.
     pub topics: Option<Vec<Topic>>,
     /// The hosts that a console receiver is restricted to. `None` for a receiver from the file.
     #[serde(skip)]

@@ -19,21 +19,25 @@ const MIN_SHIP_INTERVAL_S: u16 = 2;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct BackupConfig {
-    /// A folder that all replicas share.
+    /// A folder for the backups, which all replicas share.
     pub folder: Option<PathBuf>,
+    /// An S3-compatible bucket, in place of a folder.
     pub s3: Option<S3Config>,
+    /// A bucket of Google Cloud Storage, in place of a folder.
     pub gcs: Option<GcsConfig>,
+    /// A container of Azure Blob Storage, in place of a folder.
     pub azure: Option<AzureConfig>,
     /// Interval between backups of an ensemble.
     pub every_hours: u16,
     /// Number of backups retained per ensemble.
     pub keep: u16,
-    /// Timeout of one backup.
+    /// A backup that takes longer fails, and is not repeated until the next is due.
     pub max_minutes: u16,
     /// Maximum compressed size. A larger backup fails.
     pub max_mib: u32,
-    /// The scopes to back up.
+    /// The scopes to back up: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub ensembles: Vec<Scope>,
+    /// [Exact backups](../backups/exact.md).
     pub exact: ExactBackupConfig,
 }
 
@@ -41,16 +45,18 @@ pub struct BackupConfig {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ExactBackupConfig {
-    /// The scopes to back up. None by default, because it takes a Kubernetes role of its own.
+    /// The scopes that get exact backups, in the form of `backup.ensembles`. None by default, because it takes a Kubernetes role of its
+    /// own.
     pub ensembles: Vec<Scope>,
-    /// The scopes among them whose logs are shipped.
+    /// The scopes among them whose transaction logs are shipped.
     pub ship_logs: Vec<Scope>,
+    /// Interval at which the logs are shipped.
     pub ship_every_s: u16,
-    /// A file with one secret per line. The first encrypts.
+    /// A file with one secret per line, read at each use. The first encrypts the backups.
     pub key_file: Option<PathBuf>,
     /// Inline alternative to `key_file`, intended for the environment.
     pub key: Option<SecretString>,
-    /// How many uploads an ensemble may have, because retention removes none. Unlimited if absent.
+    /// How many [uploaded backups](../backups/store.md) an ensemble may have, because retention removes none. Unlimited if absent.
     pub max_uploads: Option<u8>,
 }
 
@@ -93,16 +99,17 @@ impl ExactBackupConfig {
 pub struct S3Config {
     /// The endpoint URL, without the bucket; empty for Amazon S3.
     pub endpoint: String,
+    /// The bucket's name.
     pub bucket: String,
     /// The prefix of all object keys.
     pub prefix: String,
-    /// Optional for stores without regions.
+    /// The bucket's region; `us-east-1` if absent.
     pub region: Option<String>,
     /// Whether the bucket name goes in the host name rather than the path.
     pub virtual_hosted: bool,
-    /// Empty to use the identity of the pod or instance.
+    /// The access key; empty to use the [identity of the pod](../backups/portable.md) or instance.
     pub access_key_id: String,
-    /// A one-line file with the secret key.
+    /// A one-line file with the secret key, read at each use.
     pub secret_access_key_file: Option<PathBuf>,
     /// Inline alternative to `secret_access_key_file`, intended for the environment.
     pub secret_access_key: Option<SecretString>,
@@ -112,6 +119,7 @@ pub struct S3Config {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct GcsConfig {
+    /// The bucket's name.
     pub bucket: String,
     /// The prefix of all object keys.
     pub prefix: String,
@@ -125,6 +133,7 @@ pub struct GcsConfig {
 pub struct AzureConfig {
     /// The storage account.
     pub account: String,
+    /// The container's name.
     pub container: String,
     /// The prefix of all blob names.
     pub prefix: String,

@@ -110,10 +110,10 @@ impl Config {
 mod tests {
     use super::*;
 
-    /// Parses the table in `docs/install/install.md` into `(key, default)` pairs.
+    /// Parses the tables of the generated reference into `(key, default)` pairs.
     fn documented_keys() -> Vec<(&'static str, &'static str)> {
-        let rows =
-            include_str!("../../../../docs/install/install.md").lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
+        let page = include_str!("../../../../docs/reference/configuration.md");
+        let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
         rows.map(|(key, rest)| (key, rest.split('`').nth(1).filter(|_| rest.starts_with('`')).unwrap_or_default())).collect()
     }
 
@@ -127,8 +127,10 @@ mod tests {
             let variables = pairs.iter().map(|(key, value)| (format!("MENAGERIE_{}", key.replace('.', "__")), (*value).to_owned()));
             Environment::new(variables, |first| KEYS.contains(&first)).extract(Figment::new(), |figment| figment).unwrap()
         };
+        // Setting a key of these tables would create the table.
+        let is_optional = |key: &str| key.starts_with("alerts.receivers.") || key.starts_with("backup.s3.");
         let explicit: Vec<_> =
-            rows.iter().copied().filter(|(_, default)| !default.is_empty() && !default.starts_with("or")).chain(required.clone()).collect();
+            rows.iter().copied().filter(|(key, default)| !default.is_empty() && !is_optional(key)).chain(required.clone()).collect();
         let mut documented = load(&explicit);
         let mut defaults = load(&required);
         assert!(explicit.len() > 25, "{explicit:?}");

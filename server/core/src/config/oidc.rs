@@ -26,7 +26,8 @@ pub struct OidcConfig {
     /// The provider's name on the sign-in button, such as `Acme`.
     #[serde(default = "name")]
     pub name: String,
-    /// Scopes to request besides `openid`. If empty, the useful ones that the provider supports are requested.
+    /// Scopes to request besides `openid`. If empty, those of `profile`, `email`, `groups` and `offline_access` (not with Keycloak) that
+    /// the provider offers are requested.
     #[serde(default)]
     pub scopes: Vec<String>,
     /// The claim that lists groups. It may be nested: `realm_access.roles`.

@@ -16,7 +16,7 @@ pub(super) fn describe(gauge: Gauge) -> (String, &'static str) {
         Gauge::Connections => ("connections", "Client connections"),
         Gauge::ConnectionLimit => ("connection_limit_ratio", "Connections of the busiest address against maxClientCnxns"),
         Gauge::FileDescriptors => ("file_descriptors_ratio", "Open file descriptors against their limit"),
-        Gauge::Heap => ("data_heap_ratio", "Data size against the heap"),
+        Gauge::Heap => ("data_heap_ratio", "Data size, with 300 bytes per znode, against the heap"),
         Gauge::Epoch => ("epoch_ratio", "Transaction IDs used of the leader's epoch"),
         Gauge::Volume => ("volume_ratio", "Used part of its fullest volume"),
         Gauge::Cpu => ("cpu_request_ratio", "CPU against the pod's request"),

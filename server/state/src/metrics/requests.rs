@@ -39,7 +39,8 @@ impl Default for RequestMetrics {
 
 impl RequestMetrics {
     pub(super) fn register(&self, registry: &mut Registry) {
-        registry.register("http_requests", "HTTP requests handled.", self.counts.clone());
+        let help = "HTTP requests handled; `route` is a pattern such as `/operations/{id}`, and `class` is `2xx` to `5xx`.";
+        registry.register("http_requests", help, self.counts.clone());
         registry.register("http_request_duration_seconds", "Time until the response starts.", self.seconds.clone());
     }
 

@@ -64,24 +64,32 @@ pub(super) struct StateGauges {
 
 impl StateGauges {
     pub(super) fn register(&self, registry: &mut Registry) {
-        registry.register("ensemble_verdict", "1 for an ensemble's current health.", self.verdict.clone());
-        let help = "1 while an ensemble is unhealthy because of an intended change.";
+        let help = "1 for an ensemble's current health: `no_quorum`, `at_risk`, `degraded`, `unknown`, `serves` or `stopped`.";
+        registry.register("ensemble_verdict", help, self.verdict.clone());
+        let help = "1 while an ensemble is unhealthy because of an intended change; absent once that goes wrong.";
         registry.register("ensemble_underway", help, self.maintenance.clone());
         registry.register("cluster_ready", "1 once a cluster's objects have been fully listed.", self.ready.clone());
         registry.register("cluster_silent", "1 while a cluster's API server is unreachable.", self.unreachable.clone());
         registry.register("cluster_forbidden", "1 for each Kubernetes read permission that Menagerie lacks.", self.forbidden.clone());
-        registry.register("operations_open", "Open operations across all replicas.", self.open_operations.clone());
-        let help = "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete.";
+        let help = "Open operations across all replicas; absent while Postgres doesn't respond.";
+        registry.register("operations_open", help, self.open_operations.clone());
+        let help =
+            "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete, absent if there are none.";
         registry.register("ensemble_backup_timestamp_seconds", help, self.backup_timestamp.clone());
-        registry.register("ensemble_backup_complete", "0 if ACLs excluded znodes from the last backup.", self.backup_complete.clone());
-        let help = "When the last exact backup of an ensemble began, in seconds since 1970; 0 if there is none.";
+        registry.register(
+            "ensemble_backup_complete",
+            "0 if ACLs excluded znodes or digests from the last backup.",
+            self.backup_complete.clone(),
+        );
+        let help = "When the last scheduled or requested exact backup of an ensemble began, in seconds since 1970; 0 if there is none.";
         registry.register("ensemble_exact_backup_timestamp_seconds", help, self.exact_backup_timestamp.clone());
         let help = "Until when an ensemble's transaction logs are shipped, in seconds since 1970; 0 during a gap.";
         registry.register("ensemble_logs_shipped_timestamp_seconds", help, self.logs_shipped_timestamp.clone());
-        let help = "When the last rehearsal that proved a restore began, in seconds since 1970; 0 if there is none.";
+        let help =
+            "When the last rehearsal that proved a restore began, in seconds since 1970; 0 if there is none, absent without a schedule.";
         registry.register("ensemble_rehearsal_timestamp_seconds", help, self.rehearsal_timestamp.clone());
         registry.register("can_record", "1 while Postgres is available; no operation starts without it.", self.can_record.clone());
-        registry.register("unreadable_rows", "Stored rows that this process could not read.", self.unreadable_rows.clone());
+        registry.register("unreadable_rows", "Stored rows that this process could not read since its start.", self.unreadable_rows.clone());
     }
 
     fn update(&self, snapshot: &Snapshot) {

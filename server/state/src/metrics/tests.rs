@@ -1,4 +1,7 @@
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+#[path = "../../../tests/support/reference_page.rs"]
+mod reference_page;
+
+use std::{sync::Arc, time::Duration};
 
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Maintenance, Permission, Timestamp,
@@ -11,10 +14,9 @@ use menagerie_model::{
     operation::OperationState,
 };
 
+use self::reference_page::{assert_current, code, table};
 use super::{LastBackup, LastExactBackup, Metrics, Snapshot};
 use crate::fixtures::ensemble;
-
-const DOCUMENT: &str = include_str!("../../../../docs/install/permissions.md");
 
 /// Returns metrics with one sample in every family.
 fn sample_metrics() -> Metrics {
@@ -79,12 +81,6 @@ fn snapshot() -> Snapshot {
     }
 }
 
-/// Returns the name, type and labels of every exported family.
-fn exported(text: &str) -> BTreeMap<String, (String, String)> {
-    let types = text.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split_once(' '));
-    types.map(|(name, kind)| (name.to_owned(), (kind.to_owned(), labels(text, name)))).collect()
-}
-
 fn labels(text: &str, family: &str) -> String {
     let series = text.lines().find(|line| !line.starts_with('#') && line.starts_with(family)).unwrap_or_default();
     let inside = series.split_once('{').map_or("", |(_, rest)| rest.rsplit_once('}').map_or("", |(inside, _)| inside));
@@ -93,16 +89,19 @@ fn labels(text: &str, family: &str) -> String {
     keys.collect::<Vec<_>>().join(", ")
 }
 
-/// Returns the name, type and labels of every family in the documentation's table.
-fn documented() -> BTreeMap<String, (String, String)> {
-    let rows = DOCUMENT.lines().filter(|line| line.starts_with("| `menagerie_"));
-    let cells = rows.map(|line| line.split('|').map(|voter_state| voter_state.trim().replace('`', "")).collect::<Vec<_>>());
-    cells.map(|cells| (cells[1].clone(), (cells[2].clone(), cells[3].clone()))).collect()
-}
-
 #[test]
-fn exported_metrics_match_documentation() {
-    assert_eq!(exported(&sample_metrics().encode(&snapshot(), NOW)), documented());
+fn metrics_reference_is_current() {
+    let text = sample_metrics().encode(&snapshot(), NOW);
+    let mut rows = Vec::new();
+    for (name, kind) in text.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split_once(' ')) {
+        let prefix = format!("# HELP {name} ");
+        let help = text.lines().find_map(|line| line.strip_prefix(prefix.as_str())).unwrap();
+        rows.push([code(name), kind.to_owned(), labels(&text, name), format!("{}.", help.trim_end_matches('.'))]);
+    }
+    rows.sort();
+    let intro = "# Metrics\n\nMenagerie serves these metrics at `/metrics` on the address of the [configuration key](configuration.md) \
+                 `metrics_listen`. Each replica counts its own work, and a member's figure is absent while it is unknown.\n";
+    assert_current("metrics.md", &format!("{intro}{}", table(["name", "kind", "labels", "meaning"], rows)));
 }
 
 #[test]
