@@ -123,7 +123,7 @@ impl DataNote {
 }
 
 pub(crate) fn count_guards(guards: &[Guard], outcome: GuardOutcome) -> u64 {
-    guards.iter().filter(|guard| guard.outcome == outcome).count() as u64
+    guards.iter().filter(|guard| guard.outcome == outcome && !guard.fact.is_unchecked()).count() as u64
 }
 
 pub(crate) fn estimate_ms(plan: &Plan) -> u64 {

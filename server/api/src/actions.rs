@@ -52,7 +52,7 @@ pub(super) async fn create(
     respond_submitted(&services, &cx, submitted).await
 }
 
-/// Changes the number of voters, one member at a time.
+/// Changes the number of voters, and keeps the quorum in every step.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/scale", tag = "ensembles", operation_id = "scaleEnsemble",
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ScaleTo,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]

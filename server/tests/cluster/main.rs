@@ -10,6 +10,7 @@ mod bulk_change;
 mod cluster_bundle;
 mod cluster_discovery;
 mod command_platform;
+mod company_rules;
 mod create_data;
 mod create_first;
 mod credentials;

@@ -1,6 +1,9 @@
 //! A certificate authority for one test, backed by the `openssl` command.
 
-use std::fs;
+use std::{
+    fs,
+    net::{IpAddr, Ipv4Addr},
+};
 
 use tempfile::TempDir;
 
@@ -36,7 +39,11 @@ impl Authority {
 
     /// Like [`Self::issue`], for a server at 127.0.0.1. Later certificates name that address too.
     pub fn issue_for_loopback(&self) -> String {
-        fs::write(self.dir.path().join("leaf"), "basicConstraints=CA:FALSE\nsubjectAltName=IP:127.0.0.1\n").expect("a file");
+        self.issue_for_address(Ipv4Addr::LOCALHOST.into())
+    }
+
+    pub fn issue_for_address(&self, address: IpAddr) -> String {
+        fs::write(self.dir.path().join("leaf"), format!("basicConstraints=CA:FALSE\nsubjectAltName=IP:{address}\n")).expect("a file");
         self.issue("loopback")
     }
 

@@ -165,3 +165,33 @@ impl Cluster {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use menagerie_core::config::IssuersConfig;
+    use menagerie_model::{EnsembleName, Timestamp};
+
+    use super::*;
+    use crate::owned::CertificateSettings;
+
+    #[test]
+    fn certificate_has_the_clusters_domain_and_issuer_and_a_common_name_that_fits() {
+        let issuers = IssuersConfig { group: "pca.example".into(), kind: "PcaIssuer".into(), cluster_kind: "PcaClusterIssuer".into() };
+        for (namespace, common_name) in [("shop".to_owned(), "zk-tls.shop.svc"), ("n".repeat(60), "zk-tls")] {
+            let parent = Parent {
+                ensemble: EnsembleName::new("alpha", &namespace, "zk"),
+                config_map_uid: String::new(),
+                is_adopted: false,
+                headless_service: "peers".into(),
+                selector: Default::default(),
+                now: Timestamp::from_ms(0),
+                certificates: CertificateSettings { domain: "corp.internal".into(), issuers: issuers.clone() },
+            };
+            let spec = Dependency::Certificate(CertificateSource::ClusterIssuer("root".into())).body(&parent)["spec"].take();
+            assert_eq!(spec["issuerRef"], json!({"group": "pca.example", "kind": "PcaClusterIssuer", "name": "root"}));
+            assert_eq!(spec["commonName"], common_name);
+            let names = spec["dnsNames"].as_array().unwrap();
+            assert!(names.contains(&json!(common_name)) && names.contains(&json!(format!("*.peers.{namespace}.svc.corp.internal"))));
+        }
+    }
+}

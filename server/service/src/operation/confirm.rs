@@ -9,7 +9,7 @@ use menagerie_model::{
     EnsembleName, OperationId,
     error::AppError,
     form_field::{Field, FieldError},
-    plan::{Intent, Plan},
+    plan::{GuardFact, Intent, Plan},
     policy::{PolicyDecision, PolicyFact},
     request::Submitted,
 };
@@ -83,10 +83,12 @@ impl Services {
     pub(crate) async fn record_operation(
         &self,
         cx: &RequestContext,
-        plan: Plan,
+        mut plan: Plan,
         reason: &str,
         options: &BeginOptions,
     ) -> Result<OperationId> {
+        // No step needs these, and with them an older replica couldn't read the plan.
+        plan.guards.retain(|guard| !matches!(guard.fact, GuardFact::Admission(_)));
         let name = plan.ensemble.clone();
         let now = self.clock.now();
         let new = NewOperation {

@@ -4,7 +4,10 @@
 //! (`restart`).
 
 use menagerie_kubernetes::{ImageTarget, WriteError};
-use menagerie_model::operation::{Condition, FailureReason};
+use menagerie_model::{
+    kubernetes::image::may_stand_for,
+    operation::{Condition, FailureReason},
+};
 
 use super::{conditions::check, guard, halt::Halt, run::Run, upgrade::image_target};
 
