@@ -4,9 +4,15 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -26,7 +32,9 @@ public final class Probes {
     private static final int LOOK_MS = 2000;
     /** How long its answer is believed while nothing looks different: an answer costs it far more than a look. */
     private static final long BELIEVED_NS = 30_000_000_000L;
-    private static final int REQUEST_TIMEOUT_MS = 1000;
+    /** Per port. A further connection ends the oldest. */
+    private static final int MAX_CONNECTIONS = 64;
+    private static final int MAX_REQUEST_BYTES = 8192;
     private static final long RETRY_DELAY_NS = 50_000_000L;
     private static final String RESPONSE = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
@@ -36,16 +44,17 @@ public final class Probes {
         server.getMethod("main", String[].class).invoke(null, (Object) arguments);
     }
 
-    private static void start(String name, Runnable task) {
+    private static Thread start(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
     private static void show() {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
-        ServerSocket alive = null;
-        ServerSocket serving = null;
+        Thread alive = null;
+        Thread serving = null;
         ObjectName tree = null;
         String said = "";
         long asked = 0;
@@ -80,37 +89,72 @@ public final class Probes {
         return null;
     }
 
-    /** Opens or closes the port as it should be, and returns it if it is open. */
-    private static ServerSocket turn(ServerSocket port, int number, boolean open) {
-        try {
-            if (port == null && open) {
-                ServerSocket opened = new ServerSocket(number);
-                start("probes-" + number, () -> answer(opened));
-                return opened;
-            }
-            if (port != null && !open) {
-                port.close();
-                return null;
+    /** Opens or closes the port as it should be. Returns the thread that answers on it, which ends if the port fails. */
+    private static Thread turn(Thread port, int number, boolean open) {
+        if (open) {
+            return port != null && port.isAlive() ? port : start("probes-" + number, () -> listen(number));
+        }
+        if (port != null) {
+            port.interrupt();
+        }
+        return null;
+    }
+
+    /** Answers probes until the thread is interrupted. It never waits for one connection, so a silent one can't delay a probe. */
+    private static void listen(int number) {
+        Deque<SocketChannel> recent = new ArrayDeque<>();
+        try (ServerSocketChannel port = ServerSocketChannel.open(); Selector selector = Selector.open()) {
+            port.bind(new InetSocketAddress(number)).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+            while (!Thread.currentThread().isInterrupted()) {
+                selector.select();
+                for (SelectionKey key : selector.selectedKeys()) {
+                    if (key.channel() != port) {
+                        answer((SocketChannel) key.channel());
+                    }
+                }
+                selector.selectedKeys().clear();
+                SocketChannel probe = accept(port);
+                if (probe != null) {
+                    recent.add(probe);
+                    probe.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+                }
+                if (recent.size() > MAX_CONNECTIONS) {
+                    close(recent.remove());
+                }
             }
         } catch (IOException failed) {
             System.err.println("port " + number + " for Kubernetes' probes: " + failed);
+        } finally {
+            recent.forEach(Probes::close);
         }
-        return port;
     }
 
-    /** Answers probes until the port is closed. */
-    private static void answer(ServerSocket port) {
-        byte[] request = new byte[8192];
-        while (!port.isClosed()) {
-            try (Socket probe = port.accept()) {
-                probe.setSoTimeout(REQUEST_TIMEOUT_MS);
-                if (probe.getInputStream().read(request) > 0) {
-                    probe.getOutputStream().write(RESPONSE.getBytes(StandardCharsets.US_ASCII));
-                }
-            } catch (IOException failed) {
-                // A TCP probe resets its connection. But if the process has no file left, accepting fails again at once.
-                LockSupport.parkNanos(RETRY_DELAY_NS);
+    /** Returns null if no connection waits, or if the process has no file left for it. */
+    private static SocketChannel accept(ServerSocketChannel port) {
+        try {
+            return port.accept();
+        } catch (IOException failed) {
+            LockSupport.parkNanos(RETRY_DELAY_NS);
+            return null;
+        }
+    }
+
+    private static void answer(SocketChannel probe) {
+        try {
+            if (probe.read(ByteBuffer.allocate(MAX_REQUEST_BYTES)) > 0) {
+                probe.write(StandardCharsets.US_ASCII.encode(RESPONSE));
             }
+        } catch (IOException reset) {
+            // A TCP probe ends like this.
+        }
+        close(probe);
+    }
+
+    private static void close(SocketChannel probe) {
+        try {
+            probe.close();
+        } catch (IOException failed) {
+            System.err.println("could not close a probe's connection: " + failed);
         }
     }
 
