@@ -236,8 +236,11 @@ impl Services {
             plan.add_guard(guard);
         }
         let dry_run = async {
-            if !can_dry_run || plan.verdict == PlanVerdict::Blocked {
+            if plan.verdict == PlanVerdict::Blocked {
                 return Vec::new();
+            }
+            if !can_dry_run {
+                return self.admission_guards(&plan).await;
             }
             let (applied, mut guards) =
                 tokio::join!(cluster.apply_bundle(&plan.ensemble, &spec, plan.planned_at, true), self.admission_guards(&plan));

@@ -10,8 +10,9 @@ use serde::{Deserialize, Serialize};
 use super::{Guard, GuardFact, preflight::QuotaUsage};
 use crate::kubernetes::quantity::Quantity;
 
+pub const CPU_LIMIT: &str = "limits.cpu";
 /// The resources that each container must state if a quota counts them.
-const REQUIRED_RESOURCES: [&str; 4] = ["requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
+const REQUIRED_RESOURCES: [&str; 4] = ["requests.cpu", "requests.memory", CPU_LIMIT, "limits.memory"];
 const MIB_IN_MILLI: u128 = 1_000 << 20;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,6 +81,8 @@ pub struct Admission {
     pub containers: Vec<Amounts>,
     /// The pods that exist, and their containers. Each frees what it has when it is replaced.
     pub existing: Vec<Amounts>,
+    /// The CPU limit of a container that has none, if a webhook has given the existing pods one.
+    pub supplied_cpu_limit: Option<Quantity>,
     /// The claims that have yet to be created.
     pub new_claims: Vec<Amounts>,
     /// The quotas without scopes, as far as they could be read.
@@ -120,6 +123,9 @@ impl Admission {
                     amounts.entry(format!("{kind}.{}", limit.resource)).or_insert(default);
                 }
             }
+        }
+        if let Some(limit) = self.supplied_cpu_limit {
+            amounts.entry(CPU_LIMIT.to_owned()).or_insert(limit);
         }
         amounts
     }
@@ -194,6 +200,7 @@ mod tests {
             replicas: 3,
             containers: vec![amounts(&[("requests.cpu", "250m"), ("limits.memory", "512Mi")])],
             existing: Vec::new(),
+            supplied_cpu_limit: None,
             new_claims: vec![amounts(&[("requests.storage", "1Gi")]); 3],
             quotas: vec![QuotaUsage { quota: "team".into(), resource: resource.into(), used: used.into(), hard: hard.into() }],
             has_other_quotas: false,
@@ -239,6 +246,7 @@ mod tests {
         };
         assert_eq!(with(Some(Vec::new())), AmountMissing { quota: "team".into(), resource: "limits.cpu".into() });
         assert_eq!(with(None), QuotasUnchecked);
+        assert_eq!(first_fact(&Admission { supplied_cpu_limit: Quantity::parse("1"), ..under_quota(CPU_LIMIT, "0", "3") }), QuotasFit);
         assert_eq!(with(default("1")), QuotasFit);
         assert!(matches!(with(default("2")), QuotaTooSmall { .. }));
         assert_eq!(with(default("100m")), OutOfRange { range: "r".into(), resource: "cpu".into() });

@@ -18,12 +18,12 @@ use menagerie_model::{
     EnsembleName, Permission,
     action::{
         create::CreateSpec,
-        pod_template::{PodChange, PodObject},
+        pod_template::{PodChange, PodKey, PodObject},
     },
     kubernetes::quantity::Quantity,
     plan::{
         Guard, GuardFact,
-        admission::{Admission, AdmissionFact, Amounts, ContainerLimit},
+        admission::{Admission, AdmissionFact, Amounts, CPU_LIMIT, ContainerLimit},
     },
 };
 use serde_json::{Value, json};
@@ -50,7 +50,7 @@ pub enum PodsChange<'a> {
 impl Cluster {
     /// Checks the pods and volumes of a new ensemble.
     pub async fn check_new_pods(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<Vec<Guard>> {
-        self.check_admission(&name.namespace, self.new_stateful_set(name, spec).await?).await
+        self.check_admission(&name.namespace, self.new_stateful_set(name, spec).await?, None).await
     }
 
     /// Checks the pods and volumes that a StatefulSet would have after a change. Returns `None` if that can't be told.
@@ -65,14 +65,12 @@ impl Cluster {
             PodsChange::Replicas(replicas) => json!({"spec": {"replicas": replicas}}),
         };
         let changed = ok_or_log(with_timeout(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch))).await)?;
-        self.check_admission(namespace, changed).await
+        self.check_admission(namespace, changed, Some(change)).await
     }
 
-    async fn check_admission(&self, namespace: &str, set: StatefulSet) -> Option<Vec<Guard>> {
+    async fn check_admission(&self, namespace: &str, set: StatefulSet, change: Option<&PodsChange<'_>>) -> Option<Vec<Guard>> {
         let spec = set.spec.as_ref()?;
         let template = spec.template.spec.as_ref()?;
-        // A stopped ensemble tries a change on one member.
-        let replicas = u16::try_from(spec.replicas?).ok()?.max(1);
         let (tried, quotas, limits, missing_account) = tokio::join!(
             self.try_pod(namespace, &set),
             self.all_quotas(namespace),
@@ -89,12 +87,23 @@ impl Cluster {
         if existing.is_none() {
             (quotas, has_other_quotas) = (Vec::new(), true);
         }
+        let existing = existing.unwrap_or_default();
+        let (replicas, new_claims) = if matches!(change, None | Some(PodsChange::Replicas(_))) {
+            let replicas = u16::try_from(spec.replicas?).ok()?;
+            (replicas, self.new_claims(namespace, &set, replicas))
+        } else {
+            // A pod that the quota refuses already doesn't keep the others from changing. A stopped ensemble tries the change on one.
+            (u16::try_from(existing.iter().filter(|amounts| amounts.contains_key("pods")).count()).ok()?.max(1), Vec::new())
+        };
+        let changes_limit =
+            matches!(change, Some(PodsChange::Template(_, changes)) if changes.iter().any(|change| change.key == PodKey::CpuLimit));
         let admission = Admission {
             trial,
             replicas,
             containers: running_containers(&pod).map(container_amounts).collect(),
-            existing: existing.unwrap_or_default(),
-            new_claims: self.new_claims(namespace, &set, replicas),
+            supplied_cpu_limit: if changes_limit { None } else { existing.iter().find_map(|amounts| amounts.get(CPU_LIMIT).copied()) },
+            existing,
+            new_claims,
             quotas,
             has_other_quotas,
             limits,

@@ -9,7 +9,7 @@ use menagerie_model::{
     ensemble::member::PodFacts,
     kubernetes::image::may_stand_for,
     operation::{Check, Condition, FailureReason},
-    plan::{GuardFact, Intent, deployment::DeploymentFact, upgrade::deployed},
+    plan::{GuardFact, Intent, Step, deployment::DeploymentFact, upgrade::deployed},
 };
 
 use super::{
@@ -74,7 +74,10 @@ impl Run<'_> {
     pub fn check_image_pull(&self, snapshot: &Snapshot) -> Result<(), Halt> {
         let Intent::Upgrade { image, .. } = &self.plan.intent else { return Ok(()) };
         let image = snapshot.observed.image.as_ref().filter(|_| self.plan.awaits_deployment()).unwrap_or(image);
-        let Some((pod, reason)) = find_pull_failure(snapshot, image) else { return Ok(()) };
+        // Until the image is written, the newest pod may be that of an earlier attempt with another registry.
+        let is_written = !self.progress.steps[self.step_index..].iter().any(|record| matches!(record.step, Step::WriteImage { .. }));
+        let has_image = |facts: &PodFacts| facts.image.as_ref() == Some(image) || is_written && runs_image(snapshot, facts, image);
+        let Some((pod, reason)) = find_pull_failure(snapshot, has_image) else { return Ok(()) };
         if self.plan.awaits_deployment() {
             let fact = GuardFact::Deployment(DeploymentFact::ImageNotPulled { pod, image: image.clone() });
             return Err(Halt::Failed(FailureReason::GuardFailed { fact }));
@@ -88,9 +91,9 @@ impl Run<'_> {
     }
 }
 
-fn find_pull_failure(snapshot: &Snapshot, image: &str) -> Option<(String, String)> {
+fn find_pull_failure(snapshot: &Snapshot, has_image: impl Fn(&PodFacts) -> bool) -> Option<(String, String)> {
     snapshot.status.members.iter().find_map(|member| {
-        let facts = member.facts.as_deref().filter(|facts| runs_image(snapshot, facts, image) && !facts.terminating)?;
+        let facts = member.facts.as_deref().filter(|facts| has_image(facts) && !facts.terminating)?;
         let reason = facts.reason.as_ref().filter(|reason| PULL_FAILURES.contains(&reason.as_str()))?;
         Some((member.pod.clone(), reason.clone()))
     })
