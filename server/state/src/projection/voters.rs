@@ -115,6 +115,8 @@ pub fn listed_voters(observed: &ObservedEnsemble, members: &[MemberView<'_>]) ->
     for view in members {
         for sighting in view.sightings() {
             let peers = match &sighting.sign {
+                // A server that isn't in its own list never starts, so the list says nothing about an ensemble.
+                Sign::Voters(peers) if view.member.votes() && peers.iter().all(|peer| peer.myid != view.member.myid) => continue,
                 Sign::Voters(peers) => peers.as_slice(),
                 Sign::PeerUnreachable(peer, _) => std::slice::from_ref(peer),
                 _ => continue,

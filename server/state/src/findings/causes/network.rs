@@ -33,7 +33,7 @@ pub fn list_too_long(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> 
         return None;
     }
     let sighting = view.sightings().find(|sighting| match &sighting.sign {
-        Sign::Voters(voters) => voters.len() > 1,
+        Sign::Voters(voters) => voters.len() > 1 && voters.iter().any(|voter| voter.myid == member.myid),
         sign => matches!(sign, Sign::PeerUnreachable(..)),
     })?;
     let object = format!("StatefulSet {}", scene.observed.stateful_set.as_ref()?);

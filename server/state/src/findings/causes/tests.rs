@@ -107,6 +107,17 @@ fn single_member_that_restarts_is_not_blamed_on_its_server_list() {
 }
 
 #[test]
+fn list_without_its_own_server_is_no_sign_of_a_scale_down() {
+    let is_scaled_down = |listed: [MyId; 2]| {
+        let single = ensemble("orders").voters(1).edit_objects(|observed| observed.stateful_set = Some("orders".into()));
+        let voters = listed.map(|myid| Peer { myid, host: format!("orders-{}.nodes", myid - 1), address: None });
+        let findings = single.not_serving(1).later(20_000).not_serving(1).logs(1, Sign::Voters(voters.into())).status().findings;
+        findings.iter().any(|finding| matches!(finding, Finding::VotersScaledAway { .. } | Finding::ServerListTooLong { .. }))
+    };
+    assert_eq!([[1, 2], [2, 3]].map(is_scaled_down), [true, false]);
+}
+
+#[test]
 fn fault_has_its_evidence_and_its_consequence_until_the_member_has_recovered() {
     let full = third_out_for(20_000).logs(3, logged(ServerFault::DiskFull { volumes: vec![] }));
     let status = full.status();
