@@ -10,7 +10,7 @@
 //!
 //! # Invariants
 //!
-//! - No page mixes languages.
+//! - No page mixes languages, except in quotes: of other programs, of the REST API's reason for an invalid parameter, and of the manual.
 
 pub mod access;
 pub mod alert_rules;

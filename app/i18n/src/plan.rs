@@ -122,6 +122,9 @@ impl DataNote {
     }
 }
 
+pub(crate) const ON_DELETE_COMMAND: &str =
+    r#"kubectl patch statefulset NAME -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'"#;
+
 pub(crate) fn count_guards(guards: &[Guard], outcome: GuardOutcome) -> u64 {
     guards.iter().filter(|guard| guard.outcome == outcome && !guard.fact.is_unchecked()).count() as u64
 }

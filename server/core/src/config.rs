@@ -137,11 +137,12 @@ pub struct ClusterConfig {
     /// The cluster's DNS domain, for the full names in the members' certificates.
     #[serde(default = "defaults::cluster_domain")]
     pub domain: String,
+    /// The kinds of cert-manager's issuers. An external issuer, such as AWS Private CA, has kinds of its own.
     #[serde(default)]
     pub issuers: IssuersConfig,
 }
 
-/// The kinds of cert-manager's issuers. An external issuer, such as AWS Private CA, has kinds of its own.
+/// The kinds of cert-manager's issuers.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct IssuersConfig {

@@ -2,6 +2,8 @@
 
 use menagerie_model::plan::deployment::DeploymentFact;
 
+use crate::plan::ON_DELETE_COMMAND;
+
 pub fn guard(fact: &DeploymentFact) -> String {
     match fact {
         DeploymentFact::NeedsOnDelete => "Kubernetes would restart the members itself, regardless of the leader.".into(),
@@ -24,10 +26,12 @@ pub fn guard(fact: &DeploymentFact) -> String {
     }
 }
 
-pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
-    match fact {
+pub fn guard_note(fact: &DeploymentFact) -> String {
+    let note = match fact {
         DeploymentFact::NeedsOnDelete => {
-            "First run kubectl patch statefulset NAME -p '{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\",\"rollingUpdate\":null}}}', which restarts nothing. Then deploy the value updateStrategy: {type: OnDelete, rollingUpdate: null}, or with Confluent's chart updateStrategy: OnDelete. Or adopt the ensemble."
+            return format!(
+                "First run {ON_DELETE_COMMAND}, which restarts nothing. Then deploy the value updateStrategy: {{type: OnDelete, rollingUpdate: null}}, or with Confluent's chart updateStrategy: OnDelete. Or adopt the ensemble."
+            );
         }
         DeploymentFact::AwaitsImage { .. } => {
             "In most charts the value is image.tag, below the subchart's name if there is one. Check that the tag exists; it can have a suffix."
@@ -41,5 +45,6 @@ pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
         DeploymentFact::NotInBulk => "Make it on the ensemble's own page, which shows the values to commit.",
         DeploymentFact::UnplannedChanges { .. } => "No member has restarted yet.",
         DeploymentFact::ImageNotPulled { .. } => "No further member is restarted.",
-    }
+    };
+    note.to_owned()
 }

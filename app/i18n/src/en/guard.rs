@@ -211,7 +211,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Security(fact) => security::guard_note(fact).into(),
         GuardFact::Restore(fact) => exact_backups::guard_note(fact).into(),
         GuardFact::Agreement(fact) => replace::agreement_note(fact),
-        GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
+        GuardFact::Deployment(fact) => deployment::guard_note(fact),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "It would revert Menagerie's changes. Make the change there.".into(),
         GuardFact::ServerListFormat { understood: false } => "With more replicas alone, the new members would be in no server list. Adopt it first, or scale it where it is defined, such as its Helm chart.".into(),

@@ -2,6 +2,8 @@
 
 use menagerie_model::plan::deployment::DeploymentFact;
 
+use crate::plan::ON_DELETE_COMMAND;
+
 pub fn guard(fact: &DeploymentFact) -> String {
     match fact {
         DeploymentFact::NeedsOnDelete => "Kubernetes 会自行重启成员，而不考虑 leader。".into(),
@@ -20,10 +22,12 @@ pub fn guard(fact: &DeploymentFact) -> String {
     }
 }
 
-pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
-    match fact {
+pub fn guard_note(fact: &DeploymentFact) -> String {
+    let note = match fact {
         DeploymentFact::NeedsOnDelete => {
-            "请先运行 kubectl patch statefulset NAME -p '{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\",\"rollingUpdate\":null}}}'，这不会重启任何成员。然后部署 updateStrategy: {type: OnDelete, rollingUpdate: null}，Confluent 的 chart 则为 updateStrategy: OnDelete。也可以接管此集群。"
+            return format!(
+                "请先运行 {ON_DELETE_COMMAND}，这不会重启任何成员。然后部署 updateStrategy: {{type: OnDelete, rollingUpdate: null}}，Confluent 的 chart 则为 updateStrategy: OnDelete。也可以接管此集群。"
+            );
         }
         DeploymentFact::AwaitsImage { .. } => {
             "多数 chart 中对应的值是 image.tag，子 chart 需加上其名称。请确认该标签存在，标签可以带后缀。"
@@ -37,5 +41,6 @@ pub const fn guard_note(fact: &DeploymentFact) -> &'static str {
         DeploymentFact::NotInBulk => "请在该集群自己的页面上更改，那里会给出需要提交的值。",
         DeploymentFact::UnplannedChanges { .. } => "目前尚未重启任何成员。",
         DeploymentFact::ImageNotPulled { .. } => "不会再重启其他成员。",
-    }
+    };
+    note.to_owned()
 }

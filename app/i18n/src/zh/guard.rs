@@ -195,7 +195,7 @@ fn note(fact: &GuardFact) -> String {
         GuardFact::Security(fact) => security::guard_note(fact).into(),
         GuardFact::Restore(fact) => exact_backups::guard_note(fact).into(),
         GuardFact::Agreement(fact) => replace::agreement_note(fact),
-        GuardFact::Deployment(fact) => deployment::guard_note(fact).into(),
+        GuardFact::Deployment(fact) => deployment::guard_note(fact),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),
         GuardFact::ManagedByOther { .. } => "它会撤销 Menagerie 的写入。请在那里修改。".into(),
         GuardFact::ServerListFormat { understood: false } => {

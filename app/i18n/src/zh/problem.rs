@@ -254,7 +254,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             (summary, advice.into())
         }
         AppError::Unreachable => pair("Menagerie 没有应答。", "你看到的是之前的内容。请稍后重试。"),
-        AppError::BadParameter { name, reason } => (format!("`{name}` 不正确。"), reason.clone()),
+        AppError::BadParameter { name, reason } => (format!("`{name}` 不正确。"), format!("原文：“{reason}”")),
         AppError::BadCursor => pair("这个游标不属于此列表。", "请用相同的筛选条件、不带游标重新开始。"),
         AppError::KeyReused => pair("这个 Idempotency-Key 已用于另一个请求。", "一个键在 24 小时内只属于一个请求。"),
         AppError::Changed => pair("它已发生变化。", "请重新读取后再决定。"),

@@ -218,8 +218,9 @@ mod tests {
     }
 
     #[test]
-    fn fault_is_forgotten_once_the_server_has_synced() {
-        assert_eq!(fault(&format!("{}\nINFO [QuorumPeer@920] - Peer state changed: following - broadcast", SAMPLES[6].1)), None);
+    fn sync_is_recorded_after_the_fault_that_it_may_have_ended() {
+        let sightings = scan(&format!("{}\nINFO [QuorumPeer@920] - Peer state changed: following - broadcast", SAMPLES[6].1));
+        assert!(matches!(sightings[..], [Sighting { sign: Sign::Fault { .. }, .. }, Sighting { sign: Sign::Served, .. }]), "{sightings:?}");
     }
 
     #[test]
