@@ -95,7 +95,8 @@ fn creations(namespace: &str) -> Vec<Case> {
     let sizes = json!({"driver": "stateful_set", "preset": "development", "observers": 1, "cpu": "20m", "memory": "256Mi", "heapMb": 96,
         "storage": "100Mi", "storageClass": null, "volumes": "retain", "networkPolicy": false});
     let pods = json!({"labels": "team=a", "annotations": "note=a", "nodeSelector": "", "tolerations": "", "antiAffinity": "",
-        "nodeAffinity": "", "zoneSpread": "", "logLevel": "", "logFormat": "", "jvmOptions": ""});
+        "nodeAffinity": "", "zoneSpread": "", "logLevel": "", "logFormat": "", "jvmOptions": "", "cpuLimit": "1",
+        "imagePullSecrets": "registry", "priorityClass": "", "serviceAccount": "", "readOnlyRoot": "on"});
     let features = json!({"settings": "syncLimit=7", "metrics": true, "tls": "menagerie", "plaintext": false, "memberSasl": true});
     let tls = |source| json!({"tls": {"certificates": {"current": source}, "members": "required", "allows_plaintext": false}});
     let own_ca = tls(json!({"secret": "own"}));
