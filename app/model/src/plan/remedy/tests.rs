@@ -42,6 +42,15 @@ fn running(mut example: Example, repository: &str, version: &str) -> Example {
 }
 
 #[test]
+fn cure_is_lacking_only_if_no_remedy_makes_the_change() {
+    let example = ensemble(1);
+    let without_actions = |finding| for_finding(&example.context(), finding, &versions(), &|_| false);
+    assert!(!lacks_cure(&Finding::SingleMember, &offered(&example, &Finding::SingleMember)));
+    assert!(lacks_cure(&Finding::SingleMember, &without_actions(&Finding::SingleMember)));
+    assert!(!lacks_cure(&Finding::NoLeader, &without_actions(&Finding::NoLeader)), "its advice is to read logs");
+}
+
+#[test]
 fn every_finding_offers_an_action_or_a_command() {
     let examples = [
         ensemble(3),
