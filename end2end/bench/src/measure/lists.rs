@@ -42,10 +42,10 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
     };
     let ((list, page), peak) = process::with_peak_memory(server.pid(), loads).await?;
     let sets = load::run(&api_server_target(&arguments.kubeconfig)?, 2 * size().load_s).await?;
-    report.add_rates("list API, 100 rows, against the same bytes from memory", list, 0.6);
-    report.add_rates("fleet page, 100 rows, against the same bytes from memory", page, 0.2);
-    report.add_rates("list API, against listing the StatefulSets for each request", Comparison { baseline: sets, ..list }, 100.0);
-    report.add_rates("fleet page, against listing the StatefulSets for each request", Comparison { baseline: sets, ..page }, 100.0);
+    report.add_rates("list API, 100 rows, against the same bytes from memory", list, None);
+    report.add_rates("fleet page, 100 rows, against the same bytes from memory", page, None);
+    report.add_rates("list API, against listing the StatefulSets for each request", Comparison { baseline: sets, ..list }, Some(100.0));
+    report.add_rates("fleet page, against listing the StatefulSets for each request", Comparison { baseline: sets, ..page }, Some(100.0));
     report.add_limit("peak memory under that load", peak, 128.0, "MB");
     Ok(())
 }

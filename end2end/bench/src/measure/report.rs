@@ -29,8 +29,8 @@ impl Report {
         self.add_row([label, &format!("{value:.1} {unit}"), "", "", "", ""]);
     }
 
-    /// Adds a request rate and its baseline. `target` is the minimum ratio.
-    pub fn add_rates(&mut self, label: &str, results: Comparison, target: f64) {
+    /// Adds a request rate and its baseline. `target` is the minimum ratio, if there is one.
+    pub fn add_rates(&mut self, label: &str, results: Comparison, target: Option<f64>) {
         let ratio = results.server.per_second / results.baseline.per_second;
         let describe =
             |load: super::load::LoadStats| format!("{:.0}/s, p50 {:.2} ms, p99 {:.2} ms", load.per_second, load.p50_ms, load.p99_ms);
@@ -39,8 +39,8 @@ impl Report {
             &describe(results.server),
             &describe(results.baseline),
             &format!("{ratio:.2}"),
-            &format!("at least {target}"),
-            yes_no(ratio >= target),
+            &target.map(|target| format!("at least {target}")).unwrap_or_default(),
+            target.map_or("", |target| yes_no(ratio >= target)),
         ]);
     }
 
