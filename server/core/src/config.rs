@@ -86,8 +86,8 @@ pub struct Config {
     /// Limits per account, and per IP address for requests without a sign-in.
     #[serde(default)]
     pub limits: LimitsConfig,
-    /// A one-line file with the key that encrypts [ZooKeeper credentials](../znodes/znodes.md) in Postgres. It has at least 32 characters
-    /// (`openssl rand -base64 32`), and is the same for every replica.
+    /// A one-line file with the key that encrypts [ZooKeeper credentials](../znodes/credentials.md) in Postgres. It has at least 32
+    /// characters (`openssl rand -base64 32`), and is the same for every replica.
     #[serde(default)]
     pub encryption_key_file: Option<PathBuf>,
     /// Inline alternative to `encryption_key_file`, intended for the environment.
@@ -280,7 +280,7 @@ pub struct ZnodesConfig {
     /// Paths, such as `["/app/passwords"]`, at and below which earlier data is stored only in backups. No history shows it, and changes
     /// there can't be undone.
     pub secret: Vec<ZnodePath>,
-    /// Whether the [usage](../znodes/znodes.md) of each ensemble is measured once a day, so that its growth is already known when a user
+    /// Whether the [usage](../znodes/usage.md) of each ensemble is measured once a day, so that its growth is already known when a user
     /// looks.
     pub measure_daily: bool,
 }
