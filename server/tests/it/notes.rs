@@ -29,6 +29,10 @@ async fn accepted_finding_is_hidden_until_reopened() {
         page["items"].as_array().unwrap().iter().any(|item| item["kind"] == "single_member")
     };
     wait_until("the single-member finding appears", 20, &is_listed).await;
+    for path in ["/findings".to_owned(), format!("/ensembles/{scope}/zk")] {
+        let page = server.get(&path).await.text().await.unwrap();
+        assert!(page.contains(r#"href="/help/runbooks/risks"#), "no runbook in {path}");
+    }
     let finding = format!("/ensembles/{scope}/zk/findings/single_member");
     let body = json!({"reason": "CHG-31: a test system", "days": 30});
     assert_eq!(viewer.post(&format!("{finding}/accept"), &body).await.0, 403);

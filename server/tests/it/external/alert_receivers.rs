@@ -57,6 +57,12 @@ async fn receivers_are_notified_once_across_replica_change() {
     let expected_receivers = json!(["alertmanager", "chat", "hook", "mail"]);
     wait_until("all receivers have the alert", 120, async || items(&admin, "/alerts").await[0]["sentTo"] == expected_receivers).await;
     assert_eq!(alertmanager.get("/api/v2/alerts").await[0]["labels"]["alertname"], "ZooKeeperFileDescriptors");
+    let runbook = "/help/runbooks/too-many-connections";
+    assert_eq!(alert["runbook"], runbook);
+    let annotations = alertmanager.get("/api/v2/alerts").await[0]["annotations"].to_string();
+    for text in [annotations, hook.requests().remove(0).1, chat.requests().remove(0).1] {
+        assert!(text.contains(runbook), "no runbook in {text}");
+    }
 
     let acknowledge = format!("/alerts/{}/acknowledge", alert["id"].as_str().unwrap());
     let outsider = api_client(&first, "operator", "test/shop").await;
