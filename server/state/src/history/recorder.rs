@@ -90,7 +90,7 @@ fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {
         uid: facts.filter(|facts| !facts.terminating).map(|facts| facts.uid.clone()),
         node: facts.and_then(|facts| facts.node.clone()),
         restarts: facts.map_or(0, |facts| facts.restarts),
-        exit_code: facts.and_then(|facts| facts.exit_code),
+        exit_code: facts.and_then(|facts| facts.last_exit_code),
         version: member.srvr.as_ref().map(|sample| sample.value.version.clone()).or_else(|| before?.version.clone()),
         settings: std::array::from_fn(|index| member.diagnostics.settings[index].or_else(|| before?.settings[index])),
     }

@@ -39,6 +39,16 @@ fn recorder_ignores_counters_and_keeps_states_in_order() {
 }
 
 #[test]
+fn restart_between_two_recordings_has_its_exit_code() {
+    let mut recorder = Recorder::new(None);
+    let mut record = |fixture: EnsembleFixture| recorder.new_state(&fixture.status(), &fixture.observed(), NOON).unwrap();
+    let before = record(three_voters());
+    let ready_again = record(three_voters().edit_pod(3, |facts| (facts.restarts, facts.last_exit_code) = (1, Some(137))));
+    let restart = Event::Member { pod: "orders-2".into(), event: MemberEvent::Restarted(Some(137)) };
+    assert!(events_between(Some(&before), &ready_again).contains(&restart));
+}
+
+#[test]
 fn since_survives_a_restart_unless_something_has_happened() {
     let broken = || three_voters().not_serving(3);
     let past = Recorder::new(None).new_state(&broken().status(), &broken().observed(), NOON).unwrap();
