@@ -106,7 +106,7 @@ pub fn for_finding(
 /// Returns whether only a change cures the finding, and none of its remedies makes one: it is blocked, unsupported or not permitted.
 pub fn lacks_cure(finding: &Finding, remedies: &[Remedy]) -> bool {
     let needs_change = match finding {
-        Finding::Faulty { fault, .. } => matches!(fault.cure(), Cure::Resources | Cure::Setting | Cure::Restart),
+        Finding::Faulty { fault, .. } => matches!(fault.cure(), Cure::Resources | Cure::Setting),
         Finding::SingleMember
         | Finding::EvenVoters { .. }
         | Finding::NotInVotingView { .. }

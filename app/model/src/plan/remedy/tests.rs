@@ -44,10 +44,12 @@ fn running(mut example: Example, repository: &str, version: &str) -> Example {
 #[test]
 fn cure_is_lacking_only_if_no_remedy_makes_the_change() {
     let example = ensemble(1);
-    let without_actions = |finding| for_finding(&example.context(), finding, &versions(), &|_| false);
+    let without_actions = |finding: &Finding| for_finding(&example.context(), finding, &versions(), &|_| false);
     assert!(!lacks_cure(&Finding::SingleMember, &offered(&example, &Finding::SingleMember)));
     assert!(lacks_cure(&Finding::SingleMember, &without_actions(&Finding::SingleMember)));
     assert!(!lacks_cure(&Finding::NoLeader, &without_actions(&Finding::NoLeader)), "its advice is to read logs");
+    let frozen = Finding::Faulty { members: vec![1], fault: ServerFault::Suspended };
+    assert!(!lacks_cure(&frozen, &without_actions(&frozen)), "a signal needs no plan");
 }
 
 #[test]
