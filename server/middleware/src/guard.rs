@@ -9,7 +9,7 @@ use axum::{
     http::{HeaderValue, Method, header},
     response::{IntoResponse, Redirect, Response},
 };
-use futures::{FutureExt as _, StreamExt as _};
+use futures::FutureExt as _;
 use menagerie_api::problem::{handle_panic, problem};
 use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
@@ -63,9 +63,6 @@ where
     })
 }
 
-/// How long a rejected body is drained. The client is still sending, and would otherwise see a broken connection instead of the response.
-const BODY_DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
-
 /// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while it is read.
 fn is_too_large(request: &Request) -> bool {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
@@ -74,8 +71,7 @@ fn is_too_large(request: &Request) -> bool {
 }
 
 async fn reject_body(request: Request) -> Response {
-    let mut body = request.into_body().into_data_stream();
-    drop(timeout(BODY_DRAIN_TIMEOUT, async { while body.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
+    menagerie_api::body_limit::drain(request.into_body()).await;
     problem(&AppError::TooLarge)
 }
 

@@ -329,7 +329,8 @@ async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
     let upload = ["upload", &name, recording.to_str().unwrap()];
     fixture.run(&upload).await;
     fixture.run(&upload).await;
-    assert!(fixture.fail(&upload).await.contains("can have 3 uploads"));
+    let refusal = fixture.fail(&upload).await;
+    assert!(refusal.contains("can have 3 uploads"), "{refusal}");
     fixture.run(&["delete-upload", &name, at]).await;
     let listed = fixture.run(&["list", &name]).await;
     assert!(listed.as_array().unwrap().len() == 2 && !listed.to_string().contains(at), "{listed}");
