@@ -27,7 +27,7 @@ pub enum AdmissionFact {
     PodUnchecked,
     /// The namespace has quotas, and they have room.
     QuotasFit,
-    /// The quotas or LimitRanges couldn't be read, or a quota has scopes.
+    /// The quotas, their usage or the LimitRanges couldn't be read, or a quota has scopes.
     QuotasUnchecked,
     QuotaTooSmall {
         quota: String,
@@ -147,8 +147,11 @@ impl Admission {
         let per_pod = if name == "pods" { Quantity::from_units(1).milli() } else { total(containers) };
         let needed =
             (per_pod.saturating_mul(self.replicas.into()).saturating_add(total(&self.new_claims))).saturating_sub(total(&self.existing));
-        let used = Quantity::parse(&usage.used).map_or(0, Quantity::milli);
-        let left = Quantity::parse(&usage.hard)?.milli().saturating_sub(used);
+        // A new quota has no usage until its controller has counted it.
+        let (Some(hard), Some(used)) = (Quantity::parse(&usage.hard), Quantity::parse(&usage.used)) else {
+            return Some(AdmissionFact::QuotasUnchecked);
+        };
+        let left = hard.milli().saturating_sub(used.milli());
         (needed > left).then(|| AdmissionFact::QuotaTooSmall { quota, resource, needed: format(&name, needed), left: format(&name, left) })
     }
 }
@@ -217,7 +220,7 @@ mod tests {
     fn quota_must_have_room_for_all_members() {
         for (resource, used, fitting, tight, needed, left) in [
             ("cpu", "1", "1750m", "1500m", "750m", "500m"),
-            ("requests.memory", "", "1536Mi", "1Gi", "1536Mi", "1024Mi"),
+            ("requests.memory", "0", "1536Mi", "1Gi", "1536Mi", "1024Mi"),
             ("count/pods", "8", "11", "10", "3", "2"),
             ("requests.storage", "1Gi", "4Gi", "2Gi", "3072Mi", "1024Mi"),
         ] {
@@ -225,6 +228,12 @@ mod tests {
             let too_small = QuotaTooSmall { quota: "team".into(), resource: resource.into(), needed: needed.into(), left: left.into() };
             assert_eq!(first_fact(&under_quota(resource, used, tight)), too_small);
         }
+    }
+
+    #[test]
+    fn quota_with_unreadable_figure_is_unchecked() {
+        assert_eq!(first_fact(&under_quota("cpu", "", "4")), QuotasUnchecked);
+        assert_eq!(first_fact(&under_quota("cpu", "0", "many")), QuotasUnchecked);
     }
 
     #[test]
