@@ -47,7 +47,10 @@ fn command_section(path: &str, command: &Command, parent: Option<&Command>) -> S
 }
 
 fn argument_row(arg: &Arg) -> [String; 2] {
-    let short = arg.get_short().filter(|_| arg.get_long().is_some()).map(|short| format!("`-{short}`, ")).unwrap_or_default();
+    let short = match (arg.get_short(), arg.get_long()) {
+        (Some(short), Some(_)) => format!("`-{short}`, "),
+        _ => String::new(),
+    };
     let mut meaning = sentence(&arg.get_long_help().or(arg.get_help()).map(ToString::to_string).unwrap_or_default());
     let values: Vec<_> =
         arg.get_possible_values().iter().filter(|value| !value.is_hide_set()).map(|value| code(value.get_name())).collect();

@@ -1,4 +1,4 @@
-//! What a namespace's labels and annotations demand of its pods.
+//! The rules for pods that follow from a namespace's labels and annotations.
 
 use k8s_openapi::{api::core::v1::Namespace, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::Api;

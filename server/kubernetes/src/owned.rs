@@ -30,7 +30,7 @@ pub(crate) struct Parent {
     pub certificates: CertificateSettings,
 }
 
-/// What the members' certificates depend on in a cluster.
+/// The facts about a cluster that the members' certificates depend on.
 #[derive(Clone)]
 pub(crate) struct CertificateSettings {
     pub domain: String,

@@ -21,7 +21,7 @@ const SUMMARY: &str = "SUMMARY.md";
 const TAGS: [(&str, &str); 4] = [
     // A full load, because the router would look for an anchor before its page has arrived.
     ("<a href=", "<a rel=\"external\" href="),
-    // What scrolls must be reachable by keyboard.
+    // An element that scrolls must be reachable by keyboard.
     ("<pre>", "<pre class=\"code\" tabindex=\"0\">"),
     ("<table>", "<div class=\"scroll\" tabindex=\"0\"><table>"),
     ("</table>", "</table></div>"),

@@ -56,7 +56,7 @@ impl AdmissionFact {
 /// Quantities by the name that a quota has for them, such as `requests.cpu` or `pods`.
 pub type Amounts = BTreeMap<String, Quantity>;
 
-/// What a LimitRange says about one resource of each container.
+/// A LimitRange's defaults and bounds for one resource of each container.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ContainerLimit {
     /// The name of the LimitRange.
@@ -71,7 +71,7 @@ pub struct ContainerLimit {
     pub max_ratio: Option<Quantity>,
 }
 
-/// What the members will use after a change, and the namespace's rules.
+/// The resources that the members will use after a change, and the namespace's rules.
 #[derive(Clone, Debug)]
 pub struct Admission {
     /// The result of the pod's dry run.

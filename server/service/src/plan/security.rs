@@ -22,9 +22,11 @@ impl Services {
             return Box::pin(self.platform_inputs(name)).await;
         }
         let state = security::current_state(&status, observed.startup.security.as_deref());
-        let Some(target) = change.apply_to(&state.template).ok().filter(|_| status.is_native()) else {
+        if !status.is_native() {
             return Ok(SecurityInputs::default());
-        };
+        }
+        // The planner reports why the change doesn't apply.
+        let Ok(target) = change.apply_to(&state.template) else { return Ok(SecurityInputs::default()) };
         let rounds = state.rounds_to(&target);
         let Some(first) = rounds.first() else { return Ok(SecurityInputs::default()) };
         let cluster = self.cluster(&name.cluster)?;
