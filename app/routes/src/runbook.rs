@@ -151,14 +151,9 @@ impl Runbook {
             _ => match fault.cure() {
                 Cure::LargerVolume => Self::FullDisk,
                 Cure::Resources => Self::OutOfMemory,
-                Cure::NewData
-                | Cure::Setting
-                | Cure::Restart
-                | Cure::Definition
-                | Cure::Network
-                | Cure::Pods
-                | Cure::Owners
-                | Cure::Logs => Self::MemberDown,
+                Cure::NewData | Cure::Setting | Cure::Definition | Cure::Network | Cure::Pods | Cure::Owners | Cure::Logs => {
+                    Self::MemberDown
+                }
             },
         }
     }

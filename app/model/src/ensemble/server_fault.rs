@@ -116,7 +116,6 @@ pub enum Cure {
     Resources,
     /// Another value in `zoo.cfg` that Menagerie can set.
     Setting,
-    Restart,
     /// Another change to the object that users declare.
     Definition,
     /// The remaining ones are up to a person, who starts with what they name.
@@ -173,7 +172,7 @@ impl ServerFault {
             Self::NodesLackResources | Self::VolumeUnavailable | Self::NoNodeFits | Self::KilledByProbe => (POD, Cure::Pods, Lasting),
             Self::MemoryLimitReached => (POD, Cure::Resources, Lasting),
             Self::FileLimitReached => (SERVER, Cure::Logs, Lasting),
-            Self::Suspended => ("member_unreachable", Cure::Restart, Passing),
+            Self::Suspended => ("member_unreachable", Cure::Pods, Passing),
             Self::SlowFsync | Self::LongPauses => (SLOW, Cure::Pods, Slowness),
             Self::CpuThrottled => (SLOW, Cure::Resources, Slowness),
         }

@@ -201,7 +201,6 @@ fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
         }
         Cure::Resources => vec![Remedy::Action(ActionKind::PodTemplate)],
         Cure::Setting => vec![Remedy::Action(ActionKind::Configure)],
-        Cure::Restart => members.iter().copied().map(Remedy::RestartMember).collect(),
         // The volume may be on a node that is gone.
         Cure::Pods if matches!(fault, ServerFault::VolumeUnavailable | ServerFault::NoNodeFits) => {
             replace::candidate(cx).filter(|myid| members.contains(myid)).map(Remedy::ReplaceMember).into_iter().collect()
@@ -300,7 +299,7 @@ fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
         Cure::Setting => edit(configure::blocker(cx)),
         Cure::Definition => kubectl.edit(),
         Cure::Network => kubectl.check_network(),
-        Cure::Pods | Cure::Restart => kubectl.describe_pods(members),
+        Cure::Pods => kubectl.describe_pods(members),
         Cure::Owners => kubectl.describe_owners(),
         Cure::NewData | Cure::Logs => kubectl.read_logs(members),
     }
