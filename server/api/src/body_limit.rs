@@ -1,17 +1,13 @@
 //! Size limits of request bodies, for REST and for forms.
 
-use std::time::Duration;
-
 use axum::{
     body::{Body, to_bytes},
     extract::Request,
     middleware::Next,
     response::Response,
 };
-use futures::StreamExt;
 use menagerie_model::{error::AppError, znode::change::MAX_DATA_BYTES};
 use menagerie_service::package::MAX_UPLOAD_BYTES;
-use tokio::time::timeout;
 
 use crate::problem::problem;
 
@@ -39,14 +35,6 @@ pub fn body_limit(path: &str) -> usize {
 /// Returns whether the handler of a path streams its body, and limits it meanwhile. Whatever else reads the body keeps to [`body_limit`].
 pub fn is_streamed(path: &str) -> bool {
     path.ends_with("/exact-backups/upload") || path.ends_with("/backups/upload")
-}
-
-const DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// Discards a refused body for a moment. The client is still sending, and would otherwise see a broken connection instead of the response.
-pub async fn drain(body: Body) {
-    let mut chunks = body.into_data_stream();
-    drop(timeout(DRAIN_TIMEOUT, async { while chunks.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
 }
 
 const MAX_VALUES: usize = 10_000;

@@ -14,7 +14,7 @@ use super::{
     ensembles::{EnsemblePath, single_page},
     extract::{ApiJson, ApiPath, ApiQuery},
 };
-use crate::{body_limit::drain, problem::ApiError};
+use crate::problem::ApiError;
 
 /// The options of an upload.
 #[derive(Deserialize, IntoParams)]
@@ -118,13 +118,7 @@ pub(super) async fn upload(
     ApiQuery(params): ApiQuery<UploadParams>,
     body: Body,
 ) -> Result<(StatusCode, Json<ExactBackup>), ApiError> {
-    let mut upload = match services.begin_upload(&cx, &ensemble.into()).await {
-        Ok(upload) => upload,
-        Err(refusal) => {
-            drain(body).await;
-            return Err(refusal.into());
-        }
-    };
+    let mut upload = services.begin_upload(&cx, &ensemble.into()).await?;
     upload.add_archive(body.into_data_stream().map_err(io::Error::other).boxed()).await?;
     Ok((StatusCode::CREATED, Json(services.finish_upload(&cx, upload, params.without_logs).await?.into())))
 }

@@ -2,18 +2,23 @@
 //!
 //! Unauthenticated page requests are redirected to the sign-in page, and other requests get 401.
 
-use std::{convert::Infallible, panic::AssertUnwindSafe, pin::pin, time::Duration};
+use std::{convert::Infallible, panic::AssertUnwindSafe, pin::pin, sync::Arc, time::Duration};
 
 use axum::{
+    body::Body,
     extract::Request,
     http::{HeaderValue, Method, header},
     response::{IntoResponse, Redirect, Response},
 };
-use futures::FutureExt as _;
-use menagerie_api::problem::{handle_panic, problem};
+use futures::{FutureExt as _, StreamExt as _, stream};
+use menagerie_api::{
+    body_limit::{body_limit, is_streamed},
+    problem::{handle_panic, problem},
+};
 use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
 use menagerie_service::account::Accounts;
+use parking_lot::Mutex;
 use tokio::time::timeout;
 use tower::{Service, ServiceExt as _};
 use tracing::error;
@@ -52,10 +57,15 @@ where
         return Box::pin(reject_body(request)).await;
     }
     let is_timed = request.method() == Method::GET;
+    let (request, unread) = if !is_timed && is_streamed(path) { share_body(request) } else { (request, None) };
     let handled = AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind();
     let response = pin!(handled.map(|result| result.unwrap_or_else(handle_panic)));
     if !is_timed {
-        return response.await;
+        let response = response.await;
+        if let Some(unread) = unread {
+            Box::pin(drain(unread)).await;
+        }
+        return response;
     }
     timeout(time_limit, response).await.unwrap_or_else(|_| {
         error!(path, "no response within {time_limit:?}: this is a bug in Menagerie");
@@ -67,12 +77,29 @@ where
 fn is_too_large(request: &Request) -> bool {
     let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     let path = request.uri().path();
-    length.is_some_and(|length| length > menagerie_api::body_limit::body_limit(path) && !menagerie_api::body_limit::is_streamed(path))
+    length.is_some_and(|length| length > body_limit(path) && !is_streamed(path))
 }
 
 async fn reject_body(request: Request) -> Response {
-    menagerie_api::body_limit::drain(request.into_body()).await;
+    drain(request.into_body()).await;
     problem(&AppError::TooLarge)
+}
+
+/// Returns the request, and a second handle that yields the part of its body that the handler leaves unread.
+fn share_body(request: Request) -> (Request, Option<Body>) {
+    let (parts, body) = request.into_parts();
+    let chunks = Arc::new(Mutex::new(body.into_data_stream().fuse()));
+    let [body, unread] =
+        [chunks.clone(), chunks].map(|chunks| Body::from_stream(stream::poll_fn(move |cx| chunks.lock().poll_next_unpin(cx))));
+    (Request::from_parts(parts, body), Some(unread))
+}
+
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Discards a refused body for a moment. The client is still sending, and would otherwise see a broken connection instead of the response.
+async fn drain(body: Body) {
+    let mut chunks = body.into_data_stream();
+    drop(timeout(DRAIN_TIMEOUT, async { while chunks.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
 }
 
 /// Returns whether a request that changes state comes from another site.
@@ -105,7 +132,7 @@ fn is_same_origin(public_origin: &str, request: &Request) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use axum::{body::Body, http::StatusCode};
+    use axum::http::StatusCode;
     use tokio::time::sleep;
     use tower::service_fn;
 
@@ -125,6 +152,21 @@ mod tests {
     async fn status_of_slow_handler(method: Method, duration: Duration) -> StatusCode {
         let handler = service_fn(|_: Request| sleep(duration).map(|()| Ok(StatusCode::OK)));
         call_within_limits(Request::builder().method(method).body(Body::empty()).unwrap(), "/", handler, TIME_LIMIT).await.status()
+    }
+
+    #[tokio::test]
+    async fn refused_upload_is_read_to_its_end() {
+        let sent = Arc::new(Mutex::new(0));
+        let counter = sent.clone();
+        let chunks = stream::iter(["a", "b", "c"].map(Ok::<_, Infallible>)).inspect(move |_| *counter.lock() += 1);
+        let path = "/api/v1/ensembles/a/b/c/exact-backups/upload";
+        let request = Request::post(path).body(Body::from_stream(chunks)).unwrap();
+        let refuse_after_one_chunk = service_fn(async |request: Request| {
+            assert_eq!(request.into_body().into_data_stream().next().await.unwrap().unwrap(), "a");
+            Ok(StatusCode::BAD_REQUEST)
+        });
+        assert_eq!(call_within_limits(request, path, refuse_after_one_chunk, TIME_LIMIT).await.status(), StatusCode::BAD_REQUEST);
+        assert_eq!(*sent.lock(), 3);
     }
 
     #[tokio::test]

@@ -15,7 +15,6 @@ use axum::{
     response::Response,
 };
 use futures::{StreamExt, TryStreamExt};
-use menagerie_api::body_limit::drain;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, backup::stored::DeleteEarlierForm};
 use menagerie_routes as routes;
@@ -82,13 +81,7 @@ pub(crate) async fn upload(
 }
 
 async fn receive_upload(services: &Arc<Services>, cx: &RequestContext, name: &EnsembleName, request: Request) -> Result<()> {
-    let mut upload = match services.begin_upload(cx, name).await {
-        Ok(upload) => upload,
-        Err(refusal) => {
-            drain(request.into_body()).await;
-            return Err(refusal);
-        }
-    };
+    let mut upload = services.begin_upload(cx, name).await?;
     // The parser holds whatever precedes a field's content, so only that content counts as consumed.
     let buffered = Arc::new(AtomicUsize::new(0));
     let request = request.map(|body| limit_buffered(body, buffered.clone()));
