@@ -23,7 +23,7 @@ spec:
     spec:
       containers:
       - name: zk
-        image: docker.io/local/zookeeper:3.9.4
+        image: docker.io/local/zookeeper:3.9.7
         env:
         - {name: ZOO_4LW_COMMANDS_WHITELIST, value: "srvr,mntr,conf"}
         - {name: ZK_SERVER_HEAP, value: "3072"}

@@ -1,4 +1,4 @@
-# Three members of 3.9.4 that somebody wrote by hand in the namespace NAMESPACE, told of each other at start and without reconfig. Java keeps an address
+# Three members of 3.9.7 that somebody wrote by hand in the namespace NAMESPACE, told of each other at start and without reconfig. Java keeps an address
 # for 30 s by itself, and a member that came back under another one would stand outside for so long.
 apiVersion: v1
 kind: ConfigMap
@@ -60,7 +60,7 @@ spec:
       terminationGracePeriodSeconds: 10
       containers:
       - name: zookeeper
-        image: docker.io/local/zookeeper:3.9.4
+        image: docker.io/local/zookeeper:3.9.7
         command: [bash, /conf/start.sh]
         env: [{name: ZK_SERVER_HEAP, value: "96"}, {name: SERVER_JVMFLAGS, value: -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1}]
         ports: [{name: client, containerPort: 2181}, {name: follower, containerPort: 2888}, {name: election, containerPort: 3888}]

@@ -1,4 +1,4 @@
-# events/zk-events: a ZookeeperCluster of the pravega operator, three members of 3.9.4 with volumes that stay when it is deleted.
+# events/zk-events: a ZookeeperCluster of the pravega operator, three members of 3.9.7 with volumes that stay when it is deleted.
 apiVersion: v1
 kind: Namespace
 metadata: {name: events}
@@ -8,7 +8,7 @@ kind: ZookeeperCluster
 metadata: {name: zk-events, namespace: events, labels: {team: platform}}
 spec:
   replicas: 3
-  image: {repository: docker.io/local/pravega-zookeeper, tag: 3.9.4, pullPolicy: IfNotPresent}
+  image: {repository: docker.io/local/pravega-zookeeper, tag: 3.9.7, pullPolicy: IfNotPresent}
   storageType: persistence
   persistence:
     reclaimPolicy: Retain

@@ -1,4 +1,4 @@
-# inventory/zk-inventory: three members of 3.9.4; the demo fills the volume of the last one, which then cannot start.
+# inventory/zk-inventory: three members of 3.9.7; the demo fills the volume of the last one, which then cannot start.
 apiVersion: v1
 kind: Namespace
 metadata: {name: inventory}
@@ -53,7 +53,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: zk-inventory, namespace: inventory, labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-inventory, app.kubernetes.io/version: 3.9.4}}
+metadata: {name: zk-inventory, namespace: inventory, labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-inventory, app.kubernetes.io/version: 3.9.7}}
 spec:
   serviceName: zk-inventory-headless
   replicas: 3
@@ -61,13 +61,13 @@ spec:
   selector: {matchLabels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-inventory}}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-inventory, app.kubernetes.io/version: 3.9.4}
+      labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-inventory, app.kubernetes.io/version: 3.9.7}
     spec:
       securityContext: {runAsUser: 1000, fsGroup: 1000}
       terminationGracePeriodSeconds: 20
       containers:
       - name: zookeeper
-        image: docker.io/local/zookeeper:3.9.4
+        image: docker.io/local/zookeeper:3.9.7
         command: [bash, /conf/start.sh]
         env: [{name: ZK_SERVER_HEAP, value: "128"}]
         ports: [{name: client, containerPort: 2181}, {name: follower, containerPort: 2888}, {name: election, containerPort: 3888}]

@@ -1,4 +1,4 @@
-# orders/zk-orders: three members of 3.9.4 under the brokers of a Kafka; written by hand around the official image's variables, reconfig on.
+# orders/zk-orders: three members of 3.9.7 under the brokers of a Kafka; written by hand around the official image's variables, reconfig on.
 apiVersion: v1
 kind: Namespace
 metadata: {name: orders}
@@ -42,7 +42,7 @@ spec:
       terminationGracePeriodSeconds: 20
       containers:
       - name: zookeeper
-        image: docker.io/local/zookeeper:3.9.4
+        image: docker.io/local/zookeeper:3.9.7
         command: [bash, -c]
         args:
         - |

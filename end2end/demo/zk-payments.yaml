@@ -1,4 +1,4 @@
-# payments/zk-payments: three members of 3.9.4, as zk-orders but without reconfig.
+# payments/zk-payments: three members of 3.9.7, as zk-orders but without reconfig.
 apiVersion: v1
 kind: Namespace
 metadata: {name: payments}
@@ -42,7 +42,7 @@ spec:
       terminationGracePeriodSeconds: 20
       containers:
       - name: zookeeper
-        image: docker.io/local/zookeeper:3.9.4
+        image: docker.io/local/zookeeper:3.9.7
         command: [bash, -c]
         args:
         - |

@@ -1,4 +1,4 @@
-# search/zk-search: five members of 3.8.6 under a SolrCloud; configuration and start script from a ConfigMap, recommended labels.
+# search/zk-search: five members of 3.9.7 under a SolrCloud; configuration and start script from a ConfigMap, recommended labels.
 apiVersion: v1
 kind: Namespace
 metadata: {name: search}
@@ -55,7 +55,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: zk-search, namespace: search, labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-search, app.kubernetes.io/version: 3.8.6}}
+metadata: {name: zk-search, namespace: search, labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-search, app.kubernetes.io/version: 3.9.7}}
 spec:
   serviceName: zk-search-headless
   replicas: 5
@@ -63,13 +63,13 @@ spec:
   selector: {matchLabels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-search}}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-search, app.kubernetes.io/version: 3.8.6}
+      labels: {app.kubernetes.io/name: zookeeper, app.kubernetes.io/instance: zk-search, app.kubernetes.io/version: 3.9.7}
     spec:
       securityContext: {runAsUser: 1000, fsGroup: 1000}
       terminationGracePeriodSeconds: 20
       containers:
       - name: zookeeper
-        image: docker.io/local/zookeeper:3.8.6
+        image: docker.io/local/zookeeper:3.9.7
         command: [bash, /conf/start.sh]
         env: [{name: ZK_SERVER_HEAP, value: "192"}]
         ports: [{name: client, containerPort: 2181}, {name: follower, containerPort: 2888}, {name: election, containerPort: 3888}]

@@ -1,4 +1,4 @@
-# legacy/zk-single: one server of 3.7.2, as it has stood for years: no budget, no headless Service of its own, default configuration.
+# legacy/zk-single: one server of 3.9.7, as it has stood for years: no budget, no headless Service of its own, default configuration.
 apiVersion: v1
 kind: Namespace
 metadata: {name: legacy}
@@ -23,7 +23,7 @@ spec:
     spec:
       containers:
       - name: zk
-        image: docker.io/local/zookeeper:3.7.2
+        image: docker.io/local/zookeeper:3.9.7
         env: [{name: ZOO_4LW_COMMANDS_WHITELIST, value: "srvr,mntr,ruok"}]
         ports: [{containerPort: 2181}]
         # The image logs beside its data: without the second mount the log would go with the pod.

@@ -114,7 +114,7 @@ first_admin = { name = "admin", password_file = "$RUN/password" }
 session = { secure_cookie = false } # plain HTTP on loopback
 znodes = { measure_daily = false }
 limits = { per_second = 1000000, burst = 1000000, streams = 1000 }
-versions = [{ version = "3.9.4", image = "docker.io/local/zookeeper:3.9.4" }]
+versions = [{ version = "3.9.7", image = "docker.io/local/zookeeper:3.9.7" }]
 
 [[clusters]]
 name = "bench"

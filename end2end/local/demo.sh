@@ -173,7 +173,7 @@ farewell() {
   Four things to try:
   1. Open inventory / zk-inventory in cluster beta: one of its volumes is full, and the panel says what that means.
   2. Look at orders / zk-orders while you run   end2end/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
-  3. Open shop / zk-shop, which Menagerie created. Scale it from 3 to 5, or upgrade it to 3.9.4: each begins with a plan.
+  3. Open shop / zk-shop, which Menagerie created. Scale it from 3 to 5, or upgrade it to 3.9.7: each begins with a plan.
   4. Open Requests and approve mei's restart of orders / zk-orders: the policy of the Orders team asks for a second person.
 
   Operators will add three more ensembles: events / zk-events, metrics / zk-metrics and ledger / zk-ledger.

@@ -8,7 +8,7 @@ test('the fleet shows every ensemble of both clusters with its quorum, those tha
   await expect(rows.first()).toContainText('inventory/zk-inventory');
   const orders = rows.filter({ hasText: 'orders/zk-orders' });
   await expect(orders.getByRole('img')).toHaveAccessibleName(/3 voters, 3 serving, 2 needed/);
-  await expect(orders).toContainText('3.9.4');
+  await expect(orders).toContainText('3.9.7');
 });
 
 test('a filter, a sort and a search stand in the address', async ({ page }) => {

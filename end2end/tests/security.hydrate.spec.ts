@@ -3,7 +3,7 @@ import { kubectl } from '../support/node.ts';
 import { expect, hydrated, more, test } from '../support/story.ts';
 
 const ensemble = '/ensembles/alpha/secured/zk';
-const sizes = 'members=1&version=3.9.4&cpu=20m&memory=384Mi&heap_mb=96&storage=100Mi';
+const sizes = 'members=1&version=3.9.7&cpu=20m&memory=384Mi&heap_mb=96&storage=100Mi';
 
 test.afterEach(() => kubectl('alpha', ['delete', 'namespace', 'secured', '--ignore-not-found']));
 

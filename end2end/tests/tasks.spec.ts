@@ -1,5 +1,6 @@
 // Ordinary tasks of somebody on call, each with the number of clicks that it takes. A task that takes more fails here.
 import { readFileSync } from 'node:fs';
+import { kubectl } from '../support/node.ts';
 import { expect, more, test, type Page } from '../support/story.ts';
 
 const orders = '/ensembles/alpha/orders/zk-orders';
@@ -67,23 +68,37 @@ for (const width of [1440, 390])
       expect(task.clicks()).toBe(2);
     });
 
-    test("the patch that upgrades another's StatefulSet: three", async ({ page }) => {
-      const task = counted(page);
-      await page.goto('/');
-      await task.link(/search\/zk-search/);
-      await task.link('Upgrade', true);
-      await expect(page).toHaveURL(/\/upgrade$/);
-      await task.on('summary:has-text("Change the image")');
-      await expect(page.locator('.remedies pre')).toContainText(/patch statefulset\.apps\/zk-search .*zookeeper:3\.8\.6.*zookeeper:3\.9\.4/);
-      await expect(page.getByRole('button', { name: 'Review plan' })).toHaveCount(0);
-      expect(task.clicks()).toBe(3);
-    });
+    test.describe('with an old release that Menagerie does not manage', () => {
+      test.beforeAll(() => {
+        const manifest = readFileSync(`${test.info().project.testDir}/../demo/zk-single.yaml`, 'utf8');
+        kubectl('alpha', ['apply', '-f', '-'], manifest.replaceAll('legacy', 'aged').replaceAll('3.9.7', '3.7.2'));
+      });
+      test.afterAll(() => kubectl('alpha', ['delete', 'namespace', 'aged', '--ignore-not-found']));
+      test.beforeEach(({ page }) =>
+        expect(async () => {
+          await page.goto('/findings');
+          await expect(page.locator('section:has(> header #release_unsupported)')).toContainText('aged/zk-single', { timeout: 1_000 });
+        }).toPass({ timeout: 90_000 }),
+      );
 
-    test('which ensembles run an old release, and which one to run: none', async ({ page }) => {
-      await page.goto('/findings');
-      const group = page.locator('section:has(> header #release_unsupported)');
-      await expect(group).toContainText('upgrade to 3.8.6.');
-      await expect(group.locator('li', { hasText: 'zk-single' }).locator('.remedies .btn').first()).toBeVisible();
+      test("the patch that upgrades another's StatefulSet: three", async ({ page }) => {
+        const task = counted(page);
+        await page.goto('/');
+        await task.link(/aged\/zk-single/);
+        await task.link('Upgrade', true);
+        await expect(page).toHaveURL(/\/upgrade$/);
+        await task.on('summary:has-text("Change the image")');
+        await expect(page.locator('.remedies pre')).toContainText(/patch statefulset\.apps\/zk-single .*zookeeper:3\.7\.2.*zookeeper:3\.9\.7/);
+        await expect(page.getByRole('button', { name: 'Review plan' })).toHaveCount(0);
+        expect(task.clicks()).toBe(3);
+      });
+
+      test('which ensembles run an old release, and which one to run: none', async ({ page }) => {
+        await page.goto('/findings');
+        const group = page.locator('section:has(> header #release_unsupported)');
+        await expect(group).toContainText('upgrade to 3.8.6.');
+        await expect(group.locator('li', { hasText: 'aged/zk-single' }).locator('.remedies .btn').first()).toBeVisible();
+      });
     });
 
     test('what a team uses: none', async ({ page }) => {

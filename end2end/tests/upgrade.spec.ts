@@ -4,8 +4,8 @@ const events = '/ensembles/alpha/events/zk-events/upgrade';
 
 test('the versions on offer stand there with what each means, and the present one cannot be chosen', async ({ page }) => {
   await page.goto(events);
-  await expect(page.getByRole('main')).toContainText('Current version: 3.9.4.');
-  await expect(page.locator('input[name=version][value="3.9.4"]')).toBeDisabled();
+  await expect(page.getByRole('main')).toContainText('Current version: 3.9.7.');
+  await expect(page.locator('input[name=version][value="3.9.7"]')).toBeDisabled();
   await expect(page.locator('label', { has: page.locator('input[value="3.8.6"]') })).toContainText('downgrade');
 });
 
@@ -14,7 +14,7 @@ test('a downgrade is blocked, and its plan says why', async ({ page }) => {
   await page.check('input[name=version][value="3.8.6"]');
   await page.getByRole('button', { name: 'Review plan' }).click();
   await expect(page).toHaveURL(/\/upgrade\?version=3\.8\.6$/);
-  await expect(page.getByRole('main')).toContainText('Blocked: From 3.9.4 to 3.8.6: downgrade');
+  await expect(page.getByRole('main')).toContainText('Blocked: From 3.9.7 to 3.8.6: downgrade');
   await expect(page.locator('#reason')).toHaveCount(0);
 });
 
@@ -47,10 +47,10 @@ test('an ensemble of our own is upgraded step by step to its end', { tag: '@long
     }).toPass({ timeout: 110_000, intervals: [2_000] });
   await done(3);
 
-  await page.goto(`/ensembles/beta/shop/${name}/upgrade?version=3.9.4`);
-  await expect(page.getByRole('main')).toContainText('From 3.8.6 to 3.9.4: next minor release.');
+  await page.goto(`/ensembles/beta/shop/${name}/upgrade?version=3.9.7`);
+  await expect(page.getByRole('main')).toContainText('From 3.8.6 to 3.9.7: next minor release.');
   await page.fill('#reason', 'CHG-12: the newest release');
-  await page.getByRole('button', { name: 'Upgrade to 3.9.4' }).click();
+  await page.getByRole('button', { name: 'Upgrade to 3.9.7' }).click();
   await expect(page).toHaveURL(/\/operations\/[0-9a-f-]+$/);
   await done(4);
   await page.goto('/audit?action=upgrade');

@@ -26,10 +26,10 @@ const DEAD_REGISTRY: &str = "127.0.0.1:1";
 /// The version, image and driver of each offered release.
 const VERSIONS: [(&str, &str, &str); 8] = [
     (UNPULLABLE_VERSION, "zookeeper:3.9.99", "stateful_set"),
-    ("3.9.4", "docker.io/local/zookeeper:3.9.4", "stateful_set"),
+    ("3.9.7", "docker.io/local/zookeeper:3.9.7", "stateful_set"),
     ("3.8.6", "docker.io/local/zookeeper:3.8.6", "stateful_set"),
     (UNPULLABLE_VERSION, "pravega-zookeeper:3.9.99", "pravega"),
-    ("3.9.4", "docker.io/local/pravega-zookeeper:3.9.4", "pravega"),
+    ("3.9.7", "docker.io/local/pravega-zookeeper:3.9.7", "pravega"),
     ("3.8.6", "docker.io/local/pravega-zookeeper:3.8.6", "pravega"),
     ("3.7.2", "saola.local/middleware/zookeeper:3.7.2", "open_saola"),
     ("3.7.1", "saola.local/middleware/zookeeper:3.7.1-2", "open_saola"),

@@ -19,10 +19,10 @@
   </dependencies>
   <profiles>
     <profile>
-      <!-- The Prometheus provider is published from 3.9 on only. -->
+      <!-- The Prometheus provider is published from 3.9 on only. Not every mirror has its later patches, so all of 3.9 use one. -->
       <id>from-3.9</id>
       <dependencies>
-        <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-prometheus-metrics</artifactId><version>${zookeeper.version}</version></dependency>
+        <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-prometheus-metrics</artifactId><version>3.9.4</version></dependency>
       </dependencies>
     </profile>
     <profile>

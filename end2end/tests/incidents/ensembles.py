@@ -123,7 +123,7 @@ class Own(Ensemble):
     driver, title = "stateful_set", "own"
 
     def start(self):
-        request = {"cluster": CLUSTER, "namespace": self.namespace, "name": "zk", "members": len(self.members), "version": "3.9.4"}
+        request = {"cluster": CLUSTER, "namespace": self.namespace, "name": "zk", "members": len(self.members), "version": "3.9.7"}
         size = {"cpu": "20m", "memory": "384Mi", "heapMb": 128, "storage": "1Gi"}
         self.panel.finish(self.panel.start("ensembles", {**request, **size, "driver": self.driver}))
 
@@ -137,7 +137,7 @@ class Plain(Ensemble):
 
     title = "plain"
 
-    def start(self, version="3.9.4", config="", servers=None, flags="", prelude="", container=None, pod=None, claim=None, replicas=None, service=None, policy="Parallel"):
+    def start(self, version="3.9.7", config="", servers=None, flags="", prelude="", container=None, pod=None, claim=None, replicas=None, service=None, policy="Parallel"):
         """Applies the manifests. `prelude` runs in the container before the server."""
         labels = {"app": "zookeeper"}
         listed = "".join(f"server.{member + 1}=zk-{member}.zk:2888:3888\n" for member in self.members if len(self.members) > 1)

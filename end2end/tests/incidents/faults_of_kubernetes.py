@@ -7,7 +7,7 @@ from faults_at_start import misconfigured
 TOO_MUCH = {"resources": {"requests": {"cpu": "500"}}}
 PASSWORD = {"env": [{"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": "login", "key": "password"}}}]}
 SHORT_PROBE = {"livenessProbe": {"tcpSocket": {"port": 2181}, "periodSeconds": 2, "failureThreshold": 2}}
-misconfigured("image_missing", "image_gone", "image that exists", "awslabs/data-on-eks#927", container={"image": "127.0.0.1:1/zookeeper:3.9.4"})
+misconfigured("image_missing", "image_gone", "image that exists", "awslabs/data-on-eks#927", container={"image": "127.0.0.1:1/zookeeper:3.9.7"})
 misconfigured("secret_missing", "object_missing", "create it", None, container=PASSWORD)
 misconfigured("node_too_small", "nodes_lack_resources", "requests", "bitnami/charts#11188", container=TOO_MUCH)
 misconfigured("node_selector_unmet", "no_node_fits", "provide a node", "strimzi/strimzi-kafka-operator#9068", pod={"nodeSelector": {"disk": "fast"}})

@@ -12,7 +12,7 @@ import urllib.parse
 import urllib.request
 
 CLUSTER = "incidents"
-VERSIONS = [("3.9.4", "zookeeper", "stateful_set"), ("3.9.4", "pravega-zookeeper", "pravega")]
+VERSIONS = [("3.9.7", "zookeeper", "stateful_set"), ("3.9.7", "pravega-zookeeper", "pravega")]
 
 
 def wait_for(what, seconds, probe):

@@ -166,8 +166,8 @@ async fn command_upgrades_and_configures_ensembles_together() {
     };
 
     let before = home.pod_uids().await;
-    change_both("upgrade --to 3.9.4").await;
-    assert_eq!(versions(services, &names[1]), ["3.9.4"]);
+    change_both("upgrade --to 3.9.7").await;
+    assert_eq!(versions(services, &names[1]), ["3.9.7"]);
     assert_eq!(home.pod_uids().await[0], before[0], "an ensemble that has the version is left out");
 
     change_both("configure --set maxClientCnxns=77").await;

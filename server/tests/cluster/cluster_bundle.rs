@@ -134,7 +134,7 @@ async fn member_resyncs_after_losing_its_volume() {
 #[tokio::test]
 async fn late_initial_member_becomes_voter() {
     let env = TestNamespace::new(Route::Auto).await;
-    for version in ["3.8.6", "3.9.4"] {
+    for version in ["3.8.6", "3.9.7"] {
         let name = env.name(&format!("zk-{}", version.replace('.', "-")));
         let spec = CreateSpec { version: version.into(), image: format!("docker.io/local/zookeeper:{version}"), ..spec(3) };
         env.cluster.apply_bundle(&name, &spec, Clock.now(), false).await.unwrap();

@@ -181,11 +181,11 @@ async fn upgrade_completes_where_admission_rewrites_images() {
         let (services, name) = (&server.app.services, ensemble.name());
         create_on_old_version(services, &name).await;
 
-        let id = start_operation(services, &name, upgrade_to("3.9.4")).await.expect("the plan is not blocked");
+        let id = start_operation(services, &name, upgrade_to("3.9.7")).await.expect("the plan is not blocked");
         assert_succeeded(&wait_for_end(services, &id, 300).await);
-        assert_eq!(versions(services, &name), ["3.9.4"; 3]);
+        assert_eq!(versions(services, &name), ["3.9.7"; 3]);
         for pod in list_pods(&ensemble).await {
-            assert_eq!(pod_and_container(&pod).1["image"], "local/zookeeper:3.9.4", "{resource}");
+            assert_eq!(pod_and_container(&pod).1["image"], "local/zookeeper:3.9.7", "{resource}");
         }
     }
 }

@@ -70,7 +70,7 @@ pub fn form(ensemble: &TestEnsemble) -> CreateForm {
 
 pub fn server_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
-    config.versions.extend(["3.8.6", "3.9.4", MISSING_VERSION].map(|version| menagerie_model::action::create::VersionOffer {
+    config.versions.extend(["3.8.6", "3.9.7", MISSING_VERSION].map(|version| menagerie_model::action::create::VersionOffer {
         version: version.into(),
         image: format!("docker.io/local/pravega-zookeeper:{version}"),
         driver: DriverKind::Pravega,
@@ -292,12 +292,12 @@ async fn pravega_upgrade_is_verified_on_pods() {
     wait_until_healthy(services, &name).await;
     let upgrade_to = |version: &str| Intent::Upgrade { version: version.into(), image: String::new() };
 
-    let id = start_operation(services, &name, upgrade_to("3.9.4")).await.expect("the request is accepted");
+    let id = start_operation(services, &name, upgrade_to("3.9.7")).await.expect("the request is accepted");
     let operation = wait_for_end(services, &id, 300).await;
     assert_succeeded(&operation);
     let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
     let versions: Vec<_> = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone())).collect();
-    assert_eq!(versions, ["3.9.4"; 3], "{}", describe_operation(&operation));
+    assert_eq!(versions, ["3.9.7"; 3], "{}", describe_operation(&operation));
 
     let id = start_operation(services, &name, upgrade_to(MISSING_VERSION)).await.expect("the plan has only warnings");
     let operation = wait_for_end(services, &id, 180).await;

@@ -30,7 +30,7 @@ async fn create_directly(ensemble: &TestEnsemble, members: u16) {
         "metadata": {"name": "zk"},
         "spec": {
             "replicas": members,
-            "image": {"repository": "docker.io/local/pravega-zookeeper", "tag": "3.9.4", "pullPolicy": "IfNotPresent"},
+            "image": {"repository": "docker.io/local/pravega-zookeeper", "tag": "3.9.7", "pullPolicy": "IfNotPresent"},
             "pod": {
                 "resources": {"requests": {"cpu": "20m", "memory": "96Mi"}, "limits": {"memory": "384Mi"}},
                 "env": [{"name": "ZK_SERVER_HEAP", "value": "96"}],

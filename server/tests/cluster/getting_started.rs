@@ -18,9 +18,6 @@ use crate::support::{
 const ENGLISH: &str = include_str!("../../../docs/getting-started.md");
 const CHINESE: &str = include_str!("../../../docs/getting-started.zh.md");
 
-/// The release of ZooKeeper that the page creates.
-const VERSION: &str = "3.9.7";
-
 fn shell_blocks(markdown: &str) -> Vec<&str> {
     markdown.split("```sh\n").skip(1).map(|rest| rest.split_once("```").unwrap().0).collect()
 }
@@ -46,8 +43,6 @@ async fn commands_create_scale_back_up_and_delete_an_ensemble() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let config = config(&database.url(), vec![ensemble.cluster()]);
-    // The node has only the images that the tests build.
-    let page = ENGLISH.replace(VERSION, &config.versions[0].version);
     let server = TestServer::start(config).await;
     server.sign_in().await;
     let admin = api_client(&server, "admin", "*").await;
@@ -64,7 +59,7 @@ async fn commands_create_scale_back_up_and_delete_an_ensemble() {
         ("CLUSTER", "test"),
         ("NAMESPACE", namespace),
     ];
-    let (_, after_installation) = page.split_once("\n## 2. ").unwrap();
+    let (_, after_installation) = ENGLISH.split_once("\n## 2. ").unwrap();
     let (steps, clean_up) = after_installation.split_once("\n## 6. ").unwrap();
     let folder = tempfile::tempdir().unwrap();
     run_blocks(steps, folder.path(), &variables).await;

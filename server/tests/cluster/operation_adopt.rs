@@ -204,7 +204,7 @@ async fn bitnami_layout_keeps_ids_logs_and_users_then_scales_and_upgrades() {
     assert!(config.contains("server.11=zk-0.") && config.contains("server.15=zk-4."), "{config}");
     fixture.run(Intent::Scale { to: 3 }).await;
     assert_eq!(fixture.ensemble.claims().list(&Default::default()).await.unwrap().items.len(), 6);
-    fixture.run(Intent::Upgrade { version: "3.9.4".into(), image: String::new() }).await;
+    fixture.run(Intent::Upgrade { version: "3.9.7".into(), image: String::new() }).await;
 
     assert!(sign_in("s0lr$&!").await.unwrap().get_data("/large").await.unwrap() == (large, stat));
     assert!(sign_in("kafka-pass").await.is_err());

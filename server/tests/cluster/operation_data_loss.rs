@@ -49,7 +49,7 @@ async fn create_standalone(fixture: &TestEnsemble, name: &str, mounts: Value, po
     let services: Api<Service> = Api::namespaced(fixture.client.clone(), &fixture.namespace);
     services.create(&PostParams::default(), &serde_json::from_value(service).unwrap()).await.expect("a Service");
     let container = json!({
-        "name": "zookeeper", "image": "docker.io/local/zookeeper:3.9.4", "imagePullPolicy": "IfNotPresent", "volumeMounts": mounts,
+        "name": "zookeeper", "image": "docker.io/local/zookeeper:3.9.7", "imagePullPolicy": "IfNotPresent", "volumeMounts": mounts,
         "env": [{"name": "ZK_SERVER_HEAP", "value": "96"}, {"name": "ZOO_ADMINSERVER_ENABLED", "value": "true"}],
         "ports": [{"name": "client", "containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}],
         "readinessProbe": {"tcpSocket": {"port": "client"}, "periodSeconds": 1},
@@ -159,7 +159,7 @@ async fn restart_fails_if_member_loses_data() {
     let mounts =
         json!([{"name": "disk", "mountPath": "/data", "subPath": "data"}, {"name": "disk", "mountPath": "/datalog", "subPath": "log"}]);
     let wiping_spec = json!({"initContainers": [{
-        "name": "clean", "image": "docker.io/local/zookeeper:3.9.4", "imagePullPolicy": "IfNotPresent",
+        "name": "clean", "image": "docker.io/local/zookeeper:3.9.7", "imagePullPolicy": "IfNotPresent",
         "command": ["sh", "-c", "rm -rf /data/version-2 /datalog/version-2"], "volumeMounts": mounts,
     }]});
     let name = create_standalone(&fixture, "wiped", mounts.clone(), wiping_spec, json!([claim_spec("disk")])).await;

@@ -164,7 +164,7 @@ async fn recreated_stateful_set_can_be_changed_scaled_and_deleted() {
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.versions.push(VersionOffer {
         version: "3.8.6".into(),
-        image: config.versions[0].image.replace("3.9.4", "3.8.6"),
+        image: config.versions[0].image.replace("3.9.7", "3.8.6"),
         ..config.versions[0].clone()
     });
     let server = TestServer::start(config).await;
@@ -175,7 +175,7 @@ async fn recreated_stateful_set_can_be_changed_scaled_and_deleted() {
     assert_succeeded(&wait_for_end(services, &id, 60).await);
 
     let run = async |intent| assert_succeeded(&wait_for_end(services, &start_operation(services, &name, intent).await.unwrap(), 180).await);
-    run(Intent::Upgrade { version: "3.9.4".into(), image: String::new() }).await;
+    run(Intent::Upgrade { version: "3.9.7".into(), image: String::new() }).await;
     run(Intent::PodTemplate { changes: vec![PodChange { key: PodKey::HeapMb, before: Some("96".into()), after: Some("100".into()) }] })
         .await;
     run(Intent::Stop).await;

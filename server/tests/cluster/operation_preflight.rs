@@ -71,7 +71,7 @@ async fn restart_is_blocked_if_pod_cannot_be_recreated() {
     assert!(adds_line(&unblocked, "env[PASSWORD]"), "the plan shows the difference: {:?}", unblocked.writes);
 
     // With a different image, a restart would be an unplanned upgrade.
-    let old = "docker.io/local/zookeeper:3.9.4";
+    let old = "docker.io/local/zookeeper:3.9.7";
     let new = "docker.io/local/zookeeper:3.7.2";
     patch(&ensemble, container_patch(json!({"image": new}))).await;
     let upgrade = wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::OtherTemplate { .. })).await;

@@ -106,9 +106,9 @@ async fn repair_restores_image_after_failed_upgrade() {
     drop(writer);
     assert!(stored_writes(services, &name).await >= accepted, "every write is kept");
 
-    let id = start_operation(services, &name, upgrade_to("3.9.4")).await.expect("the plan is not blocked");
+    let id = start_operation(services, &name, upgrade_to("3.9.7")).await.expect("the plan is not blocked");
     assert_succeeded(&wait_for_end(services, &id, 300).await);
-    assert_eq!(versions(services, &name), ["3.9.4"; 3], "a valid image still reaches every member");
+    assert_eq!(versions(services, &name), ["3.9.7"; 3], "a valid image still reaches every member");
 }
 
 fn short_timeout_config(url: &str, ensemble: &TestEnsemble) -> Config {

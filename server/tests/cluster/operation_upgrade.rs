@@ -83,17 +83,17 @@ async fn upgrade_reaches_every_member_leader_last() {
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = start_operation(services, &name, upgrade_to("3.9.4")).await.expect("the plan is not blocked");
+    let id = start_operation(services, &name, upgrade_to("3.9.7")).await.expect("the plan is not blocked");
     let operation = wait_for_end(services, &id, 300).await;
     assert_succeeded(&operation);
     let restarts: Vec<(MyId, bool)> = operation.steps.iter().filter_map(|record| restart_target(&record.step)).collect();
     assert_eq!((restarts.len(), restarts[2].1), (3, true), "{}", describe_operation(&operation));
     for record in operation.steps.iter().filter(|record| restart_target(&record.step).is_some()) {
         let version_check = record.checks.iter().find(|check| check.condition == Condition::VersionReported).expect("a version check");
-        assert_eq!(version_check.evidence, "3.9.4");
+        assert_eq!(version_check.evidence, "3.9.7");
     }
     assert_eq!(operation.elections, 1, "one election, for the leader: {}", describe_operation(&operation));
-    assert_eq!(versions(services, &name), ["3.9.4"; 3]);
+    assert_eq!(versions(services, &name), ["3.9.7"; 3]);
     assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
     writer.assert_undisturbed();
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
@@ -101,7 +101,7 @@ async fn upgrade_reaches_every_member_leader_last() {
     let set = ensemble.stateful_sets().get(NAME).await.unwrap();
     let strategy = set.spec.unwrap().update_strategy.unwrap();
     assert_eq!((strategy.type_.as_deref(), strategy.rolling_update), (Some("OnDelete"), None));
-    assert_eq!(set.metadata.labels.unwrap()["app.kubernetes.io/version"], "3.9.4");
+    assert_eq!(set.metadata.labels.unwrap()["app.kubernetes.io/version"], "3.9.7");
     let findings = services.state.statuses.find(&name).expect("the ensemble is known").status.findings.clone();
     let is_template_finding = |finding: &Finding| matches!(finding, Finding::RolloutRunning { .. } | Finding::RestartNeeded { .. });
     assert!(!findings.iter().any(is_template_finding), "{findings:?}");

@@ -55,7 +55,7 @@ async fn curl_commands_start_operations_that_rest_controls() {
     wait_until("the namespace is offered", 30, knows_namespace).await;
 
     let form = format!(
-        "cluster=test&namespace={namespace}&name=zk&members=1&version=3.9.4&cpu=20m&memory=256Mi&heap_mb=96&storage=100Mi&storage_class=&review=yes"
+        "cluster=test&namespace={namespace}&name=zk&members=1&version=3.9.7&cpu=20m&memory=256Mi&heap_mb=96&storage=100Mi&storage_class=&review=yes"
     );
     let created = run(&ci, &server, &curl_command(&server, &format!("/create?{form}")).await).await;
     assert_eq!((&created["action"], &created["ensemble"]), (&json!("create"), &json!("zk")), "{created}");

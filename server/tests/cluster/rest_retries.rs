@@ -13,7 +13,7 @@ use crate::support::{
 
 /// Returns a request body that creates an ensemble in `namespace`.
 fn create_body(namespace: &str) -> Value {
-    json!({ "cluster": "test", "namespace": namespace, "name": "zk", "members": 1, "version": "3.9.4", "cpu": "20m", "memory": "256Mi",
+    json!({ "cluster": "test", "namespace": namespace, "name": "zk", "members": 1, "version": "3.9.7", "cpu": "20m", "memory": "256Mi",
         "heapMb": 96, "storage": "100Mi", "reason": "a retried create" })
 }
 

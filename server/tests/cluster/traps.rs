@@ -103,7 +103,7 @@ async fn changes_below_middleware_are_reported_and_block_plans() {
 /// Builds a StatefulSet with the given owner references, which may be empty.
 fn stateful_set(name: &str, owner: Value) -> StatefulSet {
     let labels = json!({"app": name, "app.kubernetes.io/name": "zookeeper"});
-    let container = json!({"name": "zookeeper", "image": "docker.io/local/zookeeper:3.9.4", "command": ["zkServer.sh"]});
+    let container = json!({"name": "zookeeper", "image": "docker.io/local/zookeeper:3.9.7", "command": ["zkServer.sh"]});
     serde_json::from_value(json!({
         // The finalizer keeps Kubernetes from garbage-collecting it immediately.
         "metadata": {"name": name, "finalizers": ["example.com/kept"], "ownerReferences": owner},

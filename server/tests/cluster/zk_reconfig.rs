@@ -22,7 +22,7 @@ fn server_line(members: &Members, myid: u8) -> String {
 
 #[tokio::test]
 async fn reconfig_requires_current_version_and_super_user() {
-    let members = Members::start("reconfig", 3, "3.9.4").await;
+    let members = Members::start("reconfig", 3, "3.9.7").await;
     let user = SuperUser::connect(&members.addresses, &SecretString::from("secret")).await.unwrap();
     let before = user.config().await.unwrap();
     assert_eq!(before.voters(), [1, 2, 3]);
@@ -74,7 +74,7 @@ async fn wait_for_leader(members: &Members) -> (u8, Vec<u8>) {
 
 #[tokio::test]
 async fn one_reconfig_changes_several_voters_including_leader() {
-    for version in ["3.7.2", "3.8.6", "3.9.4"] {
+    for version in ["3.7.2", "3.8.6", "3.9.7"] {
         let members = Members::start("together", 3, version).await;
         let secret = SecretString::from("secret");
         let (leader, others) = wait_for_leader(&members).await;
@@ -98,7 +98,7 @@ async fn one_reconfig_changes_several_voters_including_leader() {
 
 #[tokio::test]
 async fn reconfig_is_applied_despite_lost_response() {
-    let members = Members::start("unanswered", 3, "3.9.4").await;
+    let members = Members::start("unanswered", 3, "3.9.7").await;
     let (_, others) = wait_for_leader(&members).await;
     let before = read_config(&members).await;
     let proxy = MemberProxy::start(members.addresses[usize::from(others[0]) - 1]).await;
@@ -113,7 +113,7 @@ async fn reconfig_is_applied_despite_lost_response() {
 
 #[tokio::test]
 async fn standalone_has_no_config_but_verifies_super_user() {
-    let members = Members::start("alone", 1, "3.9.4").await;
+    let members = Members::start("alone", 1, "3.9.7").await;
     let user = SuperUser::connect(&members.addresses, &SecretString::from("secret")).await.unwrap();
     let error = user.config().await.unwrap_err();
     assert!(matches!(error, ReconfigError::NoConfig), "{error:?}");

@@ -44,7 +44,7 @@ async fn start_server(clusters: Vec<ClusterConfig>) -> (TestServer, TestDatabase
 }
 
 fn form_with(field: &str, value: &str) -> Vec<(String, String)> {
-    let valid = [("cluster", "test"), ("namespace", "shop"), ("name", "zk-shop"), ("members", "3"), ("version", "3.9.4"), ("cpu", "250m")];
+    let valid = [("cluster", "test"), ("namespace", "shop"), ("name", "zk-shop"), ("members", "3"), ("version", "3.9.7"), ("cpu", "250m")];
     let more = [("memory", "512Mi"), ("heap_mb", "256"), ("storage", "1Gi"), ("storage_class", ""), ("volumes", "retain")];
     let to_pair = |(key, valid): &(&str, &str)| (key.to_string(), if *key == field { value } else { valid }.to_owned());
     valid.iter().chain(&more).map(to_pair).collect()

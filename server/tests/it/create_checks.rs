@@ -16,7 +16,7 @@ async fn operator(server: &TestServer) -> ApiClient {
 }
 
 fn creation(namespace: &str, name: &str) -> Value {
-    json!({"cluster": "test", "namespace": namespace, "name": name, "members": 1, "version": "3.9.4", "reason": "a new service"})
+    json!({"cluster": "test", "namespace": namespace, "name": name, "members": 1, "version": "3.9.7", "reason": "a new service"})
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -26,7 +26,7 @@ async fn name_of_a_rehearsal_is_reserved() {
     let name = "menagerie-rehearsal-0badcafe";
     let (status, problem) = operator.post("/ensembles?dryRun=true", &creation("default", name)).await;
     assert!(status == 422 && problem["field"] == "name", "{status} {problem}");
-    let page = server.get(&format!("/create?cluster=test&namespace=default&name={name}&version=3.9.4&review=yes")).await;
+    let page = server.get(&format!("/create?cluster=test&namespace=default&name={name}&version=3.9.7&review=yes")).await;
     assert!(page.text().await.unwrap().contains("is reserved"));
     assert_eq!(operator.post("/ensembles?dryRun=true", &creation("default", "menagerie-rehearsal-room")).await.0, 200);
 }

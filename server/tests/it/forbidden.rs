@@ -67,7 +67,7 @@ async fn read_only_server_reports_missing_permissions() {
         namespace: name.namespace.clone(),
         name: "zk-new".into(),
         review: "yes".into(),
-        version: "3.9.4".into(),
+        version: "3.9.7".into(),
         ..CreateForm::default()
     };
     let create = services.plan_creation(&admin(), &form).await.unwrap();

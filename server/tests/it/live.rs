@@ -26,7 +26,7 @@ fn pod_in_state(status: &EnsembleStatus, state: MemberState) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn status_tracks_pod_loss_and_recovery() {
-    let members = Members::start("kill", 3, "3.9.4").await;
+    let members = Members::start("kill", 3, "3.9.7").await;
     let name = ensemble_name(&members);
     let reader = Reader::start(&members, Route::Auto).await;
     // A member may briefly count a connection that has just closed. If probes counted as clients, the count would never reach zero.
@@ -34,7 +34,7 @@ async fn status_tracks_pod_loss_and_recovery() {
     let (healthy, _) = reader
         .wait_for_status(&name, "all members are serving, with no clients", |s| s.health == Health::Healthy && is_polled_and_idle(s))
         .await;
-    assert_eq!((healthy.quorum.voters, healthy.version.as_deref(), healthy.lag), (3, Some("3.9.4"), Some(0)));
+    assert_eq!((healthy.quorum.voters, healthy.version.as_deref(), healthy.lag), (3, Some("3.9.7"), Some(0)));
 
     kill(&members, &pod_in_state(&healthy, MemberState::Follower)).await;
     let (degraded, elapsed) = reader.wait_for_status(&name, "the loss is detected", |status| status.health != Health::Healthy).await;

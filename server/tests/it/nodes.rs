@@ -17,7 +17,7 @@ async fn unschedulable_ensemble_is_rejected_with_reason() {
     server.sign_in().await;
     let ci = api_client(&server, "operator", &format!("test/{}", ensemble.namespace)).await;
     let body = |fields: serde_json::Value| {
-        let mut body = json!({"cluster": "test", "namespace": ensemble.namespace, "name": "zk", "members": 3, "version": "3.9.4",
+        let mut body = json!({"cluster": "test", "namespace": ensemble.namespace, "name": "zk", "members": 3, "version": "3.9.7",
             "cpu": "20m", "memory": "256Mi", "heapMb": 96, "storage": "100Mi", "reason": "a new service"});
         body.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
         body
@@ -37,7 +37,7 @@ async fn unschedulable_ensemble_is_rejected_with_reason() {
             assert!(problem.to_string().contains(reason), "{path}: {problem}");
         }
     }
-    let basics = [("cluster", "test"), ("namespace", &ensemble.namespace), ("name", "zk"), ("members", "3"), ("version", "3.9.4")];
+    let basics = [("cluster", "test"), ("namespace", &ensemble.namespace), ("name", "zk"), ("members", "3"), ("version", "3.9.7")];
     let sizes =
         [("cpu", "20m"), ("memory", "256Mi"), ("heap_mb", "96"), ("storage", "100Mi"), ("storage_class", ""), ("volumes", "retain")];
     let options = [("nodeSelector", "disk=none-has-it"), ("review", "yes")];

@@ -14,7 +14,7 @@ use crate::support::{
 
 #[tokio::test(flavor = "multi_thread")]
 async fn accepted_finding_is_hidden_until_reopened() {
-    let members = Members::start("accepted", 1, "3.9.4").await;
+    let members = Members::start("accepted", 1, "3.9.7").await;
     let database = TestDatabase::new().await;
     let server = TestServer::start(config(&database.url(), vec![members.cluster()])).await;
     server.sign_in().await;

@@ -70,7 +70,7 @@ fn every_link_matches_a_page_route() {
         operator("alpha eu", "orders", "zk-operator", OperatorAction::Remove),
         restart(&name()),
         scale(&name(), "5"),
-        upgrade(&name(), "3.9.4"),
+        upgrade(&name(), "3.9.7"),
         delete(&name(), true),
         replace(&name(), None),
         configure(&name()),

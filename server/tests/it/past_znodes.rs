@@ -66,7 +66,7 @@ impl Volume for LocalVolume {
 impl Fixture {
     /// Starts an ensemble. Only those in `scheduled` get exact backups by themselves, which fail.
     async fn start(scheduled: Vec<Scope>) -> Self {
-        let members = Members::start("past", 1, "3.9.4").await;
+        let members = Members::start("past", 1, "3.9.7").await;
         let database = TestDatabase::new().await;
         let folder = tempfile::tempdir().unwrap();
         let mut config = config(&database.url(), vec![members.cluster()]);

@@ -152,7 +152,7 @@ async fn invalid_request_error_names_field() {
         assert_eq!((status, problem["field"].as_str()), (400, Some(field)), "{path}: {problem}");
     }
     let new_ensemble =
-        |name: &str| json!({ "cluster": "test", "namespace": "shop", "name": name, "members": 3, "version": "3.9.4", "reason": "x" });
+        |name: &str| json!({ "cluster": "test", "namespace": "shop", "name": name, "members": 3, "version": "3.9.7", "reason": "x" });
     let (status, problem) = admin.post("/ensembles", &new_ensemble("Not-A-Label")).await;
     assert_eq!((status, problem["field"].as_str()), (422, Some("name")));
     let (status, problem) = admin.post("/ensembles", &json!({ "cluster": "test", "colour": "red" })).await;

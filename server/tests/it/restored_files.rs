@@ -20,7 +20,7 @@ use crate::support::{
     standalone::{Standalone, write_unreadable_snapshot},
 };
 
-const VERSIONS: [&str; 3] = ["3.7.2", "3.8.6", "3.9.4"];
+const VERSIONS: [&str; 3] = ["3.7.2", "3.8.6", "3.9.7"];
 const NO_DIGESTS: &str = "-Dzookeeper.digest.enabled=false";
 const NO_EPHEMERAL_LISTS: &str = "-Dzookeeper.closeSessionTxn.enabled=false";
 const NEW_EPOCH: u32 = 101;
@@ -95,10 +95,10 @@ fn recorded_tree(recording: &Path) -> Tree {
 #[tokio::test(flavor = "multi_thread")]
 async fn server_starts_on_what_is_staged_from_each_recording() {
     for (name, version, flags) in [
-        ("3.6.4", "3.9.4", &[NO_EPHEMERAL_LISTS][..]),
+        ("3.6.4", "3.9.7", &[NO_EPHEMERAL_LISTS][..]),
         ("3.7.2", "3.8.6", &[NO_DIGESTS, NO_EPHEMERAL_LISTS]),
         ("3.8.6", "3.7.2", &[]),
-        ("3.9.4", "3.9.4", &[NO_DIGESTS]),
+        ("3.9.4", "3.9.7", &[NO_DIGESTS]),
         ("3.9.4-without-digests", "3.8.6", &[]),
     ] {
         let recording = repository("server/datadir/fixtures/recorded").join(name);
@@ -133,7 +133,7 @@ async fn files_of_releases_before_3_6_are_restored_exactly() {
         let expected = read_tree(&source.address).await;
         let staged = tempfile::tempdir().unwrap();
         stage(&back_up(&source.files, 0, None), true, staged.path());
-        let target = Standalone::start("3.9.4", staged.path(), &[]).await;
+        let target = Standalone::start("3.9.7", staged.path(), &[]).await;
         let mut restored = read_tree(&target.address).await;
         // A newer server adds `/zookeeper/config`.
         restored.insert("/zookeeper".into(), expected["/zookeeper"].clone());
@@ -144,7 +144,7 @@ async fn files_of_releases_before_3_6_are_restored_exactly() {
 #[tokio::test(flavor = "multi_thread")]
 async fn large_znode_that_the_logs_delete_needs_no_larger_buffer() {
     let folder = tempfile::tempdir().unwrap();
-    let source = Standalone::start("3.9.4", folder.path(), &["-Djute.maxbuffer=4194304", "-Dzookeeper.snapCount=20"]).await;
+    let source = Standalone::start("3.9.7", folder.path(), &["-Djute.maxbuffer=4194304", "-Dzookeeper.snapCount=20"]).await;
     let writes = ["zk.create('/large', b'x' * 3000000)", "for n in range(30): zk.set('/', b'%d' % n)"];
     kazoo(&source.address, "/", &writes).await;
     let is_large = |file: &RemoteFile| file.name().starts_with("snapshot.") && file.bytes > 3_000_000;
@@ -154,7 +154,7 @@ async fn large_znode_that_the_logs_delete_needs_no_larger_buffer() {
 
     let staged = tempfile::tempdir().unwrap();
     stage(&back_up(&source.files, 1, None), true, staged.path());
-    let target = Standalone::start("3.9.4", staged.path(), &[]).await;
+    let target = Standalone::start("3.9.7", staged.path(), &[]).await;
     assert_same_tree(&read_tree(&target.address).await, &expected, "with the default buffer");
 }
 

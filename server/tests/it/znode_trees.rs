@@ -28,7 +28,7 @@ async fn read_tree(members: &Members, arguments: &[&str]) -> BTreeMap<String, (S
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tree_commands_agree_with_kazoo_across_releases() {
-    let ensembles = futures::future::join_all(["3.7.2", "3.8.6", "3.9.4"].map(|version| Members::start("trees", 1, version))).await;
+    let ensembles = futures::future::join_all(["3.7.2", "3.8.6", "3.9.7"].map(|version| Members::start("trees", 1, version))).await;
     let (server, _database) = signed_in().await;
     let names: Vec<EnsembleName> = ensembles.iter().map(|members| EnsembleName::new("test", &members.namespace, "zk")).collect();
     for name in &names {

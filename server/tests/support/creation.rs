@@ -18,7 +18,7 @@ pub fn form(name: &EnsembleName, members: u16) -> CreateForm {
         namespace: name.namespace.clone(),
         name: name.name.clone(),
         members: members.to_string(),
-        version: "3.9.4".into(),
+        version: "3.9.7".into(),
         cpu: "20m".into(),
         memory: "256Mi".into(),
         heap_mb: "96".into(),

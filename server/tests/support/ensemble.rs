@@ -245,7 +245,7 @@ fn zoo_cfg(members: u16, secure_port: Option<u16>) -> String {
 fn stateful_set(labels: &Value, members: u16) -> Value {
     let container = json!({
         "name": "zookeeper",
-        "image": "docker.io/local/zookeeper:3.9.4",
+        "image": "docker.io/local/zookeeper:3.9.7",
         "imagePullPolicy": "IfNotPresent",
         "command": ["bash", "/conf/start.sh"],
         "env": [{"name": "ZK_SERVER_HEAP", "value": "96"}],

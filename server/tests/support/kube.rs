@@ -26,7 +26,7 @@ use uuid::Uuid;
 
 use super::{environment::kubeconfig, members, test_server::test_cluster};
 
-const IMAGE: &str = "docker.io/local/zookeeper:3.9.4";
+const IMAGE: &str = "docker.io/local/zookeeper:3.9.7";
 
 /// Returns the kubeconfig of Menagerie's service account, which has the roles in `deploy/kubernetes/`.
 pub fn server_kubeconfig() -> PathBuf {
@@ -211,7 +211,7 @@ pub fn spec(members: u16) -> CreateSpec {
     CreateSpec {
         driver: Default::default(),
         members,
-        version: "3.9.4".into(),
+        version: "3.9.7".into(),
         image: IMAGE.into(),
         cpu: "20m".into(),
         memory: "256Mi".into(),

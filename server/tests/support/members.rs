@@ -94,7 +94,7 @@ impl Members {
         if let Ok(namespace) = fs::read_to_string(&record) {
             return Self::wait_until_serving(namespace, 3, None).await;
         }
-        let members = Self::with_sync_limit("shared", 3, "3.9.4", SHARED_SYNC_LIMIT).await;
+        let members = Self::with_sync_limit("shared", 3, "3.9.7", SHARED_SYNC_LIMIT).await;
         fs::write(record, &members.namespace).unwrap();
         members
     }

@@ -79,8 +79,8 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         probe: menagerie_core::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
         operation: menagerie_core::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
         versions: vec![menagerie_model::action::create::VersionOffer {
-            version: "3.9.4".into(),
-            image: "docker.io/local/zookeeper:3.9.4".into(),
+            version: "3.9.7".into(),
+            image: "docker.io/local/zookeeper:3.9.7".into(),
             driver: Default::default(),
         }],
         limits: menagerie_core::config::LimitsConfig { per_second: 1_000, burst: 10_000, ..Default::default() },

@@ -38,7 +38,7 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     save_policies(api).await?;
     measure_plan(database, api, report, "restart", RESTART, &json!({})).await?;
     // Growth is checked against the ceilings, which add up the whole fleet.
-    let create = json!({ "cluster": "bench", "namespace": "legacy", "name": "zk-new", "members": 3, "version": "3.9.4" });
+    let create = json!({ "cluster": "bench", "namespace": "legacy", "name": "zk-new", "members": 3, "version": "3.9.7" });
     measure_plan(database, api, report, "creation", "/ensembles", &create).await?;
     measure_inbox(database, api, report).await?;
     drop(server);

@@ -34,6 +34,6 @@ impl Runner {
 
     fn manifest(&self) -> String {
         let image = format!("zookeeper:{}", self.kind.initial_version());
-        include_str!("../../others.yaml").replace("NAMESPACE", &self.namespace).replace("zookeeper:3.9.4", &image)
+        include_str!("../../others.yaml").replace("NAMESPACE", &self.namespace).replace("zookeeper:3.9.7", &image)
     }
 }

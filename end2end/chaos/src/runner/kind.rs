@@ -48,7 +48,7 @@ impl Kind {
     pub const fn initial_version(self) -> &'static str {
         match self {
             Self::Own | Self::Pravega | Self::Helm => "3.8.6",
-            Self::Others => "3.9.4",
+            Self::Others => "3.9.7",
             Self::Saola => "3.7.2",
         }
     }
@@ -63,7 +63,7 @@ impl Kind {
         let is_external = self == Self::Others;
         let weight_if = |condition: bool, weight: u8| if condition { weight } else { 0 };
         let is_managed = !self.is_from_manifest();
-        let [older, newer] = if is_saola { ["3.7.1", "3.7.2"] } else { ["3.8.6", "3.9.4"] };
+        let [older, newer] = if is_saola { ["3.7.1", "3.7.2"] } else { ["3.8.6", "3.9.7"] };
         let actions = [
             (8, Action::Restart("panel")),
             (weight_if(!is_own, 3), Action::Restart("owner")),

@@ -116,7 +116,7 @@ async fn adoption_continues_after_an_undo_whose_image_is_gone() {
     fixture.adopt_partly(1).await;
     let key = "adoption.menagerie.dev/original-spec";
     let original = fixture.ensemble.stateful_sets().get("zk").await.unwrap().metadata.annotations.unwrap().remove(key).unwrap();
-    let gone = original.replace(":3.9.4", ":gone");
+    let gone = original.replace(":3.9.7", ":gone");
     fixture.kubectl(&["annotate", "statefulset/zk", "--overwrite", &format!("{key}={gone}")]);
 
     let operation = wait_for_end(fixture.services(), &fixture.start(Intent::UndoAdoption).await, 90).await;

@@ -31,7 +31,7 @@ async fn only_an_administrator_gives_users_to_kept_volumes() {
     let operator = api_client(&fixture.server, "operator", "*").await;
     let request = |users: &str| {
         json!({"cluster": fixture.name.cluster, "namespace": fixture.name.namespace, "name": "zk", "members": 1, "observers": 1,
-            "version": "3.9.4", "takeOver": true, "addUsers": users})
+            "version": "3.9.7", "takeOver": true, "addUsers": users})
     };
     wait_until("the volumes are offered", 20, async || operator.post("/ensembles?dryRun=true", &request("")).await.0 == 200).await;
     assert_eq!(operator.post("/ensembles?dryRun=true", &request("app")).await.0, 403);

@@ -130,7 +130,7 @@ impl<'a> Requester<'a> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_intent_takes_the_same_roles_at_planning_filing_and_start() {
-    let members = Members::start("intents", 1, "3.9.4").await;
+    let members = Members::start("intents", 1, "3.9.7").await;
     let (server, _database) = signed_in_to(members.cluster()).await;
     let requester = Requester::new(&server, EnsembleName::new("test", members.namespace.clone(), "zk")).await;
     wait_until_healthy(&server.app.services, &requester.ensemble).await;

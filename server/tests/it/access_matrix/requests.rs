@@ -154,7 +154,7 @@ impl Case<'_> {
 }
 
 async fn check_filing(fixture: &Fixture, under_policy: &str) {
-    let body = r#"{"cluster":"test","namespace":"{ns}","name":"new","members":1,"version":"3.9.4","reason":"x"}"#;
+    let body = r#"{"cluster":"test","namespace":"{ns}","name":"new","members":1,"version":"3.9.7","reason":"x"}"#;
     for caller in &fixture.callers {
         let may_create = caller.is_inside && matches!(caller.role, Some(Role::Admin | Role::Operator));
         let answer = fixture.send(caller, "POST", "/api/v1/ensembles?startAt={tomorrow}:00Z", body).await;
@@ -164,7 +164,7 @@ async fn check_filing(fixture: &Fixture, under_policy: &str) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_role_scope_policy_and_state_gets_expected_outcome() {
-    let members = Members::start("requests", 1, "3.9.4").await;
+    let members = Members::start("requests", 1, "3.9.7").await;
     let mut fixture = Fixture::start(members.cluster(), |config| config).await;
     let requester = fixture.add_caller("requester", Some(Role::Operator), true).await;
     let account = requester.account.clone();

@@ -226,7 +226,7 @@ async fn check_every_caller(fixture: &Fixture, without_role: &Caller, route: &Ro
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_role_gets_expected_outcome_on_every_route() {
-    let members = Members::start("walk", 1, "3.9.4").await;
+    let members = Members::start("walk", 1, "3.9.7").await;
     let mut fixture = Fixture::start(members.cluster(), |config| config).await;
     let operation = run_restart(&fixture).await;
     let request = fixture.schedule(fixture.inside(Role::Operator), "/ensembles/{e}/restart", r#"{"reason":"x"}"#).await;

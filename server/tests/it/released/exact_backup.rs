@@ -40,7 +40,7 @@ async fn unpack_plain(to: &Path, options: &[&str]) -> String {
 async fn released_backup_and_logs_give_the_recorded_tree() {
     let folder = tempfile::tempdir().unwrap();
     unpack_plain(folder.path(), &["--until", "2027-01-01T15:29:01Z"]).await;
-    let server = Standalone::start("3.9.4", folder.path(), &[]).await;
+    let server = Standalone::start("3.9.7", folder.path(), &[]).await;
     assert_same_tree(&read_tree(&server.address).await, &recorded_tree("tree-until-20270101T152901Z.jsonl.gz"), "plain");
 }
 

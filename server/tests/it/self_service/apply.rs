@@ -67,7 +67,7 @@ async fn second_apply_files_no_second_request() {
     assert_eq!(run(&shell, "apply", &exported).await, (0, format!("ensemble {name}: unchanged\n")));
 
     assert_eq!(shell.run(&["policies", "set", "test", "rules.create=needs_approval"]).await.0, 0);
-    let file = |members: u16| format!("ensembles: [{{name: {name}-new, version: 3.9.4, members: {members}, pods: {{cpu: 50m}}}}]");
+    let file = |members: u16| format!("ensembles: [{{name: {name}-new, version: 3.9.7, members: {members}, pods: {{cpu: 50m}}}}]");
     let operator = Shell::new(&server.url, &api_client(&server, "operator", "test").await.secret);
     for (shell, members, expected) in [(&operator, 1, 8), (&shell, 1, 8), (&operator, 3, 3)] {
         let (code, output) = run(shell, "apply", &file(members)).await;
@@ -86,7 +86,7 @@ async fn entries_that_fail_only_together_change_nothing() {
     assert_eq!(shell.run(&["policies", "set", "test", "rules.create=needs_approval", "ceilings.members=1"]).await.0, 0);
     let audit_rows = async || admin.get("/audit").await.1["total"].as_u64().unwrap();
     let before = audit_rows().await;
-    let ensemble = |name: &str| format!("- {{name: test/default/{name}, version: 3.9.4, members: 1, pods: {{cpu: 50m}}}}\n");
+    let ensemble = |name: &str| format!("- {{name: test/default/{name}, version: 3.9.7, members: 1, pods: {{cpu: 50m}}}}\n");
     for (rest, entry, cause) in [
         (ensemble("second").as_str(), "ensembles[1]", "needs 1 more, with 0 left"),
         ("policies: [{scope: test/default, versions: [3.8]}]", "ensembles[0]", "Allowed: 3.8."),

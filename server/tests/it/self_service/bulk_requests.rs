@@ -30,7 +30,7 @@ async fn bulk_change_is_filed_only_as_planned() {
     let url = format!("/bulk-changes?startAt={}", services.clock.now().plus_ms(DAY).rfc3339());
     for (field, value, kind) in [
         ("concurrency", json!(2), "plan_outdated"),
-        ("version", json!("3.9.4"), "bad_parameter"),
+        ("version", json!("3.9.7"), "bad_parameter"),
         ("reason", json!(""), "invalid"),
         ("ensembles", json!([name.to_string(), format!("{name}-gone")]), "invalid"),
         ("ensembles", json!([name.to_string(), "test/another-team/zk"]), "no_ensemble"),

@@ -35,7 +35,7 @@ async fn save(server: &TestServer, policy: Policy) {
 }
 
 fn new_ensemble(namespace: &str, name: &str) -> Value {
-    json!({"cluster": "test", "namespace": namespace, "name": name, "members": 1, "version": "3.9.4",
+    json!({"cluster": "test", "namespace": namespace, "name": name, "members": 1, "version": "3.9.7",
         "cpu": "20m", "memory": "256Mi", "heapMb": 96, "storage": "100Mi", "reason": "a new service"})
 }
 
@@ -53,7 +53,7 @@ fn start_replica(server: &TestServer, database_url: &str) -> ServerProcess {
     let text = format!(
         "listen = '{listen}'\ndatabase_url = '{database_url}'\n[operation]\nlease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn'\n\
          [[clusters]]\nname = 'test'\nkubeconfig = '{kubeconfig}'\nnamespace = '{namespace}'\n\
-         [[versions]]\nversion = '3.9.4'\nimage = '{image}'\n"
+         [[versions]]\nversion = '3.9.7'\nimage = '{image}'\n"
     );
     ServerProcess::start_binary(env!("CARGO_BIN_EXE_menagerie").as_ref(), listen, &text, &[])
 }
@@ -139,7 +139,7 @@ async fn add_idle_objects(team: &TestEnsemble, template_size: &str) {
         let claim = json!({"metadata": {"name": name, "labels": labels(instance)}, "spec": volume("1Gi")});
         team.claims().create(&PostParams::default(), &from_value(claim).unwrap()).await.unwrap();
     }
-    let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.4", "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}},
+    let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.7", "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}},
         "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
     let set = json!({"metadata": {"name": "zk", "labels": labels("zk")}, "spec": {
         "replicas": 0, "serviceName": "zk", "selector": {"matchLabels": labels("zk")},
@@ -166,7 +166,7 @@ async fn takeover_counts_the_size_that_a_replaced_volume_would_get() {
     save(&server, policy(&team.namespace, Ceilings { storage_bytes: Some(6 * GI), ..Ceilings::default() })).await;
     let too_large = CeilingResult::Exceeded { needed: 499 * GI, available: GI };
     for (storage, expected) in [("100Mi", None), ("2Gi", Some(CeilingResult::Fits)), ("500Gi", Some(too_large))] {
-        let form = json!({"cluster": "test", "namespace": team.namespace, "name": "old", "members": "1", "version": "3.9.4",
+        let form = json!({"cluster": "test", "namespace": team.namespace, "name": "old", "members": "1", "version": "3.9.7",
             "storage": storage, "kept": "yes"});
         let plan = server.app.services.plan_creation(&admin(), &from_value(form).unwrap()).await.unwrap();
         assert_eq!(find_ceiling_check(plan).map(|(_, result)| result), expected, "{storage}");

@@ -68,7 +68,7 @@ async fn every_replica_follows_an_added_and_removed_cluster() {
 
     let tomorrow = server.app.services.clock.now().plus_ms(86_400_000).rfc3339();
     let new =
-        json!({"cluster": "gamma", "namespace": namespace, "name": "later", "members": 1, "version": "3.9.4", "reason": "a new service"});
+        json!({"cluster": "gamma", "namespace": namespace, "name": "later", "members": 1, "version": "3.9.7", "reason": "a new service"});
     server.wait_until("the cluster is listed", async || server.app.services.state.is_listed("gamma")).await;
     let (status, request) = admin.post(&format!("/ensembles?startAt={tomorrow}"), &new).await;
     assert_eq!(status, 202, "{request}");

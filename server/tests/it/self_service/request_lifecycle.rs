@@ -84,14 +84,14 @@ impl Team {
     }
 
     fn creation(&self, name: &str) -> Value {
-        json!({"cluster": "test", "namespace": self.home.namespace, "name": name, "members": 1, "version": "3.9.4",
+        json!({"cluster": "test", "namespace": self.home.namespace, "name": name, "members": 1, "version": "3.9.7",
             "cpu": "20m", "memory": "256Mi", "heapMb": 96, "storage": "100Mi", "reason": "a new service"})
     }
 
     /// Adds an ensemble whose pod no node takes, so no member ever reports its clients.
     async fn unschedulable_ensemble(&self) -> EnsembleName {
         let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
-        let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.4",
+        let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.7",
             "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
         let set = json!({"metadata": {"name": "zk", "labels": labels}, "spec": {
             "replicas": 1, "serviceName": "zk", "selector": {"matchLabels": labels},

@@ -87,8 +87,8 @@ fn cases_of(action: ActionKind, namespace: &str) -> Vec<Case> {
 
 fn creations(namespace: &str) -> Vec<Case> {
     let case = |needs, body, parameters| {
-        let required = json!({"cluster": "test", "namespace": namespace, "name": "new", "members": 1, "version": "3.9.4"});
-        let spec = json!({"members": 1, "version": "3.9.4", "image": "docker.io/local/zookeeper:3.9.4", "cpu": "20m", "memory": "256Mi",
+        let required = json!({"cluster": "test", "namespace": namespace, "name": "new", "members": 1, "version": "3.9.7"});
+        let spec = json!({"members": 1, "version": "3.9.7", "image": "docker.io/local/zookeeper:3.9.7", "cpu": "20m", "memory": "256Mi",
             "heap_mb": 96, "storage": "100Mi"});
         new_case(ActionKind::Create, needs, merge(required, body), merge(spec, parameters))
     };

@@ -143,13 +143,13 @@ pub const CHANGES: &[Change] = &[
         verb: Verb::Create,
         stage: Running,
         plans: &[
-            "/create?cluster=test&namespace={ns}&name=new&members=1&version=3.9.4&review=yes",
-            "/ui/get_create?form[cluster]=test&form[namespace]={ns}&form[name]=new&form[members]=1&form[version]=3.9.4&form[review]=yes",
+            "/create?cluster=test&namespace={ns}&name=new&members=1&version=3.9.7&review=yes",
+            "/ui/get_create?form[cluster]=test&form[namespace]={ns}&form[name]=new&form[members]=1&form[version]=3.9.7&form[review]=yes",
         ],
-        form: ("/create", "cluster=test&namespace={ns}&name=new&members=1&version=3.9.4&review=yes"),
+        form: ("/create", "cluster=test&namespace={ns}&name=new&members=1&version=3.9.7&review=yes"),
         rest: Some((
             "/api/v1/ensembles",
-            r#"{"cluster":"test","namespace":"{ns}","name":"new","members":1,"version":"3.9.4","reason":"x"}"#,
+            r#"{"cluster":"test","namespace":"{ns}","name":"new","members":1,"version":"3.9.7","reason":"x"}"#,
         )),
     },
     Change {
