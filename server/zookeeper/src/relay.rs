@@ -23,7 +23,7 @@ use std::{
 use parking_lot::Mutex;
 use regex::bytes::{NoExpand, Regex};
 use tokio::{
-    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter},
+    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter, copy_buf, sink},
     net::{TcpListener, TcpStream},
 };
 use tokio_util::task::AbortOnDropHandle;
@@ -187,7 +187,7 @@ async fn forward_replies(
     loop {
         let length = from.read_u32().await?;
         let xid = from.read_i32().await?;
-        let body = (&mut from).take(u64::from(length.saturating_sub(4)));
+        let mut body = (&mut from).take(u64::from(length.saturating_sub(4)));
         let read = pending.lock().remove(&xid);
         match read {
             Some(PendingRead::Listing(on_name)) => listing::forward_reply(xid, body, &mut to, on_name).await?,
@@ -195,7 +195,9 @@ async fn forward_replies(
             Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {
                 // The length comes first, and is known only at the end.
                 let mut shortened = xid.to_be_bytes().to_vec();
-                Frame { from: body, to: &mut shortened }.forward_limited(operation).await?;
+                Frame { from: &mut body, to: &mut shortened }.forward_limited(operation).await?;
+                // When ZooKeeper 3.9.7 refuses a multi-read as too large, it still sends the 64 MB that it has read.
+                copy_buf(&mut body, &mut sink()).await?;
                 to.write_u32(shortened.len() as u32).await?;
                 to.write_all(&shortened).await?;
             }
@@ -203,10 +205,10 @@ async fn forward_replies(
                 to.write_u32(length).await?;
                 to.write_i32(xid).await?;
                 let mut frame = Frame { from: body, to: &mut to };
-                match read {
-                    Some(PendingRead::Limited(operation)) => frame.forward_limited(operation).await?,
-                    _ => frame.forward(u64::MAX).await?,
+                if let Some(PendingRead::Limited(operation)) = read {
+                    frame.forward_limited(operation).await?;
                 }
+                frame.forward(u64::MAX).await?;
             }
         }
         if !has_complete_frame(from.buffer()) {
@@ -310,6 +312,17 @@ mod tests {
             let expected: Vec<_> = forwarded.into_iter().zip(lengths).collect();
             assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
         }
+    }
+
+    #[tokio::test]
+    async fn refused_multi_read_loses_its_large_body() {
+        let header = ints(&[9, 0, 0, -8]);
+        let next = frame(&[&ints(&[10])]);
+        let sent = [frame(&[&header, &vec![1; 2 * MAX_REPLY_DATA_BYTES]]), next.clone()].concat();
+        let mut received = Vec::new();
+        let pending = Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))]));
+        forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+        assert!(received == [frame(&[&header]), next].concat(), "{} bytes", received.len());
     }
 
     #[tokio::test]

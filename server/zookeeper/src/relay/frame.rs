@@ -17,18 +17,16 @@ pub struct Frame<R, W> {
 }
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    /// Forwards the reply to a read, omitting what exceeds a [`DataBudget`]. A reply within the budget keeps its length.
+    /// Forwards the reply to a read, omitting what exceeds a [`DataBudget`]. Leaves unread what follows an error's header.
     pub async fn forward_limited(&mut self, operation: i32) -> io::Result<()> {
         let mut budget = DataBudget::default();
         let header = self.forward_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
         match operation {
-            // An error has no body.
-            _ if int_at(&header, 8) != Some(0) => {}
-            GET_DATA => self.forward_data_and_stat(&mut budget).await?,
-            GET_CHILDREN => self.forward_names(&mut budget).await?,
-            _ => self.forward_results(&mut budget).await?,
+            _ if int_at(&header, 8) != Some(0) => Ok(()),
+            GET_DATA => self.forward_data_and_stat(&mut budget).await,
+            GET_CHILDREN => self.forward_names(&mut budget).await,
+            _ => self.forward_results(&mut budget).await,
         }
-        self.forward(u64::MAX).await
     }
 
     async fn forward_results(&mut self, budget: &mut DataBudget) -> io::Result<()> {
