@@ -79,7 +79,8 @@ const JAAS: &str = "Server { org.apache.zookeeper.server.auth.DigestLoginModule 
 #[tokio::test(flavor = "multi_thread")]
 async fn sasl_ensemble_requires_correct_password() {
     let database = TestDatabase::new().await;
-    let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
+    let zoo_cfg =
+        "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\nfips-mode=false\n";
     let ensemble =
         TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { zoo_cfg, jaas: JAAS, ..EnsembleOptions::default() }).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;

@@ -19,6 +19,8 @@ async fn released_files_plan_every_entry() {
     let empty = TestEnsemble::empty_namespace(&test_cluster()).await;
     let folder = tempfile::tempdir().unwrap();
     let mut config = config(&database.url(), vec![empty.cluster()]);
+    // The files name this version.
+    config.versions[0].version = "3.9.4".into();
     config.backup = BackupConfig { folder: Some(folder.path().into()), ..BackupConfig::default() };
     let server = TestServer::start(config).await;
     server.sign_in().await;
