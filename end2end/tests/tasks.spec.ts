@@ -70,25 +70,26 @@ for (const width of [1440, 390])
 
     test.describe('with an old release that Menagerie does not manage', () => {
       test.beforeAll(() => {
-        const manifest = readFileSync(`${test.info().project.testDir}/../demo/zk-single.yaml`, 'utf8');
-        kubectl('alpha', ['apply', '-f', '-'], manifest.replaceAll('legacy', 'aged').replaceAll('3.9.7', '3.7.2'));
+        const manifest = readFileSync(`${test.info().project.testDir}/../demo/zk-search.yaml`, 'utf8');
+        kubectl('alpha', ['apply', '-f', '-'], manifest.replaceAll(': search', ': aged').replaceAll('3.9.7', '3.7.2'));
       });
       test.afterAll(() => kubectl('alpha', ['delete', 'namespace', 'aged', '--ignore-not-found']));
+      // The patch is only offered once every member serves.
       test.beforeEach(({ page }) =>
         expect(async () => {
-          await page.goto('/findings');
-          await expect(page.locator('section:has(> header #release_unsupported)')).toContainText('aged/zk-single', { timeout: 1_000 });
+          await page.goto('/ensembles/alpha/aged/zk-search/upgrade');
+          await expect(page.getByRole('main')).toContainText('Change the image', { timeout: 1_000 });
         }).toPass({ timeout: 90_000 }),
       );
 
       test("the patch that upgrades another's StatefulSet: three", async ({ page }) => {
         const task = counted(page);
         await page.goto('/');
-        await task.link(/aged\/zk-single/);
+        await task.link(/aged\/zk-search/);
         await task.link('Upgrade', true);
         await expect(page).toHaveURL(/\/upgrade$/);
         await task.on('summary:has-text("Change the image")');
-        await expect(page.locator('.remedies pre')).toContainText(/patch statefulset\.apps\/zk-single .*zookeeper:3\.7\.2.*zookeeper:3\.9\.7/);
+        await expect(page.locator('.remedies pre')).toContainText(/patch statefulset\.apps\/zk-search .*zookeeper:3\.7\.2.*zookeeper:3\.8\.6/);
         await expect(page.getByRole('button', { name: 'Review plan' })).toHaveCount(0);
         expect(task.clicks()).toBe(3);
       });
@@ -97,7 +98,7 @@ for (const width of [1440, 390])
         await page.goto('/findings');
         const group = page.locator('section:has(> header #release_unsupported)');
         await expect(group).toContainText('upgrade to 3.8.6.');
-        await expect(group.locator('li', { hasText: 'aged/zk-single' }).locator('.remedies .btn').first()).toBeVisible();
+        await expect(group.locator('li', { hasText: 'aged/zk-search' }).locator('.remedies .btn').first()).toBeVisible();
       });
     });
 
