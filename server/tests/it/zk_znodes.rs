@@ -178,6 +178,16 @@ async fn session_keeps_its_route_until_its_last_user_ends() {
 }
 
 #[tokio::test]
+async fn session_opens_after_two_members_have_stalled() {
+    let members = Members::shared().await;
+    let stalled = MemberProxy::start(members.addresses[0]).await;
+    stalled.set_mode(proxy::Mode::Hang);
+    let addresses = [stalled.address, stalled.address, members.addresses[1]];
+    let session = open_session(&ZnodeCaches::default(), &orders(), || hosts(&addresses)).await;
+    assert_eq!(session.pod, members.addresses[1].to_string());
+}
+
+#[tokio::test]
 async fn session_fails_fast_without_reachable_member() {
     let started = Instant::now();
     let closed_port = [std::net::SocketAddr::from(([127, 0, 0, 1], 9))];

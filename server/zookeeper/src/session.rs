@@ -32,10 +32,10 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 const FIRST_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(5);
 /// The longest delay between retries. The delay doubles, because requests wait for each retry, and members log each refused login.
 const MAX_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(160);
-/// The timeout for one member to accept a session. That is a quorum write, which usually takes 3.5 ms, and 18 ms at worst (3.8).
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
-/// The total timeout for finding routes to the members and trying each of them.
-const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
+/// The timeout for one member to accept a session. That is a quorum write, which takes seconds if the ensemble is overloaded.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
+/// The total timeout for finding routes to the members and trying them. It leaves time for a third if two stall.
+const OPEN_TIMEOUT: Duration = Duration::from_secs(12);
 /// Added to both timeouts for TLS. A server's first handshake takes seconds, and the plaintext port, which is tried next, can't
 /// authenticate by certificate.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(6);
