@@ -7,7 +7,7 @@ set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
 PASSED=$STATE/test-all
-PARTS=(fast static crates external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages lone incidents harm bench exhaustive)
+PARTS=(fast static crates external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages chart lone incidents harm bench exhaustive)
 export MENAGERIE_DEMO=e2e
 
 # packages: opens everything that people download, and runs the programs in it.
@@ -47,7 +47,7 @@ run_part() {
     external | released) "$TIERS/fast.sh" "$1" ;;
     keycloak) "$SERVICES/keycloak.sh" "$TIERS/fast.sh" keycloak ;;
     cluster-*) "$TIERS/cluster.sh" test --partition "count:${1#cluster-}/3" ;;
-    exclusive | audit | lone | incidents) "$TIERS/cluster.sh" "$1" ;;
+    exclusive | audit | chart | lone | incidents) "$TIERS/cluster.sh" "$1" ;;
     browser) "$TIERS/browser.sh" test ;;
     clients) "$TIERS/browser.sh" clients ;;
     bench) "$LOCAL/bench.sh" smoke ;;

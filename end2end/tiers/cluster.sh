@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | incidents [NAME...] | audit [FILTER] | down [NODE]: tests on real pods (server/tests/cluster). Needs root.
+# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | chart | incidents [NAME...] | audit [FILTER] | down [NODE]: tests on real pods (server/tests/cluster). Needs root.
 #
-# The node stays up for the next run, until `down`. Only `lone` and `incidents` remove theirs.
+# The node stays up for the next run, until `down`. Only `lone`, `chart` and `incidents` remove theirs.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -67,6 +67,18 @@ lone() {
   run "Faults and their alerts" --run-ignored only -E 'test(/^lone::/) - test(/^lone::operation_/)' --no-capture
 }
 
+# chart: the image has a development build, unless PROFILE names another.
+chart() {
+  install
+  timed "Image" make image PROFILE="${PROFILE:-dev}"
+  timed "Build of commit b3e042b4" build_released b3e042b4
+  # shellcheck disable=SC2329 # lib.sh calls it at the exit.
+  clean_up() { remove_node chart; }
+  NODE_DOMAIN=corp.internal use_node chart $((FIRST_NODE_INDEX + 6))
+  # Each installation manages the whole cluster.
+  run "Install, upgrade and uninstall the chart" --run-ignored only -E 'test(/^installed::by_manual::/)' --test-threads 1
+}
+
 # incidents [NAME...]: real faults, and what Menagerie says about them (end2end/tests/incidents).
 incidents() {
   install
@@ -93,7 +105,7 @@ case ${1:-} in
   test) on_shared_node "Cluster tests" "${@:2}" ;;
   smoke) on_shared_node "Create, scale, restart, secure, restore, delete" -E 'test(/^(smoke|exact_backups::point_in_time)::/)' ;;
   exclusive) on_shared_node "Tests that run alone" --run-ignored only -E 'test(/::exclusive::/)' --no-capture ;;
-  lone | incidents | audit) "$@" ;;
+  lone | chart | incidents | audit) "$@" ;;
   down) remove_node "${2:-test}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

@@ -73,19 +73,6 @@ keycloak() {
   integration_tests keycloak "Tests against Keycloak" --test it --run-ignored only -E 'test(/^external::keycloak::/)' --test-threads 1
 }
 
-# build_released COMMIT: builds the server of that commit into the cache, once. Needs the repository's history.
-build_released() {
-  local program=$MENAGERIE_CACHE/released/menagerie-$1 source=$MENAGERIE_CACHE/released/source-$1
-  if [ ! -x "$program" ]; then
-    mkdir -p "$source"
-    git archive "$1" | tar -x -C "$source"
-    (cd "$source" && CARGO_TARGET_DIR=target CARGO_INCREMENTAL=0 cargo build --locked -p menagerie)
-    mv "$source/target/debug/menagerie" "$program"
-    rm -rf "$source"
-  fi
-  ln -sfn "$program" "$BIN/menagerie-$1"
-}
-
 released() {
   set_up
   timed "dex" link_dex

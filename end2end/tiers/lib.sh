@@ -8,7 +8,7 @@ cd "$REPO" || exit 1
 
 TIERS=$REPO/end2end/tiers
 SERVICES=$REPO/end2end/services
-# The local nodes take the indexes from this one on: cluster tests, two for the browser, lone tests, fault tests.
+# The local nodes take the indexes from this one on: cluster tests, two for the browser, lone tests, fault tests, incidents, the chart.
 FIRST_NODE_INDEX=${MENAGERIE_TEST_INDEX:-3}
 AUDIT_LOGS=${MENAGERIE_AUDIT_FOLDER:-$STATE/audit}/log
 export TIERS SERVICES FIRST_NODE_INDEX
@@ -51,6 +51,19 @@ timed() {
 
 # nextest ARGUMENT...
 nextest() { "$BIN/cargo-nextest" nextest run "$@"; }
+
+# build_released COMMIT: builds the server of that commit into the cache, once. Needs the repository's history.
+build_released() {
+  local program=$MENAGERIE_CACHE/released/menagerie-$1 source=$MENAGERIE_CACHE/released/source-$1
+  if [ ! -x "$program" ]; then
+    mkdir -p "$source"
+    git archive "$1" | tar -x -C "$source"
+    (cd "$source" && CARGO_TARGET_DIR=target CARGO_INCREMENTAL=0 cargo build --locked -p menagerie)
+    mv "$source/target/debug/menagerie" "$program"
+    rm -rf "$source"
+  fi
+  ln -sfn "$program" "$BIN/menagerie-$1"
+}
 
 # save_audit_logs NAME FOLDER: keeps an API server's logs for the tests in server/tests/cluster/api_audit.rs.
 save_audit_logs() {

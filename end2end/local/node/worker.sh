@@ -54,6 +54,7 @@ T
 }
 
 configuration() {
+  local domain=${NODE_DOMAIN:-cluster.local}
   # Images cannot be pulled again, so nothing is ever collected or evicted for want of room.
   cat >"$dir/etc/kubelet.yaml" <<T
 apiVersion: kubelet.config.k8s.io/v1beta1
@@ -70,7 +71,7 @@ containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 imageGCHighThresholdPercent: 100
 evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}
 clusterDNS: [$ip]
-clusterDomain: cluster.local
+clusterDomain: $domain
 resolvConf: ""
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
@@ -85,10 +86,10 @@ conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeou
 T
   # A name server that does not answer costs ZooKeeper eight seconds a start (reverse look-ups), so all outside names get "no such name".
   cat >"$dir/etc/Corefile" <<T
-cluster.local:53 {
+$domain:53 {
   bind $ip
   errors
-  kubernetes cluster.local {
+  kubernetes $domain {
     kubeconfig /run/node/pki/dns.kubeconfig
     ttl 1
   }

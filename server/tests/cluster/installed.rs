@@ -1,5 +1,7 @@
 //! Installs Menagerie from its real image in the cluster that it manages, both with the Helm chart and with Kustomize.
 
+mod by_manual;
+
 use std::time::Duration;
 
 use reqwest::{Client, redirect::Policy};

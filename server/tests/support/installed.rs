@@ -26,14 +26,24 @@ pub fn run_checked(command: &mut Command) -> String {
 /// Builds both images and imports them into the test node.
 pub fn import_images() {
     let folder = tempfile::tempdir().unwrap();
-    let archives = ["panel.tar", "postgres.tar"].map(|name| folder.path().join(name));
+    let archive = folder.path().join("panel.tar");
     let names = VERSIONS.map(|version| format!("{MENAGERIE_IMAGE}:{version}"));
-    run_checked(Command::new(repository("deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archives[0]).args(names));
-    run_checked(Command::new(repository("end2end/local/postgres-image.sh")).arg(&archives[1]).arg(POSTGRES_IMAGE));
-    for archive in archives {
-        let file = std::fs::File::open(archive).unwrap();
-        run_checked(node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file));
-    }
+    run_checked(Command::new(repository("deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archive).args(names));
+    import_archive(&archive);
+    import_postgres_image();
+}
+
+pub fn import_postgres_image() {
+    let folder = tempfile::tempdir().unwrap();
+    let archive = folder.path().join("postgres.tar");
+    run_checked(Command::new(repository("end2end/local/postgres-image.sh")).arg(&archive).arg(POSTGRES_IMAGE));
+    import_archive(&archive);
+}
+
+/// Imports the images of an OCI archive into the test node.
+pub fn import_archive(archive: &Path) {
+    let file = std::fs::File::open(archive).unwrap();
+    run_checked(node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file));
 }
 
 /// Runs kubectl in a namespace and returns its stdout.
