@@ -1,6 +1,6 @@
 //! Reads znodes from a real ensemble: 20,000 children, ACLs, ephemerals, a megabyte of binary data, and a broken session.
 
-use std::{sync::Arc, time::Duration};
+use std::{cell::Cell, sync::Arc, time::Duration};
 
 use menagerie_model::{
     EnsembleName, Verb,
@@ -185,6 +185,24 @@ async fn session_opens_after_two_members_have_stalled() {
     let addresses = [stalled.address, stalled.address, members.addresses[1]];
     let session = open_session(&ZnodeCaches::default(), &orders(), || hosts(&addresses)).await;
     assert_eq!(session.pod, members.addresses[1].to_string());
+}
+
+#[tokio::test]
+async fn waiting_callers_share_one_failed_attempt() {
+    let sessions = ZnodeCaches::default().sessions;
+    let attempts = Cell::new(0);
+    let get = async || {
+        let open = async || {
+            attempts.set(attempts.get() + 1);
+            tokio::task::yield_now().await;
+            hosts(&[])
+        };
+        sessions.get(&orders(), CredentialIds::default(), open).await.is_err()
+    };
+    assert_eq!(tokio::join!(get(), get(), get()), (true, true, true));
+    assert_eq!(attempts.get(), 1);
+    assert!(get().await);
+    assert_eq!(attempts.get(), 2, "a later caller tries again");
 }
 
 #[tokio::test]

@@ -32,6 +32,8 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 const FIRST_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(5);
 /// The longest delay between retries. The delay doubles, because requests wait for each retry, and members log each refused login.
 const MAX_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(160);
+/// The timeout for one retry. It is short, because requests wait for it although their session works.
+const LOGIN_RETRY_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout for one member to accept a session. That is a quorum write, which takes seconds if the ensemble is overloaded.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 /// The total timeout for finding routes to the members and trying them. It leaves time for a third if two stall.
@@ -90,7 +92,7 @@ pub struct SessionParams {
 }
 
 /// A failure to open a session with any member.
-#[derive(Debug, thiserror::Error)]
+#[derive(Clone, Debug, thiserror::Error)]
 #[error("no member accepted the session")]
 pub struct SessionError {
     /// The error from the last member that was tried, if any.
@@ -145,7 +147,19 @@ pub struct Sessions {
     slots: RwLock<HashMap<(EnsembleName, CredentialIds), Arc<Slot>>>,
 }
 
-type Slot = Mutex<Option<PooledSession>>;
+type Slot = Mutex<SlotState>;
+
+#[derive(Default)]
+enum SlotState {
+    #[default]
+    Empty,
+    Open(PooledSession),
+    /// The last attempt to open a session failed.
+    Failed {
+        at: Instant,
+        error: SessionError,
+    },
+}
 
 struct PooledSession {
     session: Session,
@@ -156,6 +170,12 @@ struct PooledSession {
 }
 
 impl PooledSession {
+    async fn open(read_params: impl AsyncFnOnce() -> SessionParams, credential_ids: CredentialIds) -> Result<Self, SessionError> {
+        let deadline = Instant::now() + OPEN_TIMEOUT;
+        let params = timeout_at(deadline, read_params()).await.map_err(|_| SessionError::new(None))?;
+        Self::connect(params, credential_ids, deadline).await
+    }
+
     async fn connect(params: SessionParams, credential_ids: CredentialIds, deadline: Instant) -> Result<Self, SessionError> {
         let login_count = params.logins.len();
         let deadline = if params.hosts.hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
@@ -171,7 +191,7 @@ impl PooledSession {
         }
         self.logins_read_at = Instant::now();
         self.login_retry_delay = MAX_LOGIN_RETRY_DELAY.min(2 * self.login_retry_delay);
-        let deadline = Instant::now() + OPEN_TIMEOUT;
+        let deadline = Instant::now() + LOGIN_RETRY_TIMEOUT;
         if let Ok(params) = timeout_at(deadline, open()).await
             && params.logins.len() > self.login_count
             && let Ok(replacement) = Self::connect(params, self.session.credential_ids.clone(), deadline).await
@@ -189,7 +209,7 @@ impl fmt::Debug for Sessions {
 
 impl Sessions {
     /// Returns the ensemble's session for these credentials, and opens one if none is connected. Concurrent callers wait while it is being
-    /// opened.
+    /// opened, and share a failure, so that their timeouts don't add up.
     pub async fn get(
         &self,
         name: &EnsembleName,
@@ -197,19 +217,29 @@ impl Sessions {
         open: impl AsyncFnOnce() -> SessionParams,
     ) -> Result<Session, SessionError> {
         let slot = self.slot((name.clone(), credential_ids.clone()));
-        let mut entry = slot.lock().await;
-        if let Some(pooled) = entry.as_mut().filter(|pooled| is_connected(&pooled.session)) {
-            Box::pin(pooled.retry_missing_logins(open)).await;
-            pooled.used_at = Instant::now();
-            return Ok(pooled.session.clone());
+        let requested_at = Instant::now();
+        let mut state = slot.lock().await;
+        match &mut *state {
+            SlotState::Open(pooled) if is_connected(&pooled.session) => {
+                Box::pin(pooled.retry_missing_logins(open)).await;
+                pooled.used_at = Instant::now();
+                return Ok(pooled.session.clone());
+            }
+            SlotState::Failed { at, error } if *at > requested_at => return Err(error.clone()),
+            _ => *state = SlotState::Empty,
         }
-        *entry = None;
-        let deadline = Instant::now() + OPEN_TIMEOUT;
-        let params = timeout_at(deadline, open()).await.map_err(|_| SessionError::new(None))?;
-        let session = entry.insert(PooledSession::connect(params, credential_ids, deadline).await?).session.clone();
-        drop(entry);
-        tokio::spawn(close_when_idle(Arc::downgrade(&slot)));
-        Ok(session)
+        match PooledSession::open(open, credential_ids).await {
+            Ok(pooled) => {
+                let session = pooled.session.clone();
+                *state = SlotState::Open(pooled);
+                tokio::spawn(close_when_idle(Arc::downgrade(&slot)));
+                Ok(session)
+            }
+            Err(error) => {
+                *state = SlotState::Failed { at: Instant::now(), error: error.clone() };
+                Err(error)
+            }
+        }
     }
 
     /// Closes an ensemble's sessions, because the ensemble was removed or a session stopped responding.
@@ -284,13 +314,12 @@ async fn close_when_idle(slot: Weak<Slot>) {
     loop {
         sleep_until(check_at).await;
         let Some(slot) = slot.upgrade() else { return };
-        let mut entry = slot.lock().await;
-        match entry.as_ref().map(|pooled| pooled.used_at + IDLE_TIMEOUT) {
-            Some(deadline) if deadline > Instant::now() => check_at = deadline,
-            _ => {
-                *entry = None;
-                return;
-            }
+        let mut state = slot.lock().await;
+        let SlotState::Open(pooled) = &*state else { return };
+        check_at = pooled.used_at + IDLE_TIMEOUT;
+        if check_at <= Instant::now() {
+            *state = SlotState::Empty;
+            return;
         }
     }
 }
