@@ -40,6 +40,16 @@ async fn sign_in_first_admin(namespace: &str) {
     assert_eq!(fleet.status(), 200, "the administrator sees the fleet");
 }
 
+fn service_address(namespace: &str, service: &str) -> String {
+    kubectl(namespace, &["get", "service", service, "--output", "jsonpath={.spec.clusterIP}"])
+}
+
+/// Creates a token with the command in the release's pod. Returns the URL of the release's Service, and the token.
+fn create_admin_token(namespace: &str) -> (String, String) {
+    let token = kubectl(namespace, &["exec", "deployment/panel-menagerie", "--", "/menagerie", "token", "create", "ci", "--role", "admin"]);
+    (format!("http://{}", service_address(namespace, "panel-menagerie")), token.trim().to_owned())
+}
+
 /// Sends a request every 50 ms, each on a new connection, like API clients of a load balancer. Returns the first failure.
 async fn poll_until_failure(url: String, token: String, path: String) -> String {
     loop {
@@ -67,16 +77,13 @@ async fn chart_upgrade_during_operation_loses_no_request() {
     install("install", VERSIONS[0]);
     sign_in_first_admin(namespace).await;
 
-    let create = ["exec", "deployment/panel-menagerie", "--", "/menagerie", "token", "create", "ci", "--role", "admin"];
-    let token = kubectl(namespace, &create);
-    let address = kubectl(namespace, &["get", "service", "panel-menagerie", "--output", "jsonpath={.spec.clusterIP}"]);
-    let url = format!("http://{address}");
-    let ci = ApiClient::new(&url, token.trim());
+    let (url, token) = create_admin_token(namespace);
+    let ci = ApiClient::new(&url, &token);
     let path = format!("/ensembles/test/{namespace}/zk");
     wait_until("the ensemble is healthy", 120, async || ci.get(&path).await.1["health"] == "serves").await;
 
-    let poller = tokio::spawn(poll_until_failure(url.clone(), token.trim().to_owned(), path.clone()));
-    let shell = Shell::new(&url, token.trim());
+    let poller = tokio::spawn(poll_until_failure(url.clone(), token.clone(), path.clone()));
+    let shell = Shell::new(&url, &token);
     let restart = shell.spawn(&["restart", &format!("test/{namespace}/zk"), "--reason", "a test wants it", "--wait"]);
     wait_until("the restart has started", 60, async || !ci.get(&path).await.1["operations"].as_array().unwrap().is_empty()).await;
     install("upgrade", VERSIONS[1]);

@@ -25,12 +25,17 @@ pub fn run_checked(command: &mut Command) -> String {
 
 /// Builds both images and imports them into the test node.
 pub fn import_images() {
+    import_menagerie_image(env!("CARGO_BIN_EXE_menagerie").as_ref(), &VERSIONS);
+    import_postgres_image();
+}
+
+/// Builds an image that contains this program, and imports it into the test node under each tag.
+pub fn import_menagerie_image(program: &Path, tags: &[&str]) {
     let folder = tempfile::tempdir().unwrap();
     let archive = folder.path().join("panel.tar");
-    let names = VERSIONS.map(|version| format!("{MENAGERIE_IMAGE}:{version}"));
-    run_checked(Command::new(repository("deploy/package/image.sh")).arg(env!("CARGO_BIN_EXE_menagerie")).arg(&archive).args(names));
+    let names = tags.iter().map(|tag| format!("{MENAGERIE_IMAGE}:{tag}"));
+    run_checked(Command::new(repository("deploy/package/image.sh")).arg(program).arg(&archive).args(names));
     import_archive(&archive);
-    import_postgres_image();
 }
 
 pub fn import_postgres_image() {

@@ -12,11 +12,11 @@ use serde_json::json;
 use tempfile::TempDir;
 use tokio::task::block_in_place;
 
-use super::sign_in_first_admin;
+use super::{create_admin_token, service_address, sign_in_first_admin};
 use crate::support::{
     ensemble::TestEnsemble,
     environment::{cluster_client, program, program_path, repository},
-    installed::{MENAGERIE_IMAGE, POSTGRES_IMAGE, import_archive, import_postgres_image, kubectl, run_checked},
+    installed::{MENAGERIE_IMAGE, POSTGRES_IMAGE, import_archive, import_menagerie_image, import_postgres_image, kubectl, run_checked},
     operations::wait_until,
     shell::Shell,
     test_server::test_cluster,
@@ -80,10 +80,8 @@ impl Installation {
     async fn sign_in(&self) -> (Shell, ApiClient) {
         let namespace = &self.home.namespace;
         sign_in_first_admin(namespace).await;
-        let token =
-            kubectl(namespace, &["exec", "deployment/panel-menagerie", "--", "/menagerie", "token", "create", "ci", "--role", "admin"]);
-        let url = format!("http://{}", service_address(namespace, "panel-menagerie"));
-        (Shell::new(&url, token.trim()), ApiClient::new(&url, token.trim()))
+        let (url, token) = create_admin_token(namespace);
+        (Shell::new(&url, &token), ApiClient::new(&url, &token))
     }
 
     fn ensemble_name(&self) -> String {
@@ -147,10 +145,6 @@ fn image_in_dist() -> PathBuf {
     files.find(|path| path.extension().is_some_and(|extension| extension == "tar")).expect("`make image` has run")
 }
 
-fn service_address(namespace: &str, service: &str) -> String {
-    kubectl(namespace, &["get", "service", service, "--output", "jsonpath={.spec.clusterIP}"])
-}
-
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs the image of `make image` and a node of its own: `make test-all PARTS=chart` runs it"]
 async fn new_installation_creates_and_backs_up_an_ensemble_that_outlives_it() {
@@ -185,12 +179,8 @@ async fn upgrade_from_released_chart_restarts_no_member() {
     let installation = Installation::new().await;
     let folder = installation.folder.path();
     block_in_place(|| {
-        let (image, chart) = (folder.join("released.tar"), folder.join("chart.tar"));
-        let program = program_path(&format!("menagerie-{RELEASED_COMMIT}"));
-        run_checked(
-            Command::new(repository("deploy/package/image.sh")).arg(program).arg(&image).arg(format!("{MENAGERIE_IMAGE}:released")),
-        );
-        import_archive(&image);
+        import_menagerie_image(program_path(&format!("menagerie-{RELEASED_COMMIT}")).as_ref(), &["released"]);
+        let chart = folder.join("chart.tar");
         run_checked(
             Command::new("git").current_dir(repository("")).args(["archive", RELEASED_COMMIT, "deploy/chart", "--output"]).arg(&chart),
         );
