@@ -57,7 +57,12 @@ where
         return Box::pin(reject_body(request)).await;
     }
     let is_timed = request.method() == Method::GET;
-    let (request, unread) = if !is_timed && is_streamed(path) { share_body(request) } else { (request, None) };
+    let (request, unread) = if !is_timed && is_streamed(path) {
+        let (request, unread) = share_body(request);
+        (request, Some(unread))
+    } else {
+        (request, None)
+    };
     let handled = AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind();
     let response = pin!(handled.map(|result| result.unwrap_or_else(handle_panic)));
     if !is_timed {
@@ -86,12 +91,12 @@ async fn reject_body(request: Request) -> Response {
 }
 
 /// Returns the request, and a second handle that yields the part of its body that the handler leaves unread.
-fn share_body(request: Request) -> (Request, Option<Body>) {
+fn share_body(request: Request) -> (Request, Body) {
     let (parts, body) = request.into_parts();
     let chunks = Arc::new(Mutex::new(body.into_data_stream().fuse()));
     let [body, unread] =
         [chunks.clone(), chunks].map(|chunks| Body::from_stream(stream::poll_fn(move |cx| chunks.lock().poll_next_unpin(cx))));
-    (Request::from_parts(parts, body), Some(unread))
+    (Request::from_parts(parts, body), unread)
 }
 
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(2);

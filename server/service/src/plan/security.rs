@@ -21,10 +21,10 @@ impl Services {
         if security::platform::applies(&status) {
             return Box::pin(self.platform_inputs(name)).await;
         }
-        let state = security::current_state(&status, observed.startup.security.as_deref());
         if !status.is_native() {
             return Ok(SecurityInputs::default());
         }
+        let state = security::current_state(&status, observed.startup.security.as_deref());
         // The planner reports why the change doesn't apply.
         let Ok(target) = change.apply_to(&state.template) else { return Ok(SecurityInputs::default()) };
         let rounds = state.rounds_to(&target);
