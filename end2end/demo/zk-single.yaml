@@ -1,4 +1,4 @@
-# legacy/zk-single: one server of 3.9.7, as it has stood for years: no budget, no headless Service of its own, default configuration.
+# legacy/zk-single: one server with the default configuration, no budget and no headless Service of its own.
 apiVersion: v1
 kind: Namespace
 metadata: {name: legacy}

@@ -8,7 +8,6 @@ case ${1:-} in
   up) node=${2:?a NODE} namespace=${3:?a NAMESPACE} name=${4:?a NAME} ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac
-# Stackable has no image of 3.9.7.
 version=3.9.4
 kubectl() { "$LOCAL/node.sh" kubectl "$node" "$@"; }
 cluster() { kubectl get "zookeeperclusters.zookeeper.stackable.tech/$name" -n "$namespace" "$@"; }
