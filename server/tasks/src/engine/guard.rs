@@ -8,7 +8,7 @@ use std::time::Duration;
 use menagerie_model::{
     MemberState, MyId,
     operation::{Condition, FailureReason},
-    plan::{GuardFact, restart},
+    plan::{GuardFact, restart, scale},
 };
 use tokio::time::Instant;
 
@@ -17,7 +17,6 @@ use super::{
     halt::Halt,
     margin,
     run::Run,
-    scale,
     snapshot::Snapshot,
 };
 use crate::committed_config;
@@ -35,6 +34,8 @@ pub(super) enum Target {
     Member(MyId),
     /// The plan's first member, according to the current snapshot.
     First,
+    /// A voter that is down in the current snapshot and that a scaling removes or brings back, if any.
+    Healed,
 }
 
 impl Target {
@@ -43,14 +44,15 @@ impl Target {
             Self::NoMember => None,
             Self::Member(myid) => Some(myid),
             Self::First => restart::current_first_member(&run.plan, &snapshot.status.members),
+            Self::Healed => scale::fixed_by_scaling(&snapshot.status, run.plan.intent.target_voters()?).first().copied(),
         }
     }
 }
 
 /// Rechecks the guards before the operation changes anything.
 pub(super) async fn recheck(run: &mut Run<'_>) -> Result<(), Halt> {
-    let healed = scale::healed_voter(run).filter(|_| restart::first_member(&run.plan).is_none());
-    await_pass(run, healed.map_or(Target::First, Target::Member)).await
+    let target = if restart::first_member(&run.plan).is_some() { Target::First } else { Target::Healed };
+    await_pass(run, target).await
 }
 
 /// Waits until every guard passes, or pauses the operation.

@@ -6,7 +6,6 @@ mod volume;
 use menagerie_model::{
     MyId,
     operation::{Check, Condition, FailureReason},
-    plan,
 };
 pub(super) use volume::delete_volume;
 
@@ -50,15 +49,7 @@ pub(super) async fn stop_member(run: &mut Run<'_>, myid: MyId, pod: &str) -> Res
 
 /// Waits until the plan's guards pass.
 pub(super) async fn await_guards(run: &mut Run<'_>) -> Result<(), Halt> {
-    let healed = healed_voter(run);
-    guard::await_pass(run, healed.map_or(Target::NoMember, Target::Member)).await
-}
-
-/// Returns a voter that is down and that this scaling removes or brings back. Such a voter isn't a blocker.
-pub(super) fn healed_voter(run: &Run<'_>) -> Option<MyId> {
-    let to = run.plan.intent.target_voters()?;
-    let snapshot = Snapshot::take(run.services, &run.name)?;
-    plan::scale::fixed_by_scaling(&snapshot.status, to).first().copied()
+    guard::await_pass(run, Target::Healed).await
 }
 
 /// Evaluates [`joined`] for several members, and merges the checks by condition.
