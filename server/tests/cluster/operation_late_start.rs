@@ -22,11 +22,11 @@ use crate::support::{
     test_server::{TestServer, config, test_cluster},
 };
 
-/// Limits the number of pods in the namespace, and waits until the quota applies.
+/// Limits the number of pods in the namespace, and waits until the quota applies. It has a scope, so a plan can't foresee its refusal.
 async fn set_pod_quota(ensemble: &TestEnsemble, pods: u16) {
     let quotas: Api<ResourceQuota> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    let quota =
-        json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "room"}, "spec": {"hard": {"pods": pods.to_string()}}});
+    let spec = json!({"hard": {"pods": pods.to_string()}, "scopes": ["NotTerminating"]});
+    let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "room"}, "spec": spec});
     quotas.patch("room", &PatchParams::apply("a-test"), &Patch::Apply(quota)).await.unwrap();
     let is_enforced = async || {
         let status = quotas.get_status("room").await.unwrap().status.unwrap_or_default();
