@@ -75,7 +75,9 @@ async fn second_round_recovers_from_two_elections_without_menagerie() {
     let cut = isolate(&second);
     wait_until("the leader is gone", 30, async || status().health == Health::NoQuorum).await;
     drop(lag);
-    wait_until("the other two serve", 90, async || status().quorum.has_majority()).await;
+    // The isolated leader still claims to lead until `syncLimit` has passed.
+    let has_new_leader = async || status().leader.is_some_and(|index| status().members[usize::from(index)].pod != second);
+    wait_until("one of the other two leads", 90, has_new_leader).await;
     drop(cut);
     wait_for_leader(&fixture.ensemble).await;
     assert!(fixture.kubectl(&["logs", &last, "--previous"]).contains("restarting with reconfigEnabled"));
