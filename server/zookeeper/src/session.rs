@@ -153,7 +153,7 @@ type Slot = Mutex<SlotState>;
 enum SlotState {
     #[default]
     Empty,
-    Open(PooledSession),
+    Open(Box<PooledSession>),
     /// The last attempt to open a session failed.
     Failed {
         at: Instant,
@@ -231,7 +231,7 @@ impl Sessions {
         match PooledSession::open(open, credential_ids).await {
             Ok(pooled) => {
                 let session = pooled.session.clone();
-                *state = SlotState::Open(pooled);
+                *state = SlotState::Open(Box::new(pooled));
                 tokio::spawn(close_when_idle(Arc::downgrade(&slot)));
                 Ok(session)
             }
