@@ -8,7 +8,7 @@ use std::time::Duration;
 use menagerie_model::{
     MemberState, MyId,
     operation::{Condition, FailureReason},
-    plan::{GuardFact, restart, scale},
+    plan::{GuardFact, restart},
 };
 use tokio::time::Instant;
 
@@ -32,10 +32,8 @@ pub(super) enum Target {
     /// No member is being removed yet.
     NoMember,
     Member(MyId),
-    /// The plan's first member, according to the current snapshot.
+    /// The plan's first member, according to the current snapshot. In a scaling, it is a voter that is down and that the scaling heals.
     First,
-    /// A voter that is down in the current snapshot and that a scaling removes or brings back, if any.
-    Healed,
 }
 
 impl Target {
@@ -43,16 +41,16 @@ impl Target {
         match self {
             Self::NoMember => None,
             Self::Member(myid) => Some(myid),
-            Self::First => restart::current_first_member(&run.plan, &snapshot.status.members),
-            Self::Healed => scale::fixed_by_scaling(&snapshot.status, run.plan.intent.target_voters()?).first().copied(),
+            Self::First => {
+                restart::current_first_member(&run.plan, &snapshot.status.members).or_else(|| run.healed_voters(snapshot).first().copied())
+            }
         }
     }
 }
 
-/// Rechecks the guards before the operation changes anything.
+/// Rechecks the guards before a step that may disrupt the plan's first member, or none.
 pub(super) async fn recheck(run: &mut Run<'_>) -> Result<(), Halt> {
-    let target = if restart::first_member(&run.plan).is_some() { Target::First } else { Target::Healed };
-    await_pass(run, target).await
+    await_pass(run, Target::First).await
 }
 
 /// Waits until every guard passes, or pauses the operation.

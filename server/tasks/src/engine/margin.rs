@@ -86,13 +86,18 @@ impl Run<'_> {
             .saturating_sub(u16::from(matches!(ToleratedOutage::for_step(&planned.step), ToleratedOutage::One(_))))
     }
 
+    /// Returns the voters that are down and that this operation removes or brings back, if it is a scaling.
+    pub fn healed_voters(&self, snapshot: &Snapshot) -> Vec<MyId> {
+        self.plan.intent.target_voters().map(|to| plan::scale::fixed_by_scaling(&snapshot.status, to)).unwrap_or_default()
+    }
+
     /// Pauses the operation for a user to investigate if another voter is down and isn't recovering.
     pub fn check_quorum_margin(&mut self, snapshot: &Snapshot) -> Result<(), Halt> {
         let step = &self.progress.steps[self.step_index].step;
         // Without a quorum no member serves. The plan announced that, and the user confirmed it.
         let loses_quorum = matches!(step, Step::RestartMember { myid, .. } if snapshot.member(*myid).is_some_and(|member| self.plan.expects_outage_for(member)));
         let tolerated = if loses_quorum { ToleratedOutage::All } else { ToleratedOutage::for_step(step) };
-        let healed = self.plan.intent.target_voters().map(|to| plan::scale::fixed_by_scaling(&snapshot.status, to)).unwrap_or_default();
+        let healed = self.healed_voters(snapshot);
         let mut lost = snapshot.status.members.iter().filter(|member| {
             let is_tolerated =
                 tolerated == ToleratedOutage::All || tolerated == ToleratedOutage::One(member.myid) || healed.contains(&member.myid);

@@ -17,6 +17,7 @@ use menagerie_zookeeper::{config::EnsembleConfig, reconfig::ReconfigError};
 
 use super::{
     conditions::{self, check},
+    guard,
     halt::Halt,
     run::Run,
     scale,
@@ -25,7 +26,7 @@ use super::{
 };
 
 pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> {
-    scale::await_guards(run).await?;
+    guard::recheck(run).await?;
     let recorded = run.await_snapshot().await?.observed.startup.observers.clone();
     let both: BTreeSet<MyId> = recorded.into_iter().chain(wanted.iter().copied()).collect();
     let credentials = votes::load_credentials(run).await?;

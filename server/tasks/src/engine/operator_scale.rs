@@ -15,6 +15,7 @@ use tokio::time::Instant;
 
 use super::{
     conditions::{self, check},
+    guard,
     halt::Halt,
     run::Run,
     scale,
@@ -114,7 +115,7 @@ async fn write_size(run: &mut Run<'_>, members: u16, is_done: impl Fn(u16) -> bo
             return Ok(());
         }
         if !guards_passed {
-            scale::await_guards(run).await?;
+            guard::recheck(run).await?;
             guards_passed = true;
             continue;
         }

@@ -16,13 +16,7 @@ use menagerie_model::{
 };
 pub(super) use rollout::await_pods;
 
-use super::{
-    conditions::check,
-    guard::{self, Target},
-    halt::Halt,
-    last_known_good,
-    run::Run,
-};
+use super::{conditions::check, guard, halt::Halt, last_known_good, run::Run};
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the changed fields.
 const MAX_ATTEMPTS: usize = 8;
@@ -61,7 +55,7 @@ async fn apply_changes(run: &mut Run<'_>, object: &PodObject, changes: &[PodChan
             return Err(conflict());
         }
         if !guards_passed {
-            guard::await_pass(run, Target::First).await?;
+            guard::recheck(run).await?;
             guards_passed = true;
             continue;
         }

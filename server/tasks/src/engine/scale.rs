@@ -11,8 +11,7 @@ pub(super) use volume::delete_volume;
 
 use super::{
     conditions::{self, check},
-    data_loss,
-    guard::{self, Target},
+    data_loss, guard,
     halt::Halt,
     replace,
     run::Run,
@@ -28,7 +27,7 @@ const MAX_ATTEMPTS: usize = 8;
 /// A member that was stopped outside Menagerie still has its vote, and rejoins as a voter.
 pub(super) async fn start_member(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> {
     let replicas = run.await_snapshot().await?.status.position(myid);
-    await_guards(run).await?;
+    guard::recheck(run).await?;
     replace::ensure_formed(run).await?;
     write_replicas(run, replicas - 1, replicas, |current| current >= replicas).await?;
     run.wait_until(0, |snapshot| joined(snapshot, myid)).await
@@ -45,11 +44,6 @@ pub(super) async fn stop_member(run: &mut Run<'_>, myid: MyId, pod: &str) -> Res
         vec![check(Condition::PodGone, gone, pod, snapshot.at), conditions::synced(snapshot)]
     })
     .await
-}
-
-/// Waits until the plan's guards pass.
-pub(super) async fn await_guards(run: &mut Run<'_>) -> Result<(), Halt> {
-    guard::await_pass(run, Target::Healed).await
 }
 
 /// Evaluates [`joined`] for several members, and merges the checks by condition.

@@ -20,7 +20,7 @@ use menagerie_model::{
 
 use super::{
     conditions::check,
-    guard::{self, Target},
+    guard,
     halt::Halt,
     last_known_good,
     run::Run,
@@ -137,7 +137,7 @@ async fn prepare_write(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(
     }
     // A trial rechecks the guards before it deletes its pod, and may have brought the quorum back since.
     if !matches!(run.progress.steps[run.step_index].step, Step::TrySettings { .. }) {
-        guard::await_pass(run, Target::First).await?;
+        guard::recheck(run).await?;
     }
     last_known_good::record_settings(run, changes).await
 }

@@ -14,7 +14,7 @@ use menagerie_model::{
 
 use super::{
     conditions::check,
-    guard::{self, Target},
+    guard,
     halt::Halt,
     last_known_good,
     run::Run,
@@ -129,7 +129,7 @@ async fn write(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<(
             return Ok(());
         }
         if !guards_passed {
-            guard::await_pass(run, Target::First).await?;
+            guard::recheck(run).await?;
             guards_passed = true;
             continue;
         }

@@ -18,6 +18,7 @@ use secrecy::SecretString;
 
 use super::{
     conditions::{self, check},
+    guard,
     halt::Halt,
     run::Run,
     scale,
@@ -123,7 +124,7 @@ async fn apply(run: &mut Run<'_>, credentials: &Credentials, change: &VoteChange
             // Don't hold the session during a possibly long wait. The next round reconnects and reads the configuration again.
             None if !guards_passed => {
                 drop((user, hosts));
-                scale::await_guards(run).await?;
+                guard::recheck(run).await?;
                 if change.should_vote {
                     // Waiting for the guards may have taken a long time.
                     run.wait_until(0, |snapshot| scale::all_joined(snapshot, &change.myids)).await?;

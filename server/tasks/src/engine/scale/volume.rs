@@ -8,13 +8,13 @@ use menagerie_model::{
 use super::{
     super::{
         conditions::{self, check},
-        delete,
+        delete, guard,
         halt::Halt,
         run::Run,
         snapshot::serving_srvr,
         votes,
     },
-    await_guards, read_replicas,
+    read_replicas,
 };
 
 /// Returns the znode count recorded when the claim's pod was stopped.
@@ -60,7 +60,7 @@ async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if run.plan.intent.target_voters().is_none() {
         return Ok(());
     }
-    await_guards(run).await?;
+    guard::recheck(run).await?;
     let status = run.await_snapshot().await?.status;
     let myid = claim_ordinal(claim).and_then(|ordinal| status.id_at(ordinal + 1));
     let blocked = |fact| Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
