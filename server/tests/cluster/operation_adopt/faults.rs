@@ -62,9 +62,13 @@ async fn second_round_recovers_from_two_elections_without_menagerie() {
     let others: Vec<String> = status().members.iter().map(|member| member.pod.clone()).filter(|pod| *pod != last).collect();
     let isolate =
         |pod: &str| [2888, 3888].map(|port| (node::DropResponses::new(&ip(pod), port), node::RejectConnections::new(&ip(pod), port)));
+    // An isolated leader still claims to lead until `syncLimit` has passed.
+    let has_successor = |old: &str| {
+        let status = status();
+        status.quorum.has_majority() && status.leader.is_some_and(|index| status.members[usize::from(index)].pod != old)
+    };
     let cut = isolate(&last);
-    let has_moved = async || status().leader.is_some_and(|index| others.contains(&status().members[usize::from(index)].pod));
-    wait_until("another member leads", 60, has_moved).await;
+    wait_until("another member leads", 60, async || has_successor(&last)).await;
     drop(cut);
     let second = wait_for_leader(&fixture.ensemble).await;
 
@@ -75,9 +79,7 @@ async fn second_round_recovers_from_two_elections_without_menagerie() {
     let cut = isolate(&second);
     wait_until("the leader is gone", 30, async || status().health == Health::NoQuorum).await;
     drop(lag);
-    // The isolated leader still claims to lead until `syncLimit` has passed.
-    let has_new_leader = async || status().leader.is_some_and(|index| status().members[usize::from(index)].pod != second);
-    wait_until("one of the other two leads", 90, has_new_leader).await;
+    wait_until("one of the other two leads", 90, async || has_successor(&second)).await;
     drop(cut);
     wait_for_leader(&fixture.ensemble).await;
     assert!(fixture.kubectl(&["logs", &last, "--previous"]).contains("restarting with reconfigEnabled"));
