@@ -5,6 +5,7 @@
 mod adopt;
 mod cluster_lease;
 mod conditions;
+mod contact;
 mod create;
 mod data_loss;
 mod delete;

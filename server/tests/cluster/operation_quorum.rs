@@ -1,4 +1,4 @@
-//! Restarts preserve the quorum with weighted votes and during concurrent evictions.
+//! Restarts preserve the quorum with weighted votes, during concurrent evictions and in a partition.
 
 use std::time::Duration;
 
@@ -13,6 +13,7 @@ use menagerie_service::Services;
 
 use crate::support::{
     ensemble::{EnsembleOptions, TestEnsemble},
+    node::DropResponses,
     operations::{
         admin, assert_succeeded, describe_operation, get_operation, start_operation, wait_for_end, wait_for_plan, wait_for_state,
         wait_until, wait_until_healthy,
@@ -67,6 +68,32 @@ async fn restarting_decisive_voter_needs_confirmation() {
         .unwrap();
     assert_succeeded(&wait_for_end(services, &id, 240).await);
     wait_until_healthy(services, &name).await;
+}
+
+/// Until `syncLimit` has passed, the followers report their role and the leader counts them, although they can't reach it.
+#[tokio::test(flavor = "multi_thread")]
+async fn restart_waits_for_a_partition_that_no_member_has_noticed() {
+    let database = TestDatabase::new().await;
+    let options = EnsembleOptions { zoo_cfg: "syncLimit=60", ..EnsembleOptions::default() };
+    let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &options).await;
+    let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
+    let services = &server.app.services;
+    let name = ensemble.name();
+    wait_until_healthy(services, &name).await;
+    let status = services.state.statuses.find(&name).expect("the ensemble is known").status;
+    let leader = &status.members[usize::from(status.leader.unwrap())];
+    let uids = ensemble.pod_uids().await;
+
+    let partition = DropResponses::new(leader.facts.as_ref().unwrap().ip.as_ref().unwrap(), 2888);
+    let id = start_operation(services, &name, Intent::RESTART).await.expect("the polls show no fault");
+    let is_waiting = async || {
+        assert_eq!(ensemble.pod_uids().await, uids, "a member was removed during the partition");
+        let operation = get_operation(services, &id).await;
+        operation.steps.iter().flat_map(|record| &record.checks).any(|check| !check.met && check.evidence.contains("no session with zk-"))
+    };
+    wait_until("the operation names the silent members", 60, is_waiting).await;
+    drop(partition);
+    assert_succeeded(&wait_for_end(services, &id, 300).await);
 }
 
 /// A drain can evict only while all members are Ready, which is between two restarts. The evicted member keeps serving for a while, but

@@ -8,6 +8,7 @@ pub mod certificates;
 pub mod clients;
 pub mod conf;
 pub mod config;
+pub mod contact;
 pub mod decode;
 pub mod digest;
 pub mod four_letter;

@@ -14,6 +14,7 @@ use tokio::time::Instant;
 
 use super::{
     conditions::{self, check},
+    contact::ContactCheck,
     halt::Halt,
     margin,
     run::Run,
@@ -61,12 +62,18 @@ pub(super) async fn await_pass(run: &mut Run<'_>, target: Target) -> Result<(), 
 /// Like [`await_pass`], for a step that chooses its pods by the snapshot. A later one might not pass.
 pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) -> Result<Snapshot, Halt> {
     let mut deadline = Instant::now() + GRACE_PERIOD;
-    if !matches!(target, Target::NoMember) {
+    let removes_member = !matches!(target, Target::NoMember);
+    if removes_member {
         // The quorum margin depends on the voters and their weights. If no member responds, the last known configuration applies.
         committed_config::refresh(run.services, &run.name).await;
     }
     let mut freshness = FreshnessCheck::new();
+    let mut contact = ContactCheck::default();
     loop {
+        // This can take seconds, so the snapshot that decides is taken after it.
+        if removes_member && let Some(earlier) = Snapshot::take(run.services, &run.name) {
+            contact.refresh(run, &earlier, target.resolve(run, &earlier)).await;
+        }
         let snapshot_at = Instant::now();
         let snapshot = run.snapshot().await?;
         let blocker = match &snapshot {
@@ -74,14 +81,17 @@ pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) ->
             None => Some(GuardFact::StateUnknown),
         };
         let is_fresh = snapshot.as_ref().is_some_and(|snapshot| freshness.is_fresh(run, snapshot));
-        let evidence = snapshot.as_ref().map_or_else(String::new, format_evidence);
-        let passes = blocker.is_none() && is_fresh;
+        let silent_pods = contact.awaited_pods();
+        let evidence = snapshot.as_ref().map_or_else(String::new, |snapshot| format_evidence(snapshot, silent_pods));
+        let passes = blocker.is_none() && is_fresh && silent_pods.is_empty();
         run.save_checks(vec![check(Condition::GuardsPass, passes, evidence, run.services.clock.now())]).await?;
         match (snapshot, &blocker) {
             (Some(snapshot), _) if passes && snapshot_at.elapsed() < MAX_SNAPSHOT_AGE => return Ok(snapshot),
             // Saving the evidence was slow, so the earlier poll results are stale.
             _ if passes => freshness = FreshnessCheck::new(),
             (Some(snapshot), Some(fact)) if is_transient(fact, &snapshot) => deadline = run.deadline.min(Instant::now() + GRACE_PERIOD),
+            // That wait has an end of its own.
+            (_, None) if !silent_pods.is_empty() => deadline = Instant::now() + GRACE_PERIOD,
             _ => {}
         }
         if !passes && Instant::now() >= deadline {
@@ -139,10 +149,11 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
     (!synced).then_some(GuardFact::AllVotersServe { serving, voters })
 }
 
-fn format_evidence(snapshot: &Snapshot) -> String {
+fn format_evidence(snapshot: &Snapshot, silent_pods: &[String]) -> String {
     let (voters, serving) = snapshot.voters();
     let leader = snapshot.leader().map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", leader.myid));
-    format!("{serving} of {voters}, {leader}")
+    let silence = if silent_pods.is_empty() { String::new() } else { format!(", no session with {}", silent_pods.join(", ")) };
+    format!("{serving} of {voters}, {leader}{silence}")
 }
 
 /// The last observed state of the pods, and the time since which it has been unchanged.

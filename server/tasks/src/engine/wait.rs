@@ -211,7 +211,7 @@ impl Run<'_> {
     /// stays zero.
     ///
     /// A partitioned member reports itself as a follower, and the leader counts it, for up to `syncLimit` ticks.
-    async fn steady_period_s(&mut self, requested_s: u16) -> u16 {
+    pub async fn steady_period_s(&mut self, requested_s: u16) -> u16 {
         if requested_s == 0 {
             return 0;
         }

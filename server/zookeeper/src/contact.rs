@@ -1,0 +1,51 @@
+//! Tests whether a member is in contact with its leader. After a partition, `srvr` reports the old role for up to `syncLimit` ticks.
+
+use std::time::Duration;
+
+use tokio::time::timeout;
+use zookeeper_client::Error;
+
+use crate::session::Host;
+
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(4);
+/// The client gives up after 40% of this time, which must be later than [`RESPONSE_TIMEOUT`].
+const SESSION_TIMEOUT: Duration = Duration::from_secs(12);
+
+/// Returns whether the member leaves a new session or its `sync` unanswered. Both go through the leader.
+///
+/// A refusal isn't silence. A member refuses clients for reasons of its own, such as a missing certificate.
+pub async fn is_silent(host: &Host) -> bool {
+    timeout(RESPONSE_TIMEOUT, sync(host)).await.is_err()
+}
+
+async fn sync(host: &Host) -> Result<(), Error> {
+    let client = host.connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly().connect(&host.address.to_string()).await?;
+    // With local sessions, the leader hasn't been asked so far.
+    client.sync("/").await
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::net::TcpListener;
+
+    use super::*;
+
+    async fn listen() -> (TcpListener, Host) {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let address = listener.local_addr().unwrap();
+        (listener, Host { pod: "zk-0".into(), address, uses_tls: false, supports_multi_read: true, sasl: None })
+    }
+
+    #[tokio::test]
+    async fn member_that_never_responds_is_silent() {
+        let (_listener, host) = listen().await;
+        assert!(is_silent(&host).await);
+    }
+
+    #[tokio::test]
+    async fn member_that_closes_the_connection_is_not_silent() {
+        let (listener, host) = listen().await;
+        tokio::spawn(async move { while listener.accept().await.is_ok() {} });
+        assert!(!is_silent(&host).await);
+    }
+}
