@@ -5,7 +5,7 @@ use std::time::Duration;
 use kube::api::EvictParams;
 use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
-    Health, Votes,
+    Health, Operation, Votes,
     operation::{ControlRequest, FailureReason, OperationState, StepState},
     plan::{Guard, GuardFact, Intent, Step},
 };
@@ -13,7 +13,7 @@ use menagerie_service::Services;
 
 use crate::support::{
     ensemble::{EnsembleOptions, TestEnsemble},
-    node::DropResponses,
+    node::DropRequests,
     operations::{
         admin, assert_succeeded, describe_operation, get_operation, start_operation, wait_for_end, wait_for_plan, wait_for_state,
         wait_until, wait_until_healthy,
@@ -70,30 +70,33 @@ async fn restarting_decisive_voter_needs_confirmation() {
     wait_until_healthy(services, &name).await;
 }
 
-/// Until `syncLimit` has passed, the followers report their role and the leader counts them, although they can't reach it.
+/// Until `syncLimit` has passed, a follower reports its role and the leader counts it, although it can't reach the leader.
 #[tokio::test(flavor = "multi_thread")]
 async fn restart_waits_for_a_partition_that_no_member_has_noticed() {
     let database = TestDatabase::new().await;
-    let options = EnsembleOptions { zoo_cfg: "syncLimit=60", ..EnsembleOptions::default() };
-    let ensemble = TestEnsemble::with_options(&test_cluster(), 3, &options).await;
+    let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let status = services.state.statuses.find(&name).expect("the ensemble is known").status;
-    let leader = &status.members[usize::from(status.leader.unwrap())];
+    let followers: Vec<_> = status.members.iter().filter(|member| Some(member.myid) != status.single_leader()).collect();
     let uids = ensemble.pod_uids().await;
 
-    let partition = DropResponses::new(leader.facts.as_ref().unwrap().ip.as_ref().unwrap(), 2888);
-    let id = start_operation(services, &name, Intent::RESTART).await.expect("the polls show no fault");
-    let is_waiting = async || {
-        assert_eq!(ensemble.pod_uids().await, uids, "a member was removed during the partition");
-        let operation = get_operation(services, &id).await;
-        operation.steps.iter().flat_map(|record| &record.checks).any(|check| !check.met && check.evidence.contains("no session with zk-"))
-    };
-    wait_until("the operation names the silent members", 60, is_waiting).await;
+    let partition = DropRequests::new(followers[1].facts.as_ref().unwrap().ip.as_ref().unwrap(), 2888);
+    let id = start_operation(services, &name, Intent::RestartMember { myid: followers[0].myid }).await.expect("the polls show no fault");
+    let evidence = format!("no session with {}", followers[1].pod);
+    let is_named =
+        |operation: &Operation| operation.steps.iter().flat_map(|record| &record.checks).any(|check| check.evidence.contains(&evidence));
+    wait_for_state(services, &id, 60, is_named).await;
+    let paused = wait_for_state(services, &id, 180, |operation| operation.row.state == OperationState::Paused).await;
+    assert_eq!(ensemble.pod_uids().await, uids, "{}", describe_operation(&paused));
+
     drop(partition);
-    assert_succeeded(&wait_for_end(services, &id, 300).await);
+    let all_serve = async || services.state.statuses.find(&name).is_some_and(|row| row.status.quorum.serving == 3);
+    wait_until("the follower is back", 180, all_serve).await;
+    services.control_operation(&admin(), &id, ControlRequest::Continue).await.expect("it may continue");
+    assert_succeeded(&wait_for_end(services, &id, 240).await);
 }
 
 /// A drain can evict only while all members are Ready, which is between two restarts. The evicted member keeps serving for a while, but
@@ -110,7 +113,7 @@ async fn node_drain_during_restart_keeps_quorum() {
     let id = start_operation(services, &name, Intent::RESTART).await.expect("the plan is not blocked");
     let monitor = tokio::spawn(assert_two_pods_stay_ready(server.app.services.clone(), ensemble.pods()));
 
-    let restarts = |operation: &menagerie_model::Operation| -> Vec<(String, StepState)> {
+    let restarts = |operation: &Operation| -> Vec<(String, StepState)> {
         let restart = |record: &menagerie_model::operation::StepRecord| match &record.step {
             Step::RestartMember { pod, .. } => Some((pod.clone(), record.state)),
             _ => None,

@@ -47,6 +47,15 @@ impl DropResponses {
     }
 }
 
+/// A rule that discards the packets that a pod sends to a port. Neither side is told. It is removed when dropped.
+pub struct DropRequests(#[expect(dead_code, reason = "held for its `Drop`")] Rule);
+
+impl DropRequests {
+    pub fn new(pod_ip: &str, port: u16) -> Self {
+        Self(Rule::new(&format!("FORWARD -p tcp -s {pod_ip} --dport {port} -j DROP")))
+    }
+}
+
 /// An iptables rule for the node's bridge.
 struct Rule(Vec<String>);
 

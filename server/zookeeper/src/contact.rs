@@ -11,16 +11,27 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(4);
 /// The client gives up after 40% of this time, which must be later than [`RESPONSE_TIMEOUT`].
 const SESSION_TIMEOUT: Duration = Duration::from_secs(12);
 
-/// Returns whether the member leaves a new session or its `sync` unanswered. Both go through the leader.
-///
-/// A refusal isn't silence. A member refuses clients for reasons of its own, such as a missing certificate.
-pub async fn is_silent(host: &Host) -> bool {
-    timeout(RESPONSE_TIMEOUT, sync(host)).await.is_err()
+/// How a member reacts to a new session and its `sync`, which it passes on to the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Contact {
+    Responded,
+    /// This says nothing about the leader. A member also refuses clients for reasons of its own, such as a missing certificate.
+    Refused,
+    Silent,
+}
+
+/// Opens a short session with the member.
+pub async fn test(host: &Host) -> Contact {
+    match timeout(RESPONSE_TIMEOUT, sync(host)).await {
+        Ok(Ok(())) => Contact::Responded,
+        Ok(Err(_)) => Contact::Refused,
+        Err(_) => Contact::Silent,
+    }
 }
 
 async fn sync(host: &Host) -> Result<(), Error> {
     let client = host.connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly().connect(&host.address.to_string()).await?;
-    // With local sessions, the leader hasn't been asked so far.
+    // A local session opens without the leader.
     client.sync("/").await
 }
 
@@ -39,13 +50,13 @@ mod tests {
     #[tokio::test]
     async fn member_that_never_responds_is_silent() {
         let (_listener, host) = listen().await;
-        assert!(is_silent(&host).await);
+        assert_eq!(test(&host).await, Contact::Silent);
     }
 
     #[tokio::test]
-    async fn member_that_closes_the_connection_is_not_silent() {
+    async fn member_that_closes_the_connection_has_refused() {
         let (listener, host) = listen().await;
         tokio::spawn(async move { while listener.accept().await.is_ok() {} });
-        assert!(!is_silent(&host).await);
+        assert_eq!(test(&host).await, Contact::Refused);
     }
 }

@@ -62,8 +62,8 @@ pub(super) async fn await_pass(run: &mut Run<'_>, target: Target) -> Result<(), 
 /// Like [`await_pass`], for a step that chooses its pods by the snapshot. A later one might not pass.
 pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) -> Result<Snapshot, Halt> {
     let mut deadline = Instant::now() + GRACE_PERIOD;
-    let removes_member = !matches!(target, Target::NoMember);
-    if removes_member {
+    let may_remove_member = !matches!(target, Target::NoMember);
+    if may_remove_member {
         // The quorum margin depends on the voters and their weights. If no member responds, the last known configuration applies.
         committed_config::refresh(run.services, &run.name).await;
     }
@@ -71,8 +71,11 @@ pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) ->
     let mut contact = ContactCheck::default();
     loop {
         // This can take seconds, so the snapshot that decides is taken after it.
-        if removes_member && let Some(earlier) = Snapshot::take(run.services, &run.name) {
-            contact.refresh(run, &earlier, target.resolve(run, &earlier)).await;
+        if may_remove_member
+            && let Some(earlier) = Snapshot::take(run.services, &run.name)
+            && contact.refresh(run, &earlier, target.resolve(run, &earlier)).await
+        {
+            freshness = FreshnessCheck::new();
         }
         let snapshot_at = Instant::now();
         let snapshot = run.snapshot().await?;
@@ -82,7 +85,7 @@ pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) ->
         };
         let is_fresh = snapshot.as_ref().is_some_and(|snapshot| freshness.is_fresh(run, snapshot));
         let silent_pods = contact.awaited_pods();
-        let evidence = snapshot.as_ref().map_or_else(String::new, |snapshot| format_evidence(snapshot, silent_pods));
+        let evidence = snapshot.as_ref().map_or_else(String::new, |snapshot| format_evidence(snapshot, &silent_pods));
         let passes = blocker.is_none() && is_fresh && silent_pods.is_empty();
         run.save_checks(vec![check(Condition::GuardsPass, passes, evidence, run.services.clock.now())]).await?;
         match (snapshot, &blocker) {
@@ -90,8 +93,7 @@ pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) ->
             // Saving the evidence was slow, so the earlier poll results are stale.
             _ if passes => freshness = FreshnessCheck::new(),
             (Some(snapshot), Some(fact)) if is_transient(fact, &snapshot) => deadline = run.deadline.min(Instant::now() + GRACE_PERIOD),
-            // That wait has an end of its own.
-            (_, None) if !silent_pods.is_empty() => deadline = Instant::now() + GRACE_PERIOD,
+            (_, None) if !silent_pods.is_empty() => deadline = run.deadline.min(Instant::now() + GRACE_PERIOD),
             _ => {}
         }
         if !passes && Instant::now() >= deadline {
@@ -149,7 +151,7 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
     (!synced).then_some(GuardFact::AllVotersServe { serving, voters })
 }
 
-fn format_evidence(snapshot: &Snapshot, silent_pods: &[String]) -> String {
+fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {
     let (voters, serving) = snapshot.voters();
     let leader = snapshot.leader().map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", leader.myid));
     let silence = if silent_pods.is_empty() { String::new() } else { format!(", no session with {}", silent_pods.join(", ")) };
