@@ -59,7 +59,7 @@ run() {
   trap down EXIT
   trap 'exit 130' INT TERM
   ready_for_node
-  step "Panel, harm and stand-in (cargo build)" cargo build -p menagerie -p menagerie-chaos -p fake-opensaola --manifest-path "$REPO/Cargo.toml"
+  step "Panel, harm and stand-in (cargo build)" cargo build "${NATIVE_CRATES[@]}" --manifest-path "$REPO/Cargo.toml"
   joined node
   up
   play "$@"
