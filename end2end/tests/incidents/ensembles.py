@@ -110,9 +110,17 @@ class Ensemble:
         self.panel.finish(self.panel.start(f"{self.path}/{action}", body), state)
 
     def follow(self, finding, action, **body):
-        """Does what the finding's first remedy offers, which must be this action."""
-        remedy = finding["diagnosis"]["remedies"][0]
-        assert remedy["action"] == action, finding
+        """Does what the finding's first remedy offers, which must be this action. None is offered while a crashing member briefly serves."""
+
+        def offer():
+            for current in self.status()["findings"]:
+                is_same = (current["kind"], current["diagnosis"]["cause"]) == (finding["kind"], finding["diagnosis"]["cause"])
+                remedies = current["diagnosis"]["remedies"]
+                if is_same and remedies and remedies[0]["action"] == action:
+                    return remedies[0]
+            return None
+
+        remedy = wait_for(f"the remedy {action} of {finding}", 60, offer)
         member = {"member": remedy["member"]} if remedy["member"] else {}
         self.change(action.replace("_", "-"), **member, **body)
 
