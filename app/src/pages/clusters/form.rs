@@ -30,7 +30,7 @@ pub fn AddCluster(input: ClusterConnection) -> impl IntoView {
             <div class="body stack">
                 <p>{text.step_manifest}</p>
                 <div class="row">{download(false, text.manifest)}{download(true, text.manifest_read_only)}</div>
-                <p>{text.step_commands} " " <CopyButton text=COMMANDS.to_owned()/></p>
+                <p>{text.step_commands}{punctuation().space}<CopyButton text=COMMANDS.to_owned()/></p>
                 <pre class="code" tabindex="0" role="region" aria-label=text.commands>{COMMANDS}</pre>
                 <p>{text.step_paste}</p>
                 <ConnectionForm input is_new=true/>

@@ -8,7 +8,7 @@ use menagerie_routes::Runbook;
 use super::PageState;
 use crate::{
     components::{explanation_list, finding_shape, remedy_buttons, runbook_link},
-    i18n::messages,
+    i18n::{messages, punctuation},
     ui::{Icon, IconName, Mark, Panel, erased, reactive},
 };
 
@@ -59,7 +59,7 @@ fn row(state: PageState, index: usize) -> AnyView {
             Some(view! {
                 <span data-s=shape.key()><Mark shape/></span>
                 <div><h3>{fact}</h3></div>
-                <div class="do"><span class="soft">{advice}</span>" "{runbook_link(Runbook::for_finding(finding))}{explanation_list(&diagnosis.explanation, page.now)}</div>
+                <div class="do"><span class="soft">{advice}</span>{punctuation().space}{runbook_link(Runbook::for_finding(finding))}{explanation_list(&diagnosis.explanation, page.now)}</div>
             })
         })
     });
