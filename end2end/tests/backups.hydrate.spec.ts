@@ -7,7 +7,9 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   const shows = (text: string) =>
     expect(async () => {
       await page.goto(backups);
-      await main.getByRole('link', { name: /^Restore: / }).first().click({ timeout: 1_000 });
+      const restore = main.getByRole('link', { name: /^Restore: / }).first();
+      await expect(restore).toBeVisible({ timeout: 1_000 });
+      await restore.click({ timeout: 15_000 });
       await expect(page.locator('#restore')).toBeVisible();
       expect(await main.textContent()).toContain(text);
     }).toPass({ timeout: 150_000, intervals: [3_000] });

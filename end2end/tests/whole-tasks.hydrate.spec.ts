@@ -51,8 +51,9 @@ test('a cluster is added as its page describes, and two of its ensembles restart
     const names = ['gamma/legacy/zk-single', 'gamma/search/zk-search'];
     await expect(async () => {
       await page.goto('/?cluster=gamma&health=serves');
-      for (const name of names) await page.getByRole('checkbox', { name }).check({ timeout: 1_000 });
+      for (const name of names) await expect(page.getByRole('checkbox', { name })).toBeVisible({ timeout: 1_000 });
     }).toPass({ timeout: 90_000 });
+    for (const name of names) await page.getByRole('checkbox', { name }).check();
     await page.getByRole('button', { name: 'Change selected' }).click();
     await page.getByRole('button', { name: 'Review plan' }).click();
     await page.fill('#reason', 'CHG-39: new nodes');
