@@ -35,6 +35,6 @@ pub use maintenance::OpenOperations;
 pub use poll_requests::PollRequests;
 #[cfg(any(test, feature = "fixtures"))]
 pub use projection::fixtures;
-pub use projection::project;
+pub use projection::{LEADER_LOSS_TIMEOUT_S, project};
 pub use search::{SearchContext, search};
 pub use status_table::{Revision, Row, StatusTable};

@@ -11,6 +11,7 @@ mod totals;
 mod voters;
 
 pub(super) use external::finding as external_voters_finding;
+pub use leader::LEADER_LOSS_TIMEOUT_S;
 pub(super) use leader::claims_leadership;
 pub(super) use member::down_cause;
 use menagerie_core::observed::{Inspection, ObservedEnsemble, ProbeState, Probes, ReportedConfig, Sighting, Sign};

@@ -6,7 +6,7 @@ use super::MemberView;
 
 /// How long a member may keep following a lost leader. It notices the loss within `syncLimit` ticks, at most 20 s with the usual settings.
 /// A member that follows for longer has a leader.
-const LEADER_LOSS_TIMEOUT_MS: i64 = 30_000;
+pub const LEADER_LOSS_TIMEOUT_S: u16 = 30;
 
 /// Returns the index of the leader. If two voters claim to lead, the later epoch wins, because the other was deposed and hasn't noticed.
 pub fn find(views: &[MemberView<'_>]) -> Option<usize> {
@@ -28,7 +28,7 @@ pub fn has_unseen_leader(views: &[MemberView<'_>], previous: Option<&EnsembleSta
     let has_external_candidate = views.iter().any(|view| could_lead(view) && view.member.facts.is_none());
     let has_persisted = previous.is_some_and(|before| {
         let was_unseen = before.findings.contains(&Finding::LeaderUnreachable);
-        was_unseen || before.health == Health::NoQuorum && before.since.plus_ms(LEADER_LOSS_TIMEOUT_MS) < now
+        was_unseen || before.health == Health::NoQuorum && before.since.plus_ms(i64::from(LEADER_LOSS_TIMEOUT_S) * 1_000) < now
     });
     find(views).is_none() && views.iter().any(follows) && views.iter().any(could_lead) && (has_external_candidate || has_persisted)
 }

@@ -7,6 +7,7 @@ use std::{collections::BTreeMap, time::Duration};
 
 use futures::future::join_all;
 use menagerie_model::MyId;
+use menagerie_state::LEADER_LOSS_TIMEOUT_S;
 use menagerie_zookeeper::contact::{self, Contact};
 use tokio::time::Instant;
 
@@ -14,8 +15,6 @@ use super::{run::Run, snapshot::Snapshot};
 
 /// How long a result is reused.
 const MAX_AGE: Duration = Duration::from_secs(2);
-/// The wait for a silent voter, unless the ensemble is known to need longer to notice a partition.
-const MIN_WAIT_S: u16 = 30;
 
 /// The results of the latest check, by pod.
 #[derive(Default)]
@@ -44,9 +43,12 @@ impl ContactCheck {
         if self.checked_at.is_some_and(|checked_at| checked_at.elapsed() < MAX_AGE) {
             return false;
         }
-        let wait = Duration::from_secs(run.steady_period_s(MIN_WAIT_S).await.into());
         let contacts = test_voters(run, snapshot, target).await;
-        self.record(contacts, Instant::now(), wait)
+        let checked_at = Instant::now();
+        // The ensemble's own limit costs a request to Kubernetes, and only matters for a silent voter.
+        let is_any_silent = contacts.iter().any(|(_, contact)| *contact == Contact::Silent);
+        let wait_s = if is_any_silent { run.steady_period_s(LEADER_LOSS_TIMEOUT_S).await } else { LEADER_LOSS_TIMEOUT_S };
+        self.record(contacts, checked_at, Duration::from_secs(wait_s.into()))
     }
 
     /// Returns the pods that the step must still wait for.

@@ -49,7 +49,7 @@ impl Target {
     }
 }
 
-/// Rechecks the guards before a step that may disrupt the plan's first member, or none.
+/// Rechecks the guards before a step that relies on the quorum: it may disrupt the plan's first member, or change who votes.
 pub(super) async fn recheck(run: &mut Run<'_>) -> Result<(), Halt> {
     await_pass(run, Target::First).await
 }
@@ -62,16 +62,17 @@ pub(super) async fn await_pass(run: &mut Run<'_>, target: Target) -> Result<(), 
 /// Like [`await_pass`], for a step that chooses its pods by the snapshot. A later one might not pass.
 pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) -> Result<Snapshot, Halt> {
     let mut deadline = Instant::now() + GRACE_PERIOD;
-    let may_remove_member = !matches!(target, Target::NoMember);
-    if may_remove_member {
-        // The quorum margin depends on the voters and their weights. If no member responds, the last known configuration applies.
+    let may_affect_quorum = !matches!(target, Target::NoMember);
+    if may_affect_quorum {
+        // The voters and their weights decide the quorum margin and whom the contact check asks, so this comes first. If no member
+        // responds, the last known configuration applies.
         committed_config::refresh(run.services, &run.name).await;
     }
     let mut freshness = FreshnessCheck::new();
     let mut contact = ContactCheck::default();
     loop {
         // This can take seconds, so the snapshot that decides is taken after it.
-        if may_remove_member
+        if may_affect_quorum
             && let Some(earlier) = Snapshot::take(run.services, &run.name)
             && contact.refresh(run, &earlier, target.resolve(run, &earlier)).await
         {
