@@ -51,7 +51,7 @@ test('a pod template that nobody here keeps is blocked with the reason', async (
 test('a new ensemble has a fold for its pods, which is open where something was typed', async ({ page }) => {
   await page.goto('/create');
   await page.locator('#advanced > summary').click();
-  await page.getByText('Nodes, labels, JVM and log').click();
+  await page.getByText('Limits, nodes, labels, identity, JVM and log').click();
   await page.locator('#labels').fill('app=mine');
   await page.locator('#nodeSelector').fill('disk=ssd');
   await page.getByRole('button', { name: 'Review' }).click();
