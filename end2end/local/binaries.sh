@@ -146,6 +146,7 @@ imports() { { printf '//go:build tools\n\npackage tools\n\nimport (\n'; printf '
 # compile NAME PACKAGE [LDFLAGS]
 compile() {
   [ -x "$NODE_BIN/$1" ] && return
+  echo "Compiling $1"
   go build -trimpath -gcflags="all=$gcflags" -ldflags="-s -w ${3:-}" -o "$NODE_BIN/.$1" "$2"
   mv "$NODE_BIN/.$1" "$NODE_BIN/$1"
 }

@@ -82,7 +82,7 @@ joined() {
 }
 # show_progress_of PID: until that process ends, prints every PROGRESS_S seconds which steps run, each with the last line of its log.
 show_progress_of() {
-  local shown=$SECONDS marker owner since title
+  local shown=$SECONDS marker owner since title line
   while kill -0 "$1" 2>/dev/null; do
     sleep .2
     ((SECONDS - shown >= PROGRESS_S)) || continue
@@ -90,7 +90,9 @@ show_progress_of() {
     for marker in "$LOGS"/*.running; do
       # An interrupted run leaves its markers behind.
       if { read -r owner since title <"$marker" && kill -0 "$owner"; } 2>/dev/null; then
-        printf '  %s, for %d s: %.80s\n' "$title" $((EPOCHSECONDS - since)) "$(tail -n 1 "${marker%.running}" | tr -d '\r' | sed 's/^ *//')"
+        # Maven prints colour codes even in batch mode.
+        line=$(tail -n 1 "${marker%.running}" | sed 's/\r//g; s/\x1b\[[0-9;]*m//g; s/^ *//')
+        printf '  %s, for %d s%.82s\n' "$title" $((EPOCHSECONDS - since)) "${line:+: $line}"
       fi
     done
   done
