@@ -28,7 +28,7 @@ enum Voter {
     Responded,
     Refused,
     Awaited {
-        until: Instant,
+        since: Instant,
     },
     /// It has been silent for the whole wait.
     Overdue,
@@ -45,10 +45,13 @@ impl ContactCheck {
         }
         let contacts = test_voters(run, snapshot, target).await;
         let checked_at = Instant::now();
-        // The ensemble's own limit costs a request to Kubernetes, and only matters for a silent voter.
-        let is_any_silent = contacts.iter().any(|(_, contact)| *contact == Contact::Silent);
-        let wait_s = if is_any_silent { run.steady_period_s(LEADER_LOSS_TIMEOUT_S).await } else { LEADER_LOSS_TIMEOUT_S };
-        self.record(contacts, checked_at, Duration::from_secs(wait_s.into()))
+        let mut has_changed = self.record(contacts, checked_at);
+        // The ensemble's own limit costs a request to Kubernetes.
+        if !self.awaited_pods().is_empty() {
+            let limit = Duration::from_secs(run.steady_period_s(LEADER_LOSS_TIMEOUT_S).await.into());
+            has_changed |= self.mark_overdue(checked_at, limit);
+        }
+        has_changed
     }
 
     /// Returns the pods that the step must still wait for.
@@ -56,20 +59,31 @@ impl ContactCheck {
         self.voters.iter().filter(|(_, voter)| matches!(voter, Voter::Awaited { .. })).map(|(pod, _)| pod.as_str()).collect()
     }
 
-    fn record(&mut self, contacts: Vec<(String, Contact)>, now: Instant, wait: Duration) -> bool {
+    fn record(&mut self, contacts: Vec<(String, Contact)>, now: Instant) -> bool {
         let mut voters = BTreeMap::new();
         for (pod, contact) in contacts {
             let voter = match (contact, self.voters.get(&pod).copied()) {
                 (Contact::Responded, _) => Voter::Responded,
                 (Contact::Refused, _) => Voter::Refused,
-                (Contact::Silent, Some(Voter::Awaited { until })) if now < until => Voter::Awaited { until },
-                (Contact::Silent, Some(Voter::Awaited { .. } | Voter::Overdue)) => Voter::Overdue,
-                (Contact::Silent, _) => Voter::Awaited { until: now + wait },
+                (Contact::Silent, Some(silent @ (Voter::Awaited { .. } | Voter::Overdue))) => silent,
+                (Contact::Silent, _) => Voter::Awaited { since: now },
             };
             voters.insert(pod, voter);
         }
         let has_changed = voters != self.voters;
         *self = Self { checked_at: Some(now), voters };
+        has_changed
+    }
+
+    /// Ends the wait for each voter that has been silent for `limit`, and returns whether there was one.
+    fn mark_overdue(&mut self, now: Instant, limit: Duration) -> bool {
+        let mut has_changed = false;
+        for voter in self.voters.values_mut() {
+            if matches!(*voter, Voter::Awaited { since } if now >= since + limit) {
+                *voter = Voter::Overdue;
+                has_changed = true;
+            }
+        }
         has_changed
     }
 }
@@ -104,7 +118,8 @@ mod tests {
         let (mut check, start) = (ContactCheck::default(), Instant::now());
         for (at_s, [first, second], has_changed, awaited) in rounds {
             let contacts = vec![("zk-0".into(), first), ("zk-1".into(), second)];
-            assert_eq!(check.record(contacts, start + Duration::from_secs(at_s), WAIT), has_changed, "at {at_s} s");
+            let now = start + Duration::from_secs(at_s);
+            assert_eq!(check.record(contacts, now) | check.mark_overdue(now, WAIT), has_changed, "at {at_s} s");
             assert_eq!(check.awaited_pods(), awaited, "at {at_s} s");
         }
     }
