@@ -68,7 +68,8 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
         *slot = median(times)?;
     }
     let [search_ms, walk_ms, usage_ms, export_ms, kazoo_ms, java_ms, import_ms, create_ms] = medians;
-    report.add_times(&format!("search through {tree_size} znodes with data, against a bare walk by multi-reads"), search_ms, walk_ms);
+    let label = format!("search through {tree_size} znodes with data, against a bare walk by multi-reads");
+    report.add_time_limit(&label, search_ms, walk_ms, 1.25);
     report.add_times("the same, against a walk by the Java client", search_ms, java_ms);
     report.add_times("the same, against a walk by kazoo", search_ms, kazoo_ms);
     report.add_times("their export with ACLs, against the Java client's walk without", export_ms, java_ms);
