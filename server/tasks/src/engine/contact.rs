@@ -46,7 +46,7 @@ impl ContactCheck {
         let contacts = test_voters(run, snapshot, target).await;
         let checked_at = Instant::now();
         let mut has_changed = self.record(contacts, checked_at);
-        // The ensemble's own limit costs a request to Kubernetes.
+        // The first use of the ensemble's own limit costs a request to Kubernetes.
         if !self.awaited_pods().is_empty() {
             let limit = Duration::from_secs(run.steady_period_s(LEADER_LOSS_TIMEOUT_S).await.into());
             has_changed |= self.mark_overdue(checked_at, limit);

@@ -221,14 +221,17 @@ impl Run<'_> {
         requested_s.max(self.sync_timeout_s.unwrap_or(0))
     }
 
-    /// Reads the sync limit in seconds, without retrying. It stays unknown if Menagerie can't find the settings or lacks permission to read
-    /// them.
+    /// Reads the sync limit in seconds. Returns zero if the settings don't exist or may not be read, and `None` if a later call may succeed.
     async fn read_sync_limit(&self) -> Option<u16> {
         let cluster = self.cluster().ok()?;
         let status = self.services.state.statuses.find(&self.name)?.status;
         let set = self.services.state.observed(&self.name)?.stateful_set.clone()?;
         let object = SettingsObject::for_ensemble(&status, &set)?;
-        let values = cluster.rendered_settings(&self.name.namespace, &object).await.ok().flatten();
+        let values = match cluster.rendered_settings(&self.name.namespace, &object).await {
+            Ok(values) => values,
+            Err(WriteError::Unreachable { .. }) => return None,
+            Err(_) => None,
+        };
         Some(values.and_then(|values| sync_limit_s(&values, |key| object.source.default(key))).unwrap_or(0))
     }
 }
