@@ -223,22 +223,31 @@ fn object<T: serde::de::DeserializeOwned>(value: Value) -> T {
     serde_json::from_value(value).expect("an object that Kubernetes understands")
 }
 
-/// The start script, which shortens Java's DNS caching.
+/// The start script, which avoids the usual causes of a slow election.
 ///
-/// Java caches an address for 30 s and a failed lookup for 10 s. A member that came back with a new address would be excluded for that
-/// long, because a server with a higher ID connects back by name.
-const START_SCRIPT: &str = "set -e\nmkdir -p /data/log\necho $((${HOSTNAME##*-} + 1)) >/data/myid\n\
-    export SERVER_JVMFLAGS=\"-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 $SERVER_JVMFLAGS\"\nexec zkServer.sh start-foreground\n";
+/// - A server that starts before its own name resolves can win an election, but can't bind the leader's port.
+/// - Java caches an address for 30 s and a failed lookup for 10 s. A member that came back with a new address would be excluded for that
+///   long, because a server with a higher ID connects back by name.
+/// - By default, a follower gives a new leader only half a second to start listening.
+const START_SCRIPT: &str = r#"set -e
+mkdir -p /data/log
+echo $((${HOSTNAME##*-} + 1)) >/data/myid
+for _ in {1..60}; do (: >"/dev/udp/$HOSTNAME.zk-headless/3888") 2>/dev/null && break; sleep 0.5; done
+export SERVER_JVMFLAGS="-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 -Dzookeeper.leaderConnectDelayDuringRetryMs=1000 $SERVER_JVMFLAGS"
+exec zkServer.sh start-foreground
+"#;
 
 const CLIENT_PORT: u16 = 2181;
 
+/// A follower that has cached the leader's old address waits there for `connectToLearnerMasterLimit`. That defaults to `initLimit`, which
+/// is as long as a client's session.
 fn zoo_cfg(members: u16, secure_port: Option<u16>) -> String {
     let client_port = if secure_port == Some(CLIENT_PORT) { String::new() } else { format!(";{CLIENT_PORT}") };
     let servers: String = (0..members).map(|i| format!("server.{}=zk-{i}.zk-headless:2888:3888{client_port}\n", i + 1)).collect();
     let secure = secure_port.map(|port| format!("secureClientPort={port}\n")).unwrap_or_default();
     format!(
         "tickTime=2000\ninitLimit=20\nsyncLimit=10\ndataDir=/data\ndataLogDir=/data/log\n4lw.commands.whitelist=srvr,mntr,ruok\n\
-         standaloneEnabled=false\nmaxClientCnxns=0\nelectionPortBindRetry=20\n{secure}{servers}"
+         standaloneEnabled=false\nmaxClientCnxns=0\nelectionPortBindRetry=20\nconnectToLearnerMasterLimit=4\n{secure}{servers}"
     )
 }
 
