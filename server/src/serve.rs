@@ -3,6 +3,7 @@
 //! On SIGTERM or SIGINT the server stops accepting requests, finishes those in flight and releases its leases.
 
 mod log_filter;
+mod logging;
 mod panics;
 
 use std::{
@@ -13,14 +14,13 @@ use std::{
     time::Duration,
 };
 
-use menagerie_core::config::{Config, LogConfig, LogFormat};
-use menagerie_middleware::{JsonLog, LogGuard};
+use menagerie_core::config::{Config, LogConfig};
 use menagerie_service::Services;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tracing::{error, info, warn};
-use tracing_subscriber::{EnvFilter, filter::filter_fn, layer::SubscriberExt, util::SubscriberInitExt};
+use tracing_subscriber::{EnvFilter, util::SubscriberInitExt};
 
 use crate::http;
 
@@ -37,7 +37,7 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
     config: Config,
     on_listening: impl FnOnce(Arc<Services>, SocketAddr) -> F,
 ) -> ExitCode {
-    let _log_guard = init_logging(&config.log);
+    init_logging(&config.log);
     raise_file_limit();
     menagerie_routes::set_base(&config.base_path());
     // Choose the rustls provider explicitly, in case a dependency enables a second one.
@@ -117,30 +117,16 @@ async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: Can
     }
 }
 
-fn init_logging(config: &LogConfig) -> Option<LogGuard> {
+fn init_logging(config: &LogConfig) {
     let (filter, filter_error) = match EnvFilter::try_new(log_filter::with_moved_modules(&config.filter)) {
         Ok(filter) => (filter, None),
         Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
     };
-    // The session layer opens an empty span for each request, at the default level.
-    let without_session_span = filter_fn(|metadata| !(metadata.is_span() && metadata.target() == "tower_sessions::service"));
-    let subscriber = tracing_subscriber::registry().with(filter).with(without_session_span);
-    let guard = match config.format {
-        LogFormat::Json => {
-            let (log, guard) = JsonLog::to_stderr();
-            subscriber.with(log).init();
-            Some(guard)
-        }
-        LogFormat::Text => {
-            subscriber.with(tracing_subscriber::fmt::layer().with_writer(std::io::stderr)).init();
-            None
-        }
-    };
+    logging::subscriber(config.format, filter, std::io::stderr).init();
     if let Some(filter_error) = filter_error {
         warn!("configuration key `log.filter`: {filter_error}; falling back to `info`");
     }
     panics::install_hook();
-    guard
 }
 
 async fn wait_for_signal(stop: CancellationToken) {

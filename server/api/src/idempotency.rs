@@ -19,6 +19,7 @@ use menagerie_service::{
 };
 use serde_json::Value;
 use sha2::{Digest, Sha256};
+use tracing::Instrument;
 
 use super::requests::respond_submitted;
 use crate::{body_limit::body_limit, problem};
@@ -39,7 +40,7 @@ pub(super) async fn deduplicate(State(services): State<Arc<Services>>, request: 
     };
     let request_id = cx.request_id.clone();
     // Spawn a task so that a disconnect can't cancel the request halfway: a retry must find the first response.
-    let result = tokio::spawn(async move { run_or_replay(&services, &cx, &key, request, next).await }).await;
+    let result = tokio::spawn(async move { run_or_replay(&services, &cx, &key, request, next).await }.in_current_span()).await;
     match result.unwrap_or_else(|error| Err(Error::internal("could not finish an idempotent request").with_source(error))) {
         Ok(response) => response,
         Err(error) => problem::problem(&problem::log(error, &request_id)),

@@ -288,7 +288,7 @@ pub struct ZnodesConfig {
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LogConfig {
-    /// `json` or `text`. In JSON, a request's line is written within 100 ms, or at once for a server error.
+    /// `json` or `text`. The [manual](../install/server.md#the-log) describes the fields.
     pub format: LogFormat,
     /// A [filter](https://docs.rs/tracing-subscriber/latest/tracing_subscriber/filter/struct.EnvFilter.html) by the `target` of a log line,
     /// such as `menagerie_tasks::engine=debug`. `server=debug` covers all of Menagerie, and the module paths of earlier releases still

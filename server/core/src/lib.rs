@@ -12,5 +12,6 @@ pub mod error;
 pub mod import_file;
 pub mod observed;
 pub mod recreation;
+pub mod span;
 pub mod time_zone;
 pub mod typed_time;

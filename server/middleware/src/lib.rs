@@ -6,7 +6,6 @@
 //! plain functions, called from one layer. No public function is generic, because only this crate is optimized for speed.
 
 mod guard;
-mod json_log;
 mod limits;
 mod listener;
 mod session;
@@ -29,15 +28,14 @@ use tower::{Layer, ServiceExt, layer::layer_fn, service_fn};
 use tower_http::compression::Compression;
 use tower_sessions::SessionManagerLayer;
 
-pub use self::{
-    json_log::{JsonLog, LogGuard},
-    listener::serve,
-    session::{authenticate, cookie, session_layer},
-    trace::RequestId,
-};
 use self::{
     limits::RateLimits,
     trace::{Actor, trace_request},
+};
+pub use self::{
+    listener::serve,
+    session::{authenticate, cookie, session_layer},
+    trace::RequestId,
 };
 
 /// Room for the headers that a response gets after its handler, so that their map grows at most once.

@@ -5,19 +5,19 @@
 use std::{convert::Infallible, sync::Arc, time::Instant};
 
 use axum::{
+    body::{Body, HttpBody},
     extract::{MatchedPath, Request},
     http::{HeaderName, HeaderValue, StatusCode, header},
     response::{IntoResponse, Response},
 };
+use futures::{StreamExt, stream};
+use menagerie_core::span;
 use menagerie_service::Services;
 use tower::Service;
-use tracing::{debug, error, info};
+use tracing::{Instrument, Span, debug, error, info};
 use uuid::{Builder, Uuid};
 
 use crate::guard;
-
-/// The target of the log line of each request.
-pub const LOG_TARGET: &str = module_path!();
 
 /// The header that carries the request ID.
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
@@ -53,7 +53,9 @@ where
     request.extensions_mut().insert(RequestId(id.clone()));
     let route = request.extensions().get::<MatchedPath>().cloned();
     let started = Instant::now();
-    let mut response = guard::call_within_limits(request, path, inner, guard::RESPONSE_TIMEOUT).await;
+    let span = span::request(&id);
+    let response = guard::call_within_limits(request, path, inner, guard::RESPONSE_TIMEOUT).instrument(span.clone()).await;
+    let mut response = response.map(|body| body_in_span(body, span));
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, value);
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
@@ -74,4 +76,13 @@ where
         info!(request.id = id, http.method = method, http.path = path, http.status = status.as_u16(), ms, actor, "request");
     }
     Ok(response)
+}
+
+/// Keeps the span for a body that is still being produced, such as a page, an export or an event stream.
+fn body_in_span(body: Body, span: Span) -> Body {
+    if body.size_hint().exact().is_some() {
+        return body;
+    }
+    let mut chunks = body.into_data_stream();
+    Body::from_stream(stream::poll_fn(move |cx| span.in_scope(|| chunks.poll_next_unpin(cx))))
 }

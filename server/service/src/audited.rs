@@ -12,7 +12,7 @@ use menagerie_model::{EnsembleName, Timestamp, audit::AuditAction, error::AppErr
 use menagerie_store::{AuditIntent, AuditOutcome};
 use serde_json::Value;
 use tokio::task::JoinHandle;
-use tracing::error;
+use tracing::{Instrument, error};
 
 use super::{Services, account::Visitor, operation, package::ChangeOutcome};
 
@@ -103,7 +103,7 @@ impl Services {
     ) -> JoinHandle<Result<T>> {
         let services = self.clone();
         let request_id = cx.request_id.clone();
-        tokio::spawn(async move {
+        let run_and_record = async move {
             let result = task.await;
             let now = services.clock.now();
             let outcome = match &result {
@@ -114,6 +114,7 @@ impl Services {
                 error!(request.id = request_id, error = %error, audit.number = number, "could not record how a change ended");
             }
             result
-        })
+        };
+        tokio::spawn(run_and_record.in_current_span())
     }
 }

@@ -8,6 +8,7 @@
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
 use futures::{StreamExt, stream::FuturesUnordered};
+use menagerie_core::span;
 use menagerie_model::EnsembleName;
 use menagerie_service::Services;
 use tokio::{
@@ -15,7 +16,7 @@ use tokio::{
     time::{Instant, MissedTickBehavior, interval, sleep},
 };
 use tokio_util::sync::CancellationToken;
-use tracing::debug;
+use tracing::{Instrument, debug};
 
 /// How often to check for due backups.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -103,12 +104,14 @@ async fn ship_logs(services: &Arc<Services>) {
         };
         busy.push(chain.id);
         let services = services.clone();
-        shipments.spawn(async move {
+        let span = span::log_shipment(&chain.ensemble);
+        let shipment = async move {
             if let Err(error) = services.ship_logs(&chain).await {
                 debug!("{}", error.chain());
             }
             chain.id
-        });
+        };
+        shipments.spawn(shipment.instrument(span));
     }
 }
 
@@ -140,7 +143,8 @@ async fn run_scheduled(services: &Services, format: Format) {
         while let Some(index) = next_to_start(&waiting, &running) {
             let name = waiting.remove(index);
             running.push(name.clone());
-            backups.push(back_up(services, format, name));
+            let span = span::backup(&name);
+            backups.push(back_up(services, format, name).instrument(span));
         }
     }
 }

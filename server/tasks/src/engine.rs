@@ -44,11 +44,12 @@ mod wait;
 
 use std::{sync::Arc, time::Duration};
 
+use menagerie_core::span;
 use menagerie_model::Operation;
 use menagerie_service::Services;
 use tokio::{task::JoinSet, time::timeout};
 use tokio_util::sync::CancellationToken;
-use tracing::{error, info, warn};
+use tracing::{Instrument, error, info, warn};
 
 use self::{halt::Halt, run::Run};
 
@@ -64,7 +65,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     while !stop.is_cancelled() {
         while running.len() < MAX_CONCURRENT_OPERATIONS {
             let Some(operation) = lease_next(&services, &holder).await else { break };
-            running.spawn(execute(services.clone(), holder.clone(), operation, stop.clone()));
+            let span = span::operation(&operation.row.id, &operation.row.ensemble);
+            running.spawn(execute(services.clone(), holder.clone(), operation, stop.clone()).instrument(span));
         }
         tokio::select! {
             () = stop.cancelled() => {}

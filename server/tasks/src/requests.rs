@@ -2,10 +2,11 @@
 
 use std::{sync::Arc, time::Duration};
 
+use menagerie_core::span;
 use menagerie_service::Services;
 use tokio::{task::JoinSet, time::timeout};
 use tokio_util::sync::CancellationToken;
-use tracing::{debug, warn};
+use tracing::{Instrument, debug, warn};
 
 /// A request starts within this interval of becoming due. A decision on this replica wakes the loop immediately.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -20,11 +21,12 @@ pub async fn run(services: Arc<Services>, stop: CancellationToken) {
         let due = services.claim_due_requests(CONCURRENCY - running.len()).await.inspect_err(|error| debug!("{}", error.chain()));
         for id in due.unwrap_or_default() {
             let services = services.clone();
-            running.spawn(async move {
+            let advance = async move {
                 if let Err(error) = services.advance_request(id).await {
                     warn!(request = %id, error = %error.chain(), "could not advance a change request");
                 }
-            });
+            };
+            running.spawn(advance.instrument(span::change_request(id)));
         }
         tokio::select! {
             () = stop.cancelled() => {}

@@ -57,6 +57,7 @@ mod rest_streams;
 mod restored_files;
 mod search;
 mod self_service;
+mod server_log;
 mod sign_in;
 mod static_assets;
 mod status_page;

@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_core::clock::Clock;
+use menagerie_core::{clock::Clock, span};
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
@@ -15,7 +15,7 @@ use menagerie_state::FleetState;
 use menagerie_store::{Lease, Progress};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
-use tracing::warn;
+use tracing::{Instrument, warn};
 
 use super::{
     adopt, cluster_lease, create, data_loss, delete, deployment, expand_volumes,
@@ -116,7 +116,8 @@ impl<'a> Run<'a> {
                 return halt;
             }
             has_cluster_lease = true;
-            if let Err(halt) = self.run_step().await {
+            let span = span::step(&self.id, &self.name, step_index + 1);
+            if let Err(halt) = self.run_step().instrument(span).await {
                 return halt;
             }
         }

@@ -18,6 +18,7 @@ use menagerie_backup::{Error, Open};
 use menagerie_integrations::archive::{Archive, Content};
 use tokio::{runtime::Handle, sync::mpsc, time::timeout};
 use tokio_util::sync::CancellationToken;
+use tracing::Span;
 
 const CHUNK_BYTES: usize = 256 << 10;
 const QUEUED_CHUNKS: usize = 4;
@@ -86,7 +87,8 @@ impl Runtime {
 pub async fn run<T: Send + 'static>(work: impl FnOnce(Runtime) -> Result<T, Error> + Send + 'static) -> Result<T, Error> {
     let runtime = Runtime { handle: Handle::current(), cancel: CancellationToken::new() };
     let _cancel_on_drop = runtime.cancel.clone().drop_guard();
-    tokio::task::spawn_blocking(move || work(runtime)).await.map_err(io::Error::other)?
+    let span = Span::current();
+    tokio::task::spawn_blocking(move || span.in_scope(|| work(runtime))).await.map_err(io::Error::other)?
 }
 
 /// Returns what `work` writes, and a future that runs it. The stream ends with an error unless `work` succeeds.

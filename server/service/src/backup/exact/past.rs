@@ -27,7 +27,7 @@ use menagerie_model::{
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
 use tokio::{sync::OwnedSemaphorePermit, time::timeout};
-use tracing::{debug, warn};
+use tracing::{Instrument, debug, warn};
 
 use self::visibility::Visibility;
 use super::{
@@ -158,10 +158,11 @@ impl Services {
         });
         let ensemble = name.clone();
         let deadline = Duration::from_secs(u64::from(self.config.backup.max_minutes) * 60);
-        let task = tokio::spawn(async move {
+        let export = async move {
             let result = timeout(deadline, work).await.unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
             result.inspect_err(|error| warn!(%ensemble, %error, "could not export from an exact backup"))
-        });
+        };
+        let task = tokio::spawn(export.in_current_span());
         // Until something is sent, a failure can still become an error response.
         let first = match in_time(async { Ok(content.try_next().await) }).await? {
             Ok(Some(first)) => first,

@@ -7,6 +7,7 @@ use std::time::Duration;
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
+    span,
 };
 use menagerie_model::{
     EnsembleName, Operation, Timestamp, Verb,
@@ -20,7 +21,7 @@ use menagerie_model::{
 };
 use menagerie_store::StoredRehearsal;
 use tokio::time::timeout;
-use tracing::{info, warn};
+use tracing::{Instrument, info, warn};
 
 use super::{super::backup_key, REMOVAL};
 use crate::{Services, request::to_cause};
@@ -48,7 +49,13 @@ impl Services {
         // A replica that hasn't listed a cluster yet would take its ensembles for deleted.
         let clusters: Vec<String> =
             self.clusters.iter().map(|cluster| cluster.name().to_owned()).filter(|name| self.state.is_listed(name)).collect();
-        let Some(mut stored) = self.store.claim_rehearsal(now, claimed_until, &clusters).await? else { return Ok(false) };
+        let Some(stored) = self.store.claim_rehearsal(now, claimed_until, &clusters).await? else { return Ok(false) };
+        let span = span::rehearsal(&stored.owner.ensemble);
+        self.advance_claimed_rehearsal(stored, now, claimed_until).instrument(span).await?;
+        Ok(true)
+    }
+
+    async fn advance_claimed_rehearsal(&self, mut stored: StoredRehearsal, now: Timestamp, claimed_until: Timestamp) -> Result<()> {
         let last = match self.store.last_rehearsal_operation(&stored).await? {
             Some(id) => self.store.find_operation(&id).await?,
             None => None,
@@ -75,7 +82,7 @@ impl Services {
             (RehearsalStage::Ended, None) => warn!(ensemble = %stored.owner.ensemble, "could not prove a restore in a rehearsal"),
             _ => {}
         }
-        Ok(true)
+        Ok(())
     }
 
     async fn start_next_operation(&self, stored: &mut StoredRehearsal, last: Option<&Operation>) -> Result<(), Cause> {
