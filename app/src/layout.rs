@@ -15,7 +15,7 @@ use leptos::{either::EitherOf3, ev::MouseEvent, prelude::*};
 use leptos_router::components::Outlet;
 use menagerie_i18n::time::Span;
 use menagerie_model::{
-    Language, Viewer,
+    Viewer,
     fleet::{FleetQuery, what_if::WhatIfQuery},
 };
 use menagerie_routes as routes;
@@ -29,16 +29,14 @@ use self::{
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
 use crate::{
-    i18n::{language, messages, punctuation},
+    i18n::{messages, punctuation},
     server_fns,
     server_fns::{PageResource, RawError},
     state,
-    state::{Connection, Theme, use_announcer, use_clock, use_live, use_path, use_theme},
-    ui::{Icon, IconName, Note, RenderCache, Shape, erased, reactive, render_cached},
+    state::{Connection, use_announcer, use_clock, use_live, use_path},
+    ui::{Icon, IconName, Note, Shape, erased, reactive},
 };
 
-/// HTML by user name, path, language and theme.
-type ViewerCache = RenderCache<(String, String, Language, Theme), Arc<Viewer>>;
 /// Several parts of the layout read the viewer, and each read clones the value.
 type ViewerResource = PageResource<Arc<Viewer>, RawError>;
 
@@ -56,21 +54,9 @@ pub fn Brand() -> impl IntoView {
     }
 }
 
-/// Caches a part of the layout that depends only on the page's path, the language, the theme and the viewer.
-fn cached_for_viewer<V: IntoView + 'static>(cache: &'static ViewerCache, viewer: ViewerResource, view: impl FnOnce() -> V) -> AnyView {
-    // The browser has no cache, and must not track the viewer here.
-    let viewer = if cfg!(feature = "ssr") { viewer.latest().and_then(Result::ok) } else { None };
-    let Some(viewer) = viewer else { return erased(view()) };
-    let key = (viewer.name.clone(), use_path().get_untracked(), language(), use_theme().get_untracked());
-    erased(render_cached(cache, key, viewer, |_| view()))
-}
-
 /// The layout of every page that needs a sign-in.
 #[component]
 pub fn Layout() -> impl IntoView {
-    static SIDEBAR: ViewerCache = RenderCache::new();
-    static TOP_BAR: ViewerCache = RenderCache::new();
-    static SKIP_LINK: RenderCache<Language, ()> = RenderCache::new();
     let text = &messages().shell;
     state::listen_for_shortcuts();
     let path = state::provide_path();
@@ -93,43 +79,39 @@ pub fn Layout() -> impl IntoView {
             openings.update(|count| *count += 1);
         }
     };
-    let sidebar = move || {
-        view! {
-            <aside class="side" aria-label=text.product>
-                <Brand/>
-                <Nav viewer/>
-            </aside>
-        }
+    let sidebar = view! {
+        <aside class="side" aria-label=text.product>
+            <Brand/>
+            <Nav viewer/>
+        </aside>
     };
-    let top_bar = move || {
-        view! {
-            <header class="top">
-                <details class="burger" node_ref=menu>
-                    <summary class="btn plain icon s" aria-label=text.menu>
-                        <Icon name=IconName::Menu/>
-                    </summary>
-                    <div>
-                        <Nav viewer/>
-                    </div>
-                </details>
-                <Breadcrumbs/>
-                <span class="opens-palette" on:click=open_palette>
-                    <a class="jump" data-go="search" href=routes::search().to_string()>
-                        <Icon name=IconName::Search/>
-                        <span>{messages().search.title}</span>
-                        <kbd>"Ctrl K"</kbd>
-                    </a>
-                </span>
-                <LiveIndicator/>
-            </header>
-        }
+    let top_bar = view! {
+        <header class="top">
+            <details class="burger" node_ref=menu>
+                <summary class="btn plain icon s" aria-label=text.menu>
+                    <Icon name=IconName::Menu/>
+                </summary>
+                <div>
+                    <Nav viewer/>
+                </div>
+            </details>
+            <Breadcrumbs/>
+            <span class="opens-palette" on:click=open_palette>
+                <a class="jump" data-go="search" href=routes::search().to_string()>
+                    <Icon name=IconName::Search/>
+                    <span>{messages().search.title}</span>
+                    <kbd>"Ctrl K"</kbd>
+                </a>
+            </span>
+            <LiveIndicator/>
+        </header>
     };
     view! {
-        {render_cached(&SKIP_LINK, language(), (), move |()| view! { <a class="skip" href="#main" rel="external">{text.skip}</a> })}
+        <a class="skip" href="#main" rel="external">{text.skip}</a>
         <div class="app">
-            {cached_for_viewer(&SIDEBAR, viewer, sidebar)}
+            {erased(sidebar)}
             <div class="main">
-                {cached_for_viewer(&TOP_BAR, viewer, top_bar)}
+                {erased(top_bar)}
                 <main class="page" id="main" tabindex="-1">
                     <Banners viewer/>
                     <Outlet/>
@@ -147,18 +129,11 @@ pub fn Layout() -> impl IntoView {
 /// ARIA live regions that announce changes to screen readers.
 #[component]
 fn LiveRegions() -> impl IntoView {
-    // The server announces nothing, so its HTML is always the same.
-    static CACHE: RenderCache<&str, ()> = RenderCache::new();
     let announcer = use_announcer();
-    (
-        render_cached(
-            &CACHE,
-            "polite",
-            (),
-            move |()| view! { <p class="vh" aria-live="polite">{reactive(move || announcer.polite())}</p> },
-        ),
-        render_cached(&CACHE, "urgent", (), move |()| view! { <p class="vh" role="alert">{reactive(move || announcer.urgent())}</p> }),
-    )
+    view! {
+        <p class="vh" aria-live="polite">{reactive(move || announcer.polite())}</p>
+        <p class="vh" role="alert">{reactive(move || announcer.urgent())}</p>
+    }
 }
 
 /// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the fleet page, cordoned nodes that run

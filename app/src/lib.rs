@@ -7,8 +7,6 @@
 
 mod app;
 mod components;
-#[cfg(feature = "ssr")]
-pub mod fragments;
 mod i18n;
 mod layout;
 mod on_demand;

@@ -7,12 +7,7 @@ use leptos_axum::ResponseOptions;
 use leptos_meta::MetaTags;
 use menagerie_routes as routes;
 
-use crate::{
-    App,
-    i18n::language,
-    state,
-    ui::{RenderCache, render_cached},
-};
+use crate::{App, i18n::language, state};
 
 /// The SVG sprite that defines each icon once.
 const SPRITE: &str = concat!(r#"<svg hidden="">"#, include_str!("shell/sprite.svg"), "</svg>");
@@ -21,7 +16,7 @@ const SPRITE: &str = concat!(r#"<svg hidden="">"#, include_str!("shell/sprite.sv
 const SCRIPT: &str = "/pkg/menagerie.js";
 
 /// The kind of WebAssembly bundle that the server has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scripts {
     /// No bundle. Pages work, but don't update live.
     None,
@@ -42,7 +37,11 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
         <!DOCTYPE html>
         <html lang=language().tag() data-theme=state::request_theme().key() data-base=routes::base() data-company=state::oidc_name()>
             <head>
-                {common_head(scripts)}
+                <meta charset="utf-8"/>
+                <meta name="viewport" content="width=device-width, initial-scale=1"/>
+                <link rel="icon" href=asset_url("/mark.svg") type="image/svg+xml"/>
+                <link rel="stylesheet" href=asset_url("/pkg/menagerie.css")/>
+                {(scripts != Scripts::None).then(|| preloads(scripts))}
                 {(scripts != Scripts::None).then(start_script)}
                 {auto_reload}
                 <MetaTags/>
@@ -55,33 +54,19 @@ pub fn shell(scripts: Scripts, reload_port: Option<u16>) -> impl IntoView {
     }
 }
 
-/// Renders the part of the head that needs no nonce. The head isn't hydrated, so several elements can be cached together.
-fn common_head(scripts: Scripts) -> impl IntoView {
-    static CACHE: RenderCache<(&str, Scripts, Vec<String>), ()> = RenderCache::new();
-    let parts = with_context(|request: &http::request::Parts| parts_to_preload(request.uri.path()));
-    let parts = parts.filter(|_| scripts == Scripts::Split).unwrap_or_default();
-    render_cached(&CACHE, (routes::base(), scripts, parts.clone()), (), move |()| {
-        view! {
-            <meta charset="utf-8"/>
-            <meta name="viewport" content="width=device-width, initial-scale=1"/>
-            <link rel="icon" href=asset_url("/mark.svg") type="image/svg+xml"/>
-            <link rel="stylesheet" href=asset_url("/pkg/menagerie.css")/>
-            {(scripts != Scripts::None).then(|| preloads(scripts, &parts))}
-        }
-    })
-}
-
 /// Loads the bundle in parallel with the document.
-fn preloads(scripts: Scripts, parts: &[String]) -> impl IntoView + use<> {
+fn preloads(scripts: Scripts) -> impl IntoView {
+    let is_split = scripts == Scripts::Split;
+    let parts = if is_split { with_context(|request: &http::request::Parts| parts_to_preload(request.uri.path())) } else { None };
     let preload = |file: &str| {
         let href = asset_url(&format!("/pkg/{file}.wasm"));
         view! { <link rel="preload" href=href r#as="fetch" r#type="application/wasm" crossorigin="anonymous"/> }
     };
     view! {
         <link rel="modulepreload" href=asset_url(SCRIPT)/>
-        {(scripts == Scripts::Split).then(|| view! { <link rel="modulepreload" href=asset_url("/pkg/parts.js")/> })}
+        {is_split.then(|| view! { <link rel="modulepreload" href=asset_url("/pkg/parts.js")/> })}
         {preload("menagerie")}
-        {parts.iter().map(|file| preload(file)).collect_view()}
+        {parts.iter().flatten().map(|file| preload(file)).collect_view()}
     }
 }
 

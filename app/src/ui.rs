@@ -38,6 +38,6 @@ pub use panel::Panel;
 pub use problem::ErrorPage;
 pub use problem::{FormErrorNote, NotLoaded, Problem};
 pub use reactive::{memo, reactive, suspended};
-pub use render_cache::{RenderCache, render_cached, render_cached_fragment};
+pub use render_cache::{RenderCache, render_cached};
 pub use textarea::textarea_text;
 pub use time::{Age, Ago, Elapsed, TimeOfDay};

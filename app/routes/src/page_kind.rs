@@ -1,7 +1,7 @@
 //! Classifies the page at a URL, which determines its keyboard shortcuts.
 
 /// A kind of page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PageKind {
     /// A list with a search.
     List,

@@ -3,13 +3,8 @@
 use std::time::Duration;
 
 use leptos::{ev, prelude::*, web_sys::Element};
-use menagerie_model::Language;
 
-use crate::{
-    i18n::{language, messages},
-    state::Busy,
-    ui::{RenderCache, render_cached},
-};
+use crate::{i18n::messages, state::Busy};
 
 /// No event tells a page that the user has stopped a submission, so its indicator expires.
 const MAX_SUBMIT_DURATION: Duration = Duration::from_secs(120);
@@ -18,12 +13,9 @@ const STAYS_ON_PAGE: &str = "[method=dialog], [target], [data-download]";
 
 #[component]
 pub fn Progress() -> impl IntoView {
-    static CACHE: RenderCache<Language, ()> = RenderCache::new();
     Effect::new(|_| track_submissions());
-    render_cached(&CACHE, language(), (), |()| {
-        let label = messages().shell.working;
-        view! { <div class="working" id="working" role="progressbar" aria-label=label hidden=""><span class="float">{label}</span></div> }
-    })
+    let label = messages().shell.working;
+    view! { <div class="working" id="working" role="progressbar" aria-label=label hidden=""><span class="float">{label}</span></div> }
 }
 
 fn track_submissions() {

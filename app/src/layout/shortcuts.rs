@@ -1,27 +1,19 @@
 //! Help for keyboard shortcuts: hints in the footer, and a dialog that lists them all.
 
 use leptos::prelude::*;
-use menagerie_model::Language;
 use menagerie_routes::{PageKind, page_kind};
 
 use crate::{
-    i18n::{language, messages},
+    i18n::messages,
     state::{are_shortcuts_off, set_shortcuts_off, use_path},
-    ui::{RenderCache, reactive, render_cached},
+    ui::reactive,
 };
-
-/// Server-rendered HTML of the footer and the dialog, which depends only on the language and the kind of page.
-static HINTS_CACHE: RenderCache<(Language, PageKind), ()> = RenderCache::new();
-static DIALOG_CACHE: RenderCache<Language, ()> = RenderCache::new();
 
 /// The footer with the current page's shortcuts.
 #[component]
 pub fn ShortcutHints() -> impl IntoView {
     let path = use_path();
-    reactive(move || {
-        let kind = path.with(|path| page_kind(path));
-        render_cached(&HINTS_CACHE, (language(), kind), (), |()| hints(kind))
-    })
+    reactive(move || hints(path.with(|path| page_kind(path))))
 }
 
 fn hints(kind: PageKind) -> impl IntoView {
@@ -43,22 +35,20 @@ fn hints(kind: PageKind) -> impl IntoView {
 pub fn ShortcutDialog() -> impl IntoView {
     let text = &messages().shell;
     let rows =
-        || text.shortcut_list.iter().map(|(keys, description)| view! { <dt>{key_caps(keys)}</dt><dd>{*description}</dd> }).collect_view();
+        text.shortcut_list.iter().map(|(keys, description)| view! { <dt>{key_caps(keys)}</dt><dd>{*description}</dd> }).collect_view();
     let checkbox = NodeRef::<leptos::html::Input>::new();
     Effect::new(move |_| checkbox.get().into_iter().for_each(|input| input.set_checked(are_shortcuts_off())));
-    render_cached(&DIALOG_CACHE, language(), (), |()| {
-        view! {
-            <dialog id="keys" class="float dialog" aria-labelledby="keys-title">
-                <h2 id="keys-title">{text.shortcuts}</h2>
-                <dl class="kv">{rows()}</dl>
-                <label class="check">
-                    <input type="checkbox" node_ref=checkbox on:change:target=move |ev| set_shortcuts_off(ev.target().checked())/>
-                    {text.disable_shortcuts}
-                </label>
-                <form method="dialog"><button class="btn">{text.close}</button></form>
-            </dialog>
-        }
-    })
+    view! {
+        <dialog id="keys" class="float dialog" aria-labelledby="keys-title">
+            <h2 id="keys-title">{text.shortcuts}</h2>
+            <dl class="kv">{rows}</dl>
+            <label class="check">
+                <input type="checkbox" node_ref=checkbox on:change:target=move |ev| set_shortcuts_off(ev.target().checked())/>
+                {text.disable_shortcuts}
+            </label>
+            <form method="dialog"><button class="btn">{text.close}</button></form>
+        </dialog>
+    }
 }
 
 fn key_caps(keys: &'static [&'static str]) -> impl IntoView {

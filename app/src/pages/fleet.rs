@@ -27,7 +27,7 @@ use crate::{
     i18n::{language, messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_clock, use_live, use_query},
-    ui::{Age, Badge, Icon, IconName, Loaded, RenderCache, Shape, reactive, render_cached_fragment},
+    ui::{Age, Badge, Icon, IconName, Loaded, RenderCache, Shape, reactive, render_cached},
 };
 
 /// Server-rendered pages. Under load, many requests are for a page that was just rendered for another user.
@@ -40,7 +40,7 @@ pub fn Fleet() -> impl IntoView {
     let refetch = Callback::new(move |()| page.refetch());
     let view = move |page: Shared<FleetPage>| {
         let query = query.get_untracked();
-        render_cached_fragment(&CACHE, (query.clone(), language()), page, move |page| view! { <Body page=page.clone() query refetch/> })
+        render_cached(&CACHE, (query.clone(), language()), page, move |page| view! { <Body page=page.clone() query refetch/> })
     };
     view! {
         <PageTitle text=messages().fleet.title/>

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 #[cfg(any(feature = "ssr", feature = "hydrate"))]
 const COOKIE: &str = "theme";
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
     #[default]
     System,

@@ -1,11 +1,11 @@
-//! A server-side cache of rendered HTML, shared by all users who see the same data.
+//! A server-side cache of the fleet's rendered rows, shared by all users who see the same data.
 //!
 //! A table of 100 rows has thousands of elements, and each is built as a value before it is written. That is most of the cost of a page.
 
 #[cfg(not(feature = "ssr"))]
-pub use browser::{RenderCache, render_cached, render_cached as render_cached_fragment};
+pub use browser::{RenderCache, render_cached};
 #[cfg(feature = "ssr")]
-pub use server::{RenderCache, render_cached, render_cached_fragment};
+pub use server::{RenderCache, render_cached};
 
 /// The browser caches nothing, because views track their signals.
 #[cfg(not(feature = "ssr"))]
@@ -32,13 +32,8 @@ mod browser {
 mod server {
     use std::{collections::BTreeMap, sync::Arc};
 
-    use leptos::{
-        prelude::{RenderHtml, use_context},
-        tachys::html::InertElement,
-    };
+    use leptos::{prelude::RenderHtml, tachys::html::InertElement};
     use parking_lot::Mutex;
-
-    use crate::fragments::Fragments;
 
     /// The default capacity. A page of 100 rows is about 100 kB, and this many are rarely in use at once.
     const MAX_ENTRIES: usize = 32;
@@ -94,20 +89,6 @@ mod server {
         view: impl FnOnce(&S) -> V,
     ) -> InertElement {
         InertElement::new(cache.get_or_render(key, data, |data| view(data).to_html()).to_string())
-    }
-
-    /// Like [`render_cached`], for a large view that isn't inside another cached one. Its HTML is sent without being copied.
-    pub fn render_cached_fragment<K: Ord, S: Eq, V: RenderHtml>(
-        cache: &'static RenderCache<K, S>,
-        key: K,
-        data: S,
-        view: impl FnOnce(&S) -> V,
-    ) -> InertElement {
-        let html = cache.get_or_render(key, data, |data| view(data).to_html());
-        InertElement::new(match use_context::<Fragments>() {
-            Some(fragments) => fragments.add(html),
-            None => html.to_string(),
-        })
     }
 
     #[cfg(test)]

@@ -7,7 +7,6 @@ use std::sync::{Arc, OnceLock};
 
 use app::{
     App, OidcName,
-    fragments::Fragments,
     server_fns::BackendHandle,
     shell::{Scripts, shell},
 };
@@ -20,7 +19,6 @@ use axum::{
     routing::get,
 };
 use backend::UserBackend;
-use futures::{StreamExt, TryStreamExt, stream};
 use leptos::prelude::provide_context;
 use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
 use menagerie_api::problem::problem;
@@ -78,21 +76,13 @@ pub(crate) async fn render(State(state): State<AppState>, request: Request) -> R
     let backend = backend_for(&state, &request);
     let language = language::from_headers(request.headers());
     let oidc = OidcName(state.services.accounts.oidc().map(|oidc| oidc.config().name.clone()));
-    let fragments = Fragments::default();
-    let page_fragments = fragments.clone();
     let provide_contexts = move || {
-        provide_context(page_fragments.clone());
         provide_context(oidc.clone());
         provide_context(backend.clone());
         provide_context(language);
     };
     let render = leptos_axum::render_app_to_stream_in_order_with_context(provide_contexts, move || shell(state.scripts, state.reload_port));
-    executor::run_page(render(request)).await.map(|body| with_fragments(body, fragments))
-}
-
-fn with_fragments(body: Body, fragments: Fragments) -> Body {
-    let parts = body.into_data_stream().map_ok(move |chunk| stream::iter(fragments.expand(&chunk)).map(Ok::<_, axum::Error>));
-    Body::from_stream(parts.try_flatten())
+    executor::run_page(render(request)).await
 }
 
 /// Renders a page without scripts or a user, from data that its handler has loaded.
