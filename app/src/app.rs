@@ -1,7 +1,6 @@
 //! The router and the state that lives as long as the document. Every page is fully rendered before it is sent, so it works without
 //! scripts.
 
-mod paths;
 mod table;
 
 use leptos::{children::ToChildren, prelude::*, tachys::view::iterators::StaticVec};
@@ -12,12 +11,14 @@ use leptos_router::{
     hooks::use_location,
 };
 
-use self::paths::{Base, Pattern};
 use crate::{
+    adaptations::{
+        erased,
+        route_matchers::{Base, Pattern},
+    },
     layout::Layout,
     pages::{NotFound, Page},
     state,
-    ui::erased,
 };
 
 /// The root component.

@@ -29,12 +29,11 @@ use self::{
     shortcuts::{ShortcutDialog, ShortcutHints},
 };
 use crate::{
+    adaptations::{erased, reactive},
     i18n::{messages, punctuation},
-    server_fns,
-    server_fns::{PageResource, RawError},
-    state,
-    state::{Connection, use_announcer, use_clock, use_live, use_path},
-    ui::{Icon, IconName, Note, Shape, erased, reactive},
+    server_fns::{self, PageResource, RawError},
+    state::{self, Connection, use_announcer, use_clock, use_live, use_path},
+    ui::{Icon, IconName, Note, Shape},
 };
 
 /// Several parts of the layout read the viewer, and each read clones the value.

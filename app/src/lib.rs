@@ -5,11 +5,12 @@
 
 #![recursion_limit = "512"]
 
+mod adaptations;
 mod app;
+mod busy;
 mod components;
 mod i18n;
 mod layout;
-mod on_demand;
 mod pages;
 #[cfg(feature = "ssr")]
 pub mod response;
@@ -35,7 +36,7 @@ pub async fn hydrate(base: String) -> bool {
     if !is_entry_page && ui::load_error_renderer().await.is_none() {
         return false;
     }
-    let guard = state::HydrationGuard::begin();
+    let guard = adaptations::HydrationGuard::begin();
     leptos::mount::hydrate_from_async(leptos::tachys::dom::body(), App).await.forget();
     guard.end();
     true

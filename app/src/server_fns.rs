@@ -1,10 +1,6 @@
 //! The data that pages read from the server. Changes don't pass through here: they are plain form posts.
 
-mod codec;
 mod declare;
-mod error;
-pub(crate) mod json;
-mod resource;
 
 use menagerie_model::{
     EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
@@ -77,8 +73,8 @@ use menagerie_model::{
 };
 
 use self::declare::reads;
-pub use self::error::RawError;
-pub(crate) use self::resource::{PageResource, page_resource};
+pub use crate::adaptations::error::RawError;
+pub(crate) use crate::adaptations::{PageResource, page_resource};
 
 /// The request's backend, which the server puts into the Leptos context. `None` if no user is signed in.
 #[cfg(feature = "ssr")]

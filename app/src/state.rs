@@ -2,12 +2,9 @@
 //! a `use_*` function. Nothing here depends on a page.
 
 mod announce;
-mod busy;
 mod clock;
 mod debounce;
 mod frame;
-#[cfg(feature = "hydrate")]
-mod hydration;
 mod interval;
 mod keys;
 mod live;
@@ -17,12 +14,9 @@ mod theme;
 mod url;
 
 pub use announce::{Announcer, provide_announcer, use_announcer};
-pub use busy::Busy;
 pub use clock::{provide_clock, use_clock};
 pub use debounce::debounce;
 pub use frame::{Frame, use_frame};
-#[cfg(feature = "hydrate")]
-pub use hydration::HydrationGuard;
 pub use interval::use_interval;
 pub use keys::{are_shortcuts_off, focus_lazy_page, focus_page, listen_for_shortcuts, set_shortcuts_off};
 pub use live::{Connection, provide_live, subscribe, subscribe_layout, subscribe_viewer, use_live};

@@ -4,7 +4,6 @@
 mod badge;
 mod copy;
 mod empty;
-mod erased;
 mod failure;
 mod field;
 mod icon;
@@ -15,15 +14,11 @@ mod number;
 mod pager;
 mod panel;
 mod problem;
-mod reactive;
-mod render_cache;
-mod textarea;
 mod time;
 
 pub use badge::Badge;
 pub use copy::CopyButton;
 pub use empty::Empty;
-pub use erased::erased;
 #[cfg(feature = "hydrate")]
 pub use failure::load_error_renderer;
 pub use field::{Choice, Field};
@@ -37,7 +32,4 @@ pub use panel::Panel;
 #[cfg(feature = "ssr")]
 pub use problem::ErrorPage;
 pub use problem::{FormErrorNote, NotLoaded, Problem};
-pub use reactive::{memo, reactive, suspended};
-pub use render_cache::{RenderCache, render_cached};
-pub use textarea::textarea_text;
 pub use time::{Age, Ago, Elapsed, TimeOfDay};

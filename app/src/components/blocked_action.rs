@@ -10,8 +10,9 @@ use menagerie_routes as routes;
 
 use super::remedy_buttons;
 use crate::{
+    adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Note, Shape, erased},
+    ui::{Note, Shape},
 };
 
 /// Renders the reason, the command to use instead if there is one, and the ways out.

@@ -6,7 +6,7 @@ use menagerie_model::{
     ensemble::explanation::{Clue, Explanation},
 };
 
-use crate::{i18n::messages, ui::erased};
+use crate::{adaptations::erased, i18n::messages};
 
 /// Renders nothing if there is nothing to explain.
 pub fn explanation_list(explanation: &Explanation, now: Timestamp) -> Option<AnyView> {

@@ -3,7 +3,7 @@
 use leptos::{html, prelude::*, task::spawn_local, wasm_bindgen::JsCast, web_sys::HtmlTextAreaElement};
 use menagerie_model::fleet::search::NameKind;
 
-use crate::{i18n::messages, server_fns, ui::reactive};
+use crate::{adaptations::reactive, i18n::messages, server_fns};
 
 /// Fetches the names that the user may see. They stay empty if that fails.
 pub fn use_names(kind: NameKind) -> RwSignal<Vec<String>> {

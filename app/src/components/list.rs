@@ -6,8 +6,9 @@ use menagerie_routes as routes;
 use menagerie_routes::{Href, ListQuery};
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Icon, IconName, Pager, erased},
+    ui::{Icon, IconName, Pager},
 };
 
 const PAGE_SIZE: usize = 50;

@@ -16,10 +16,10 @@ use menagerie_routes as routes;
 
 use super::chart_geometry::{axis_max, member_paths};
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
     server_fns,
     state::use_interval,
-    ui::{erased, reactive},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(30);

@@ -7,10 +7,10 @@ use menagerie_routes as routes;
 
 use super::SearchRow;
 use crate::{
+    adaptations::{erased, reactive},
     i18n::{messages, punctuation},
     server_fns,
     state::recent,
-    ui::{erased, reactive},
 };
 
 /// What the palette's field and its results share.

@@ -20,10 +20,11 @@ use self::{
     summary::{Summary, describe_plan},
 };
 use crate::{
+    adaptations::erased,
     components::{PolicyChecks, QuorumBarView},
     i18n::{messages, punctuation},
     state::use_clock,
-    ui::{Ago, CopyButton, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape, erased},
+    ui::{Ago, CopyButton, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape},
 };
 
 /// The URLs and extra fields of a plan's confirmation form.

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::{i18n::messages, state::use_form_error, ui::textarea_text};
+use crate::{adaptations::textarea_text, i18n::messages, state::use_form_error};
 
 #[component]
 pub fn ReasonField() -> impl IntoView {

@@ -9,8 +9,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{CopyButton, Icon, IconName, erased},
+    ui::{CopyButton, Icon, IconName},
 };
 
 pub fn remedy_buttons(name: &EnsembleName, remedies: &[Remedy]) -> AnyView {

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_routes::Runbook;
 
-use crate::{i18n::messages, ui::erased};
+use crate::{adaptations::erased, i18n::messages};
 
 /// Renders the link. It causes a full load, because the router would look for an anchor before its page has arrived.
 pub fn runbook_link(runbook: Runbook) -> AnyView {

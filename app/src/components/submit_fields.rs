@@ -5,9 +5,10 @@ use menagerie_model::policy::{PolicyDecision, PolicyFact, Timing};
 use menagerie_routes::SubmitForm;
 
 use crate::{
+    adaptations::{erased, textarea_text},
     i18n::messages,
     state::use_query,
-    ui::{Icon, IconName, Note, Shape, erased, textarea_text},
+    ui::{Icon, IconName, Note, Shape},
 };
 
 const UTC: &str = "UTC";

@@ -12,8 +12,9 @@ use menagerie_routes::Href;
 
 use super::TimeAxis;
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
-    ui::{Icon, IconName, Note, Shape, erased, reactive},
+    ui::{Icon, IconName, Note, Shape},
 };
 
 #[component]

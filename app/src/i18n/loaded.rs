@@ -17,7 +17,7 @@ use menagerie_i18n::{
 use menagerie_model::Language;
 
 use super::language;
-use crate::on_demand::on_demand;
+use crate::adaptations::on_demand;
 
 static PAGES_LOADED: LazyLock<ArcTrigger> = LazyLock::new(ArcTrigger::new);
 

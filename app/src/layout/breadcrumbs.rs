@@ -14,9 +14,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     i18n::{has_page_catalogue, messages},
     state::use_path,
-    ui::reactive,
 };
 
 /// A breadcrumb's label and URL. The current page has no URL.

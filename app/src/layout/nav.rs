@@ -17,9 +17,10 @@ use menagerie_routes as routes;
 
 use super::{ViewerResource, language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{
+    adaptations::reactive,
     i18n::messages,
     state::{use_clock, use_live, use_path},
-    ui::{Icon, IconName, Mark, Shape, reactive},
+    ui::{Icon, IconName, Mark, Shape},
 };
 
 #[component]

@@ -12,10 +12,9 @@ use leptos::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::{erased, memo, on_demand, reactive},
     components::{PaletteState, palette_results},
     i18n::{load_page_catalogue, messages, punctuation},
-    on_demand::on_demand,
-    ui::{erased, memo, reactive},
 };
 
 type RenderFn = fn(PaletteState) -> AnyView;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use leptos::{ev, prelude::*, web_sys::Element};
 
-use crate::{i18n::messages, state::Busy};
+use crate::{busy::Busy, i18n::messages};
 
 /// No event tells a page that the user has stopped a submission, so its indicator expires.
 const MAX_SUBMIT_DURATION: Duration = Duration::from_secs(120);

@@ -4,9 +4,9 @@ use leptos::prelude::*;
 use menagerie_routes::{PageKind, page_kind};
 
 use crate::{
+    adaptations::reactive,
     i18n::messages,
     state::{are_shortcuts_off, set_shortcuts_off, use_path},
-    ui::reactive,
 };
 
 /// The footer with the current page's shortcuts.

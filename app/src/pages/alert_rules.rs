@@ -14,11 +14,12 @@ use menagerie_routes::{ListQuery, Runbook};
 
 use super::alerts::AlertsHeader;
 use crate::{
+    adaptations::{erased, reactive},
     components::{KnownNames, PageTitle, figures, list_filter, paginate},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Badge, Dash, Field, FormErrorNote, Icon, IconName, Loaded, Panel, Shape, erased, reactive},
+    ui::{Badge, Dash, Field, FormErrorNote, Icon, IconName, Loaded, Panel, Shape},
 };
 
 #[component]

@@ -19,11 +19,12 @@ use menagerie_routes::{self as routes, Href};
 pub(super) use self::header::{AlertsHeader, rule_choices};
 use self::{filters::filters, groups::alert_list, header::delivery_warning};
 use crate::{
+    adaptations::{erased, reactive},
     components::{PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_interval, use_query},
-    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel, erased, reactive},
+    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);

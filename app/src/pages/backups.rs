@@ -24,11 +24,12 @@ use self::{
     stored::{assigned_form, earlier_forms, upload_form},
 };
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, figures, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{focus_page, subscribe_layout, use_clock, use_ensemble_name, use_form_error, use_query},
-    ui::{FormErrorNote, Loaded, Note, Shape, reactive},
+    ui::{FormErrorNote, Loaded, Note, Shape},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

@@ -16,11 +16,12 @@ use menagerie_routes::FormError;
 
 use self::form::ChangeForm;
 use crate::{
+    adaptations::erased,
     components::{BulkPlanView, PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error},
-    ui::{FormErrorNote, Loaded, Mark, Shape, erased},
+    ui::{FormErrorNote, Loaded, Mark, Shape},
 };
 
 #[component]

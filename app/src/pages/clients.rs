@@ -13,11 +13,12 @@ use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
 
 use crate::{
+    adaptations::{erased, reactive},
     components::{PageTitle, figures, list_filter, paginate},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
-    ui::{Ago, Badge, Empty, IconName, Loaded, Note, Number, Shape, erased, reactive},
+    ui::{Ago, Badge, Empty, IconName, Loaded, Note, Number, Shape},
 };
 
 /// The number of ephemeral znodes listed for one client.

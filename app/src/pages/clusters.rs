@@ -11,11 +11,12 @@ use menagerie_routes as routes;
 
 use self::form::{AddCluster, EditCluster};
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_clock, use_form_error, use_live, use_query},
-    ui::{Badge, FormErrorNote, Loaded, Note, Shape, reactive},
+    ui::{Badge, FormErrorNote, Loaded, Note, Shape},
 };
 
 #[component]

@@ -6,11 +6,12 @@ use menagerie_routes as routes;
 
 use super::access::Tabs;
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Choice, CopyButton, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape, reactive},
+    ui::{Choice, CopyButton, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape},
 };
 
 const KEY_COMMAND: &str = "(umask 077; set -C; openssl rand -base64 32 > menagerie.key)";

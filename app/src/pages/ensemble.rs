@@ -30,11 +30,12 @@ pub use self::{
     frame::{EnsembleFrame, OperationFrame},
 };
 use crate::{
+    adaptations::reactive,
     components::{Forbidden, LogLine, OperationBadge, OverviewCharts, PageTitle},
     i18n::messages,
     server_fns,
     state::{Frame, use_ensemble_name, use_frame},
-    ui::{Ago, Icon, IconName, Loaded, Mark, Panel, Shape, reactive},
+    ui::{Ago, Icon, IconName, Loaded, Mark, Panel, Shape},
 };
 
 /// The state that this page's components show: the latest update, marked as unknown while the stream is lost.

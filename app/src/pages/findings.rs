@@ -10,11 +10,12 @@ use menagerie_routes as routes;
 use menagerie_routes::Runbook;
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, finding_shape, remedy_buttons, runbook_link},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Mark, Panel, reactive},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Mark, Panel},
 };
 
 #[component]

@@ -23,11 +23,12 @@ use self::{
     tiles::Tiles,
 };
 use crate::{
+    adaptations::{RenderCache, reactive, render_cached},
     components::{Forbidden, PageTitle},
     i18n::{language, messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_clock, use_live, use_query},
-    ui::{Age, Badge, Icon, IconName, Loaded, RenderCache, Shape, reactive, render_cached},
+    ui::{Age, Badge, Icon, IconName, Loaded, Shape},
 };
 
 /// Server-rendered pages. Under load, many requests are for a page that was just rendered for another user.

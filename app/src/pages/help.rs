@@ -4,12 +4,12 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 
 use crate::{
+    adaptations::erased,
     components::PageTitle,
     i18n::{language, messages},
-    server_fns,
-    server_fns::HelpPage,
+    server_fns::{self, HelpPage},
     state::subscribe_layout,
-    ui::{Loaded, erased},
+    ui::Loaded,
 };
 
 #[component]

@@ -8,10 +8,11 @@ use leptos_router::ChooseView;
 
 use super::{Status, fleet::Fleet};
 use crate::{
+    adaptations::{erased, on_demand},
+    busy::Busy,
     i18n::{load_overview_catalogue, load_page_catalogue},
-    on_demand::on_demand,
-    state::{Busy, focus_lazy_page},
-    ui::{NotLoaded, erased},
+    state::focus_lazy_page,
+    ui::NotLoaded,
 };
 
 type RenderFn = fn() -> AnyView;
@@ -107,7 +108,7 @@ impl ChooseView for Page {
 
 #[cfg(feature = "hydrate")]
 fn is_hydrating() -> bool {
-    crate::state::HydrationGuard::is_active()
+    crate::adaptations::HydrationGuard::is_active()
 }
 
 #[cfg(not(feature = "hydrate"))]

@@ -14,11 +14,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::{LogLine, PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip, form_target, zoned_time},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_interval, use_query},
-    ui::{Empty, IconName, Loaded, Note, Shape, reactive},
+    ui::{Empty, IconName, Loaded, Note, Shape},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);

@@ -13,11 +13,12 @@ use super::{
     operator::OperatorPlanView,
 };
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, ReasonField},
     i18n::messages,
     server_fns,
     state::{use_form_error, use_query},
-    ui::{Field, FormErrorNote, Loaded, Mark, Panel, Shape, reactive},
+    ui::{Field, FormErrorNote, Loaded, Mark, Panel, Shape},
 };
 
 #[component]

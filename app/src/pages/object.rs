@@ -9,11 +9,12 @@ use menagerie_model::fleet::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::use_form_error,
-    ui::{FormErrorNote, Loaded, Panel, reactive},
+    ui::{FormErrorNote, Loaded, Panel},
 };
 
 #[component]

@@ -18,11 +18,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error},
-    ui::{Ago, FormErrorNote, Loaded, Panel, reactive},
+    ui::{Ago, FormErrorNote, Loaded, Panel},
 };
 
 const SCAN_POLL_INTERVAL: Duration = Duration::from_secs(2);

@@ -6,7 +6,7 @@ mod header;
 mod steps;
 
 use super::ensemble::{Connect, OperationFrame};
-use crate::ui::memo;
+use crate::adaptations::memo;
 use leptos::prelude::*;
 use menagerie_model::action::ActionKind;
 use menagerie_model::{
@@ -18,11 +18,12 @@ use menagerie_routes as routes;
 
 use self::{details::Details, header::Header, steps::Steps};
 use crate::{
+    adaptations::reactive,
     components::{MemberCards, PageTitle, VerdictPanel, values_to_deploy},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_form_error, use_live, use_operation_id},
-    ui::{FormErrorNote, Loaded, Shape, reactive},
+    ui::{FormErrorNote, Loaded, Shape},
 };
 
 /// The state that this page's components show.

@@ -9,11 +9,12 @@ use menagerie_routes as routes;
 
 pub(super) use self::plan::OperatorPlanView;
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, ReasonField},
     i18n::messages,
     server_fns,
     state::use_form_error,
-    ui::{FormErrorNote, Loaded, reactive},
+    ui::{FormErrorNote, Loaded},
 };
 
 #[component]

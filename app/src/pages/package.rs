@@ -6,11 +6,12 @@ use menagerie_model::package::{PackageAction, PackagePlan, PackageQuery};
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, ReasonField},
     i18n::messages,
     server_fns,
     state::use_form_error,
-    ui::{FormErrorNote, Loaded, Note, Panel, Shape, reactive},
+    ui::{FormErrorNote, Loaded, Note, Panel, Shape},
 };
 
 #[component]

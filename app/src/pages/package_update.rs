@@ -5,11 +5,12 @@ use menagerie_model::package::PackageUpdate as UpdatePlan;
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error},
-    ui::{FormErrorNote, Loaded, Note, Panel, Shape, reactive},
+    ui::{FormErrorNote, Loaded, Note, Panel, Shape},
 };
 
 #[component]

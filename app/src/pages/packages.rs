@@ -9,11 +9,12 @@ use serde::{Deserialize, Serialize};
 
 use self::cluster::Cluster;
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape, reactive},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape},
 };
 
 /// The outcome of the last action, passed in the URL.

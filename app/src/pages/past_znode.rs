@@ -9,11 +9,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::{erased, reactive},
     components::{Differences, PageTitle},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
-    ui::{Field, Loaded, Panel, erased, reactive},
+    ui::{Field, Loaded, Panel},
 };
 
 #[component]

@@ -16,11 +16,12 @@ use menagerie_routes as routes;
 
 pub use self::{details::PolicyDetails, editor::PolicyEditor, onboarding::Onboarding};
 use crate::{
+    adaptations::{erased, reactive},
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Ago, Empty, FormErrorNote, IconName, Loaded, Note, Pager, Shape, erased, reactive},
+    ui::{Ago, Empty, FormErrorNote, IconName, Loaded, Note, Pager, Shape},
 };
 
 #[component]

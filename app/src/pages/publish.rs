@@ -13,11 +13,12 @@ use menagerie_routes as routes;
 
 use self::report::Report;
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, ReasonField},
     i18n::messages,
     server_fns,
     state::use_form_error,
-    ui::{FormErrorNote, Loaded, Panel, reactive},
+    ui::{FormErrorNote, Loaded, Panel},
 };
 
 #[component]

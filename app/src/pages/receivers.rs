@@ -17,11 +17,12 @@ use menagerie_routes as routes;
 
 use super::alerts::AlertsHeader;
 use crate::{
+    adaptations::reactive,
     components::{KnownNames, PageTitle},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Badge, FormErrorNote, Loaded, Panel, Shape, TimeOfDay, reactive},
+    ui::{Badge, FormErrorNote, Loaded, Panel, Shape, TimeOfDay},
 };
 
 #[component]

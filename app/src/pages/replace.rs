@@ -12,11 +12,12 @@ use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Loaded, Panel, reactive},
+    ui::{Loaded, Panel},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

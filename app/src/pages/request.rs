@@ -30,11 +30,12 @@ use self::{
     details::{Details, requested_values},
 };
 use crate::{
+    adaptations::erased,
     components::{BulkPlanView, DirectChangePreview, PageTitle, PlanPreview, PolicyChecks, request_state},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error, use_interval},
-    ui::{FormErrorNote, Loaded, Mark, Note, Shape, erased},
+    ui::{FormErrorNote, Loaded, Mark, Note, Shape},
 };
 
 const POLL_WHILE_STARTING: Duration = Duration::from_secs(1);

@@ -10,11 +10,12 @@ use menagerie_model::request::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     components::{PageTitle, RequestTable},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_interval, use_query},
-    ui::{Empty, Icon, IconName, Loaded, Pager, erased},
+    ui::{Empty, Icon, IconName, Loaded, Pager},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(10);

@@ -11,11 +11,12 @@ use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::{messages, punctuation},
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Icon, IconName, Loaded, reactive},
+    ui::{Icon, IconName, Loaded},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,11 +8,12 @@ use menagerie_model::action::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Field, Loaded, Note, Panel, Shape, erased},
+    ui::{Field, Loaded, Note, Panel, Shape},
 };
 
 const ACTION: ActionKind = ActionKind::Restore;

@@ -8,11 +8,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, SearchRow},
     i18n::messages,
     server_fns,
     state::{recent, subscribe_layout, use_query},
-    ui::{Empty, IconName, Loaded, Panel, reactive},
+    ui::{Empty, IconName, Loaded, Panel},
 };
 
 #[component]

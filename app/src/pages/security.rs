@@ -19,11 +19,12 @@ use menagerie_routes::{self as routes, FormError};
 pub(super) use self::fields::field;
 use super::create::ErrorSummary;
 use crate::{
+    adaptations::erased,
     components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{FormErrorNote, Loaded, Note, Panel, Shape, erased},
+    ui::{FormErrorNote, Loaded, Note, Panel, Shape},
 };
 
 const ACTION: ActionKind = ActionKind::Security;

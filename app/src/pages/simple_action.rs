@@ -8,11 +8,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_path},
-    ui::{Loaded, erased},
+    ui::Loaded,
 };
 
 #[component]

@@ -10,11 +10,12 @@ use menagerie_routes as routes;
 
 use super::access::SecretNote;
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
-    ui::{Field, FormErrorNote, Loaded, Panel, reactive},
+    ui::{Field, FormErrorNote, Loaded, Panel},
 };
 
 #[component]

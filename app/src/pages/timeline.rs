@@ -22,11 +22,12 @@ use self::{
     snapshot::SnapshotView,
 };
 use crate::{
+    adaptations::erased,
     components::{PageTitle, Plot, TimeAxis, TimeBar, TimeInput, form_target, vertical_line},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_interval, use_query},
-    ui::{Empty, IconName, Loaded, Note, Panel, Shape, erased},
+    ui::{Empty, IconName, Loaded, Note, Panel, Shape},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(15);

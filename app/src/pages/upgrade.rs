@@ -9,11 +9,12 @@ use serde::{Deserialize, Serialize};
 
 use self::choice::VersionChoice;
 use crate::{
+    adaptations::reactive,
     components::{PageTitle, PlanForm, PlanView, provide_submit_input},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Loaded, reactive},
+    ui::Loaded,
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -5,11 +5,12 @@ use menagerie_model::{SavedView, Viewer, fleet::FleetQuery};
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Field, FormErrorNote, Loaded, Panel, reactive},
+    ui::{Field, FormErrorNote, Loaded, Panel},
 };
 
 #[component]

@@ -9,11 +9,12 @@ use menagerie_routes::ListQuery;
 use serde::Deserialize;
 
 use crate::{
+    adaptations::{erased, reactive},
     components::{PageTitle, QuorumBarView, hidden_params, list_filter, paginate},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
-    ui::{Badge, Icon, IconName, Loaded, Note, Panel, Shape, erased, reactive},
+    ui::{Badge, Icon, IconName, Loaded, Note, Panel, Shape},
 };
 
 /// What the form adds to the selected pods.

@@ -20,11 +20,12 @@ use menagerie_routes as routes;
 
 use self::fields::Fields;
 use crate::{
+    adaptations::erased,
     components::{PageTitle, PolicyChecks, SubmitFields, counters_behind, diff_line, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{Loaded, Note, Panel, Shape, erased},
+    ui::{Loaded, Note, Panel, Shape},
 };
 
 #[component]

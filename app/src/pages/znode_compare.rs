@@ -8,11 +8,12 @@ use menagerie_model::znode::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::{Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, submit_label},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
-    ui::{Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape, reactive},
+    ui::{Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape},
 };
 
 #[component]

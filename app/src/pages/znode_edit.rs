@@ -21,10 +21,10 @@ use menagerie_model::{
 
 pub use self::draft::{Draft, OtherDrafts, UnsavedDraft};
 use crate::{
+    adaptations::{erased, on_demand, reactive},
+    busy::Busy,
     i18n::messages,
-    on_demand::on_demand,
-    state::Busy,
-    ui::{Icon, IconName, Note, Shape, erased, reactive},
+    ui::{Icon, IconName, Note, Shape},
 };
 
 /// What the explorer has to show after a change.

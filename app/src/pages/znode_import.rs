@@ -6,11 +6,12 @@ use menagerie_model::znode::import::{ImportPage, ImportPreview};
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::{reactive, textarea_text},
     components::{Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind, submit_label},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error},
-    ui::{Field, FormErrorNote, Loaded, Panel, reactive, textarea_text},
+    ui::{Field, FormErrorNote, Loaded, Panel},
 };
 
 #[component]

@@ -12,11 +12,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{Ago, Empty, IconName, Loaded, reactive},
+    ui::{Ago, Empty, IconName, Loaded},
 };
 
 /// At this many hits, the search pauses until the user continues it.

@@ -20,11 +20,12 @@ use menagerie_routes as routes;
 
 use self::treemap::treemap;
 use crate::{
+    adaptations::{erased, reactive},
     components::{PageTitle, figures},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_query},
-    ui::{Icon, IconName, Loaded, Note, Panel, Shape, erased, reactive},
+    ui::{Icon, IconName, Loaded, Note, Panel, Shape},
 };
 
 /// The usage page. Switching the measure reuses the same scan.

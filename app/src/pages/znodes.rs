@@ -29,11 +29,12 @@ use menagerie_routes as routes;
 use self::{detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree};
 use super::znode_edit::{Changed, Editing, EditingOverlays};
 use crate::{
+    adaptations::{erased, reactive},
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{FormErrorNote, Icon, IconName, Loaded, erased, reactive},
+    ui::{FormErrorNote, Icon, IconName, Loaded},
 };
 
 #[component]

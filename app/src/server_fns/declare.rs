@@ -21,7 +21,8 @@ macro_rules! reads {
         mod endpoints {
             use leptos::{prelude::*, server_fn::codec::GetUrl};
 
-            use super::{error::CallError, codec::JsonCodec, *};
+            use super::*;
+            use crate::adaptations::{codec::JsonCodec, error::CallError};
 
             $(
                 #[server(prefix = "/ui", endpoint = $endpoint, input = GetUrl, output = JsonCodec)]

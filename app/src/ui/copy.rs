@@ -2,8 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::reactive;
-use crate::i18n::messages;
+use crate::{adaptations::reactive, i18n::messages};
 
 #[component]
 pub fn CopyButton(text: String) -> impl IntoView {

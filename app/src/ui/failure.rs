@@ -3,8 +3,12 @@
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
 use menagerie_model::error::AppError;
 
-use super::{NotLoaded, Problem, erased};
-use crate::{i18n::load_page_catalogue, on_demand::on_demand, server_fns::RawError};
+use super::{NotLoaded, Problem};
+use crate::{
+    adaptations::{erased, on_demand},
+    i18n::load_page_catalogue,
+    server_fns::RawError,
+};
 
 /// An error that can be rendered in place of a page.
 pub trait RenderError: Clone + Send + Sync + 'static {

@@ -2,7 +2,8 @@
 
 use leptos::prelude::*;
 
-use super::{Mark, Shape, textarea_text};
+use super::{Mark, Shape};
+use crate::adaptations::textarea_text;
 
 /// An option of a `<select>`.
 #[derive(Clone, Debug, PartialEq, Eq)]

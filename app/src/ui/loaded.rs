@@ -2,8 +2,9 @@
 
 use leptos::prelude::*;
 
-use super::{erased, failure::RenderError, suspended};
+use super::failure::RenderError;
 use crate::{
+    adaptations::{erased, suspended},
     server_fns::PageResource,
     state::{use_clock, use_live},
 };

@@ -7,8 +7,7 @@ use leptos::prelude::*;
 use menagerie_i18n::time::Span;
 use menagerie_model::Timestamp;
 
-use super::reactive;
-use crate::{i18n::messages, state::use_clock};
+use crate::{adaptations::reactive, i18n::messages, state::use_clock};
 
 /// Renders a relative time: `38 min ago`.
 #[component]

@@ -10,8 +10,9 @@ use menagerie_routes as routes;
 
 use super::{describe_plan, guard_row, step_row, write_diff};
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Badge, Icon, IconName, Panel, Shape, erased},
+    ui::{Badge, Icon, IconName, Panel, Shape},
 };
 
 #[component]

@@ -6,9 +6,9 @@ use menagerie_model::plan::{Intent, Plan, PlanVerdict};
 
 use super::{PlanForm, command::CurlCommand};
 use crate::{
+    adaptations::textarea_text,
     components::{SubmitFields, submit_label, use_submit_input},
     i18n::messages,
-    ui::textarea_text,
 };
 
 /// Names and values of hidden inputs.

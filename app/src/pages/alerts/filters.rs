@@ -9,9 +9,10 @@ use menagerie_routes as routes;
 
 use super::ListState;
 use crate::{
+    adaptations::erased,
     components::form_target,
     i18n::messages,
-    ui::{Icon, IconName, erased},
+    ui::{Icon, IconName},
 };
 
 type QueryField = fn(&mut AlertQuery) -> &mut String;

@@ -15,9 +15,10 @@ use super::{
     row::{alert_row, rule_title, subject},
 };
 use crate::{
+    adaptations::erased,
     components::zoned_time,
     i18n::{messages, punctuation},
-    ui::{Pager, erased},
+    ui::Pager,
 };
 
 /// Renders one page of a list. `page_field` selects the parameter that holds its number.

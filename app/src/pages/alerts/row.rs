@@ -13,9 +13,10 @@ use menagerie_routes::Runbook;
 
 use super::ListState;
 use crate::{
+    adaptations::erased,
     components::{explanation_list, member_class, remedy_buttons, runbook_link, zoned_time},
     i18n::messages,
-    ui::{Badge, Shape, erased},
+    ui::{Badge, Shape},
 };
 
 /// Renders an alert, without what its group or the ensemble's header already says.

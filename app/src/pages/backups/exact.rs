@@ -15,8 +15,9 @@ use menagerie_routes as routes;
 
 use super::lists::{progress_bar, state_badge};
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Ago, Badge, Note, Panel, Shape, erased},
+    ui::{Ago, Badge, Note, Panel, Shape},
 };
 
 /// Older rows are folded away.

@@ -10,10 +10,11 @@ use menagerie_routes::ListQuery;
 
 use super::restore::restore_url;
 use crate::{
+    adaptations::reactive,
     components::{counters_behind, paginate},
     i18n::{messages, punctuation},
     state::use_query,
-    ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape, reactive},
+    ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape},
 };
 
 #[component]

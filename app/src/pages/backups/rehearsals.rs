@@ -14,9 +14,10 @@ use menagerie_routes as routes;
 
 use super::lists::state_badge;
 use crate::{
+    adaptations::erased,
     i18n::messages,
     state::{use_form_error, use_query},
-    ui::{Ago, Badge, Field, Panel, Shape, erased},
+    ui::{Ago, Badge, Field, Panel, Shape},
 };
 
 /// Lists the rehearsals back to the last proven one.

@@ -10,9 +10,10 @@ use menagerie_routes as routes;
 use menagerie_routes::RestoreQuery;
 
 use crate::{
+    adaptations::erased,
     components::{ReasonField, SubmitFields},
     i18n::messages,
-    ui::{Field, Note, Panel, Shape, erased},
+    ui::{Field, Note, Panel, Shape},
 };
 
 pub fn restore_url(page: &BackupsPage, backup: &Backup) -> String {

@@ -8,9 +8,10 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
     state::use_form_error,
-    ui::{Field, Panel, erased},
+    ui::{Field, Panel},
 };
 
 pub fn earlier_forms(page: &BackupsPage) -> AnyView {

@@ -12,9 +12,10 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     components::{NamePicker, use_names},
     i18n::messages,
-    ui::{Choice, Field, Note, Shape, erased},
+    ui::{Choice, Field, Note, Shape},
 };
 
 #[component]

@@ -13,8 +13,9 @@ use menagerie_model::{
 
 use super::{super::security, drivers::Drivers, presets::Presets, sizes::Sizes};
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Choice, Field, Icon, IconName, Panel, erased},
+    ui::{Choice, Field, Icon, IconName, Panel},
 };
 
 /// The location and name, the size, then all other fields. Those are collapsed unless one has an error or a value of its own.

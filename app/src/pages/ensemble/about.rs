@@ -11,8 +11,9 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     i18n::{messages, punctuation},
-    ui::{Ago, Mark, Panel, Shape, TimeOfDay, reactive},
+    ui::{Ago, Mark, Panel, Shape, TimeOfDay},
 };
 
 #[component]

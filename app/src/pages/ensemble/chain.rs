@@ -14,8 +14,9 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     i18n::messages,
-    ui::{Ago, Panel, reactive},
+    ui::{Ago, Panel},
 };
 
 #[component]

@@ -12,9 +12,10 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::{erased, memo, reactive},
     i18n::messages,
     state::use_query,
-    ui::{CopyButton, Panel, erased, memo, reactive},
+    ui::{CopyButton, Panel},
 };
 
 /// Lets the new page take the focus first, which scrolls too.

@@ -7,9 +7,10 @@ use menagerie_routes::Runbook;
 
 use super::PageState;
 use crate::{
+    adaptations::{erased, reactive},
     components::{explanation_list, finding_shape, remedy_buttons, runbook_link},
     i18n::{messages, punctuation},
-    ui::{Icon, IconName, Mark, Panel, erased, reactive},
+    ui::{Icon, IconName, Mark, Panel},
 };
 
 /// The findings. The panel is shown even when empty, so the first finding doesn't shift the layout.

@@ -15,11 +15,12 @@ use super::{
     tabs::{Tabs, section},
 };
 use crate::{
+    adaptations::{erased, reactive, suspended},
     components::EnsembleTitle,
     i18n::messages,
     server_fns,
     state::{Announcer, Frame, remember, subscribe, subscribe_viewer, use_announcer, use_clock, use_ensemble_name, use_live, use_path},
-    ui::{Note, Shape, erased, reactive, suspended},
+    ui::{Note, Shape},
 };
 
 #[component]

@@ -10,10 +10,11 @@ use menagerie_routes as routes;
 
 use super::{PageState, tabs::section};
 use crate::{
+    adaptations::reactive,
     components::{EnsembleTitle, OperationChip, QuorumBarView},
     i18n::{language, messages},
     state::use_path,
-    ui::{Badge, Icon, IconName, Shape, reactive},
+    ui::{Badge, Icon, IconName, Shape},
 };
 
 #[component]

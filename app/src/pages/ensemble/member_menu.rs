@@ -6,8 +6,9 @@ use menagerie_routes as routes;
 use menagerie_routes::Href;
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Icon, IconName, erased},
+    ui::{Icon, IconName},
 };
 
 /// What a member's menu shows. Rendering it again resets its attributes, which closes it, so do that only when this changes.

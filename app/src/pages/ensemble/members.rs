@@ -9,9 +9,10 @@ use super::{
     member_menu::{MemberMenu, member_menu},
 };
 use crate::{
+    adaptations::{erased, memo, reactive},
     components::{MemberCell, MemberName, ZxidText, shared_digits},
     i18n::messages,
-    ui::{Age, Dash, Number, Panel, TimeOfDay, erased, memo, reactive},
+    ui::{Age, Dash, Number, Panel, TimeOfDay},
 };
 
 #[component]

@@ -8,8 +8,9 @@ use menagerie_model::{
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     i18n::messages,
-    ui::{Ago, Panel, reactive},
+    ui::{Ago, Panel},
 };
 
 /// The volumes and a command that deletes them. Renders nothing if there are none.

@@ -10,9 +10,9 @@ use menagerie_routes::Href;
 
 use super::PageState;
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
     state::{use_path, use_query},
-    ui::{erased, reactive},
 };
 
 /// Without a `state`, it lists the pages that outlive an ensemble.

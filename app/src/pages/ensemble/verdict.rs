@@ -6,9 +6,10 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     components::{VerdictPanel, remedy_buttons},
     i18n::{language, messages, punctuation},
-    ui::{Icon, IconName, Shape, reactive},
+    ui::{Icon, IconName, Shape},
 };
 
 /// The verdict: the ensemble's state, what it means for the quorum, and what is safe to do next.

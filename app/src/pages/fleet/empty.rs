@@ -8,8 +8,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Empty, IconName, erased},
+    ui::{Empty, IconName},
 };
 
 /// Explains why there are no rows, and offers the next step.

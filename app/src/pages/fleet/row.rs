@@ -21,7 +21,7 @@ pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> imp
     use menagerie_i18n::time::Span;
     use menagerie_model::{EnsembleName, Language};
 
-    use crate::ui::{RenderCache, render_cached};
+    use crate::adaptations::{RenderCache, render_cached};
 
     /// Each entry takes about 2 kB.
     static CACHE: RenderCache<(EnsembleName, Language, bool), (FleetRow, String)> = RenderCache::with_capacity(1_000);
@@ -37,8 +37,8 @@ pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> imp
 #[component]
 pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> impl IntoView {
     use crate::{
+        adaptations::{memo, reactive},
         state::use_live,
-        ui::{memo, reactive},
     };
 
     let live = use_live();

@@ -12,8 +12,9 @@ use super::{
     state::{PageState, Row},
 };
 use crate::{
+    adaptations::reactive,
     i18n::{messages, punctuation},
-    ui::{Pager, reactive},
+    ui::Pager,
 };
 
 #[component]

@@ -10,8 +10,9 @@ use menagerie_routes as routes;
 
 use super::state::Summary;
 use crate::{
+    adaptations::reactive,
     i18n::messages,
-    ui::{Badge, Mark, Shape, reactive},
+    ui::{Badge, Mark, Shape},
 };
 
 #[component]

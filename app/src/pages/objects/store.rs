@@ -11,8 +11,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Ago, Badge, Field, Panel, Shape, erased},
+    ui::{Ago, Badge, Field, Panel, Shape},
 };
 
 pub fn store_overview(StoreOverview { earlier, scans }: StoreOverview, now: Timestamp) -> AnyView {

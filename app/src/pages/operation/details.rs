@@ -6,9 +6,10 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     components::EnsembleTitle,
     i18n::{messages, punctuation},
-    ui::{Ago, Dash, Panel, reactive},
+    ui::{Ago, Dash, Panel},
 };
 
 /// The panels next to the steps.

@@ -9,9 +9,10 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     components::{EnsembleTitle, OperationBadge},
     i18n::messages,
-    ui::{Icon, IconName, reactive},
+    ui::{Icon, IconName},
 };
 
 #[component]

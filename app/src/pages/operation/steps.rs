@@ -12,8 +12,9 @@ use menagerie_model::{
 
 use super::PageState;
 use crate::{
+    adaptations::reactive,
     i18n::{messages, punctuation},
-    ui::{Elapsed, Icon, IconName, Mark, Panel, Shape, reactive},
+    ui::{Elapsed, Icon, IconName, Mark, Panel, Shape},
 };
 
 #[component]

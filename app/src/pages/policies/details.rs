@@ -14,11 +14,12 @@ use super::{
     review::{problem_note, reason_field},
 };
 use crate::{
+    adaptations::{erased, reactive},
     components::PageTitle,
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Ago, Empty, FormErrorNote, IconName, Loaded, erased, reactive},
+    ui::{Ago, Empty, FormErrorNote, IconName, Loaded},
 };
 
 #[component]

@@ -6,11 +6,12 @@ use menagerie_routes as routes;
 
 use super::{fields::policy_form, review::review};
 use crate::{
+    adaptations::erased,
     components::PageTitle,
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
-    ui::{Loaded, erased},
+    ui::Loaded,
 };
 
 #[component]

@@ -12,9 +12,10 @@ use menagerie_routes::Href;
 
 use super::review::problem_note;
 use crate::{
+    adaptations::erased,
     i18n::messages,
     pages::create::{ErrorSummary, field_error},
-    ui::{Choice, Field, Icon, IconName, Panel, erased},
+    ui::{Choice, Field, Icon, IconName, Panel},
 };
 
 /// The height of a field with one entry on each line.

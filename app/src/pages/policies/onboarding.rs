@@ -15,11 +15,12 @@ use super::{
     review::review,
 };
 use crate::{
+    adaptations::erased,
     components::{NamePicker, PageTitle, use_names},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
-    ui::{CopyButton, Loaded, Note, Panel, Shape, erased},
+    ui::{CopyButton, Loaded, Note, Panel, Shape},
 };
 
 #[component]

@@ -6,8 +6,9 @@ use menagerie_routes::{self as routes, Href};
 
 use super::fields::hidden;
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Note, Panel, Shape, erased},
+    ui::{Note, Panel, Shape},
 };
 
 pub fn review(state: &FormState, preview: &PolicyPreview, target: &Href, submit: String) -> AnyView {

@@ -8,8 +8,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::textarea_text,
     i18n::{messages, punctuation},
-    ui::{Note, Shape, textarea_text},
+    ui::{Note, Shape},
 };
 
 #[component]

@@ -10,8 +10,9 @@ use menagerie_model::{
 };
 
 use crate::{
+    adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Ago, Panel, erased},
+    ui::{Ago, Panel},
 };
 
 #[component]

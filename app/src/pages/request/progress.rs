@@ -8,8 +8,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Badge, Panel, Shape, erased},
+    ui::{Badge, Panel, Shape},
 };
 
 pub fn items(progress: &BulkProgress) -> Option<AnyView> {

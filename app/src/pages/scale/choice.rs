@@ -14,11 +14,12 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     components::{QuorumBarView, blocked_action},
     i18n::messages,
     server_fns,
     state::use_ensemble_name,
-    ui::{self, Choice, Loaded, Note, Panel, Shape, erased},
+    ui::{self, Choice, Loaded, Note, Panel, Shape},
 };
 
 /// The choice of size, below an error if `input` is neither empty nor a valid size.

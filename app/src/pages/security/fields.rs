@@ -8,8 +8,9 @@ use menagerie_model::{
 
 use super::super::create::field_error;
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Choice, Field, erased},
+    ui::{Choice, Field},
 };
 
 /// Renders a field. With `has_preset`, a choice that the preset decides can be left empty.

@@ -9,8 +9,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Panel, erased},
+    ui::Panel,
 };
 
 pub fn user(name: &EnsembleName, login: &PlatformLogin) -> AnyView {

@@ -14,8 +14,9 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Panel, erased},
+    ui::Panel,
 };
 
 pub fn users(name: &EnsembleName, security: &Security) -> AnyView {

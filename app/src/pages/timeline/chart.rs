@@ -6,13 +6,13 @@ use menagerie_model::ensemble::series::{Metric, Series};
 
 use super::{MARKERS, PageState, roles::legend_item};
 use crate::{
+    adaptations::reactive,
     components::{
         MemberName,
         chart_geometry::{axis_max, member_paths, step_path},
         time_labels,
     },
     i18n::{messages, punctuation},
-    ui::reactive,
 };
 
 #[component]

@@ -12,9 +12,10 @@ use menagerie_routes as routes;
 
 use super::PageState;
 use crate::{
+    adaptations::erased,
     components::{OperationBadge, finding_shape, member_class, zoned_time},
     i18n::messages,
-    ui::{Icon, IconName, Mark, Shape, erased},
+    ui::{Icon, IconName, Mark, Shape},
 };
 
 /// The incidents that were opened (`true`) or closed, by their start. A refresh reuses elements by position, so they can't hold this.

@@ -5,9 +5,9 @@ use menagerie_model::ensemble::series::{Line, Metric, ROLES};
 
 use super::{PageState, entries::describe};
 use crate::{
+    adaptations::reactive,
     components::{MemberName, chart_geometry::bar_path, time_labels},
     i18n::messages,
-    ui::reactive,
 };
 
 const CLASSES: [&str; ROLES.len()] = ["r-stopped", "r-follows", "r-leads", "r-unknown", "r-lags", "r-syncs", "r-elects", "r-down"];

@@ -11,8 +11,9 @@ use menagerie_model::{
 
 use super::InvalidField;
 use crate::{
+    adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Choice, Field, Icon, IconName, erased},
+    ui::{Choice, Field, Icon, IconName},
 };
 
 #[component]

@@ -5,8 +5,9 @@ use menagerie_model::znode::Acl;
 
 use super::{focus_once_rendered, remounted};
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
-    ui::{Icon, IconName, erased, reactive},
+    ui::{Icon, IconName},
 };
 
 /// ZooKeeper's own schemes, each with an example of an ID.

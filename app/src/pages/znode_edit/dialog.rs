@@ -31,10 +31,10 @@ use super::{
     toast::Outcome,
 };
 use crate::{
+    adaptations::{erased, reactive},
     components::PolicyChecks,
     i18n::messages,
     pages::znode_change::{fields, policy_fields, submit_button, subtree_panel, warnings},
-    ui::{erased, reactive},
 };
 
 /// What a dialog changes.

@@ -10,7 +10,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use super::{Editing, remounted};
-use crate::{i18n::messages, ui::reactive};
+use crate::{adaptations::reactive, i18n::messages};
 
 #[derive(Clone)]
 pub struct Draft {

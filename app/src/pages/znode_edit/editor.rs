@@ -23,7 +23,7 @@ use super::{
     focus_once_rendered,
     post::{Failure, preview},
 };
-use crate::{i18n::messages, state::Busy, ui::erased};
+use crate::{adaptations::erased, busy::Busy, i18n::messages};
 
 /// Starts a draft unless there is one, and selects its znode.
 pub async fn open(editing: Editing, name: EnsembleName, path: ZnodePath) {

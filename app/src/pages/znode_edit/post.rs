@@ -19,9 +19,10 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::{erased, json},
     i18n::messages,
-    server_fns::{self, json},
-    ui::{Note, Shape, erased},
+    server_fns,
+    ui::{Note, Shape},
 };
 
 #[derive(Clone, Default)]

@@ -10,8 +10,9 @@ use menagerie_model::znode::{
 
 use super::{Draft, code_mirror, post::set_exact, remounted};
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
-    ui::{Note, Shape, erased, reactive},
+    ui::{Note, Shape},
 };
 
 /// Shows what saving changes. `action` is `Create` if the znode is gone. `conflict` is the preview that came with the last conflict.

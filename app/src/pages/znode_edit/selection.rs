@@ -3,7 +3,7 @@
 use leptos::{prelude::*, wasm_bindgen::JsValue, web_sys::FormData};
 use menagerie_model::znode::{ZnodePath, change::ZnodeAction, escape_invisible, page::ZnodeChangePage};
 
-use crate::{i18n::messages, pages::znode_change::warnings, ui::erased};
+use crate::{adaptations::erased, i18n::messages, pages::znode_change::warnings};
 
 /// Drops repeated paths, and those that go with a selected ancestor.
 pub fn roots(paths: &[ZnodePath]) -> Vec<ZnodePath> {

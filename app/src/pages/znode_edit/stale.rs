@@ -7,8 +7,9 @@ use menagerie_model::znode::{
 };
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Note, Shape, erased},
+    ui::{Note, Shape},
 };
 
 /// Shows the values that the input would replace. The check box starts empty, so that pressing Enter twice overwrites nothing.

@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use super::{Changed, Editing, post::post};
-use crate::{components::counters_behind, i18n::messages, ui::erased};
+use crate::{adaptations::erased, components::counters_behind, i18n::messages};
 
 /// The changes that one dialog or undo has made or requested.
 #[derive(Clone, Default)]

@@ -14,7 +14,7 @@ use super::{
     branch_url, format_amount, format_change, format_size,
     tiles::{Tile, squarify},
 };
-use crate::{i18n::messages, ui::erased};
+use crate::{adaptations::erased, i18n::messages};
 
 /// An aspect ratio between the treemap's shapes on a desktop and on a phone.
 const AREA: Tile = Tile { x: 0.0, y: 0.0, width: 1.6, height: 1.0 };

@@ -11,8 +11,9 @@ use menagerie_model::{
 
 use super::{dom::find, explorer::Explorer};
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
-    ui::{Ago, Dash, Note, Shape, erased, reactive},
+    ui::{Ago, Dash, Note, Shape},
 };
 
 #[component]

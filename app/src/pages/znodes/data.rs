@@ -13,9 +13,10 @@ use menagerie_model::{
 use menagerie_routes as routes;
 
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
     pages::znode_edit::{Draft, Editing, OtherDrafts, focus},
-    ui::{Icon, IconName, erased, reactive},
+    ui::{Icon, IconName},
 };
 
 /// Each part follows only what it shows, so a live update closes no menu and moves neither the scroll position nor the cursor.

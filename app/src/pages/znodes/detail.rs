@@ -15,9 +15,10 @@ use super::{
     panels::{AclTable, Changes, EphemeralOwner, QueuePanel, QuotaPanel, StatPanel},
 };
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
     pages::znode_edit::UnsavedDraft,
-    ui::{Note, Shape, erased, reactive},
+    ui::{Note, Shape},
 };
 
 #[component]

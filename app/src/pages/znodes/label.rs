@@ -5,8 +5,9 @@ use menagerie_i18n::number::thousands;
 use menagerie_model::znode::{ZnodePath, escape_invisible};
 
 use crate::{
+    adaptations::erased,
     i18n::messages,
-    ui::{Icon, IconName, erased},
+    ui::{Icon, IconName},
 };
 
 /// The number of characters at the end of a long name that are never truncated, because they may be a sequence number.

@@ -25,8 +25,9 @@ use super::{
     label::{MAX_INDENT, label},
 };
 use crate::{
+    adaptations::{erased, reactive},
     i18n::messages,
-    ui::{Icon, IconName, erased, reactive},
+    ui::{Icon, IconName},
 };
 
 #[derive(Clone, PartialEq)]

@@ -13,7 +13,7 @@ use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{EventSource, MessageEvent, js_sys::Date};
 
 use super::{Connection, Live};
-use crate::{server_fns::json, state::clock::Clock};
+use crate::{adaptations::json, state::clock::Clock};
 
 /// After this long without a heartbeat, the live indicator shows that it is reconnecting.
 const RECONNECTING_AFTER_MS: f64 = 5_000.0;

@@ -7,7 +7,7 @@ pub const MAX_BYTES: usize = 32 * 1024;
 
 pub fn json(text: &str) -> AnyView {
     let spans: Vec<_> = tokens(text).into_iter().map(|(class, token)| view! { <span class=class>{token.to_owned()}</span> }).collect();
-    crate::ui::erased(spans)
+    crate::adaptations::erased(spans)
 }
 
 /// Splits indented JSON, which may be truncated, into pieces with their CSS classes.

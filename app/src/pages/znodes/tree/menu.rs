@@ -12,9 +12,9 @@ use menagerie_routes as routes;
 
 use super::controls::Controls;
 use crate::{
+    adaptations::erased,
     i18n::messages,
     pages::znodes::dom::{find, set_px},
-    ui::erased,
 };
 
 const FIRST_ITEM: &str = ".context [role=menuitem]";

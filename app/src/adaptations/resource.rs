@@ -18,7 +18,7 @@ use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::{codec::JsonText, error::CallError, json};
-use crate::state::Busy;
+use crate::busy::Busy;
 
 /// A resource that holds a page's data. Await it to read the data.
 pub struct PageResource<T, E = AppError> {
