@@ -3,13 +3,13 @@
 mod target;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 pub use target::AuditTarget;
 
-use crate::{EnsembleName, OperationId, Timestamp};
+use crate::{EnsembleName, OperationId, Timestamp, variants::variants};
 
 /// An attempted action. For operations, znodes and backups, the event records the request, whatever its result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AuditAction {
@@ -167,109 +167,13 @@ pub enum AuditAction {
     /// Create a link to a status page.
     CreateStatusLink,
     RevokeStatusLink,
-    /// Stands for a stored action that this version doesn't know. It is never written, and not in [`Self::ALL`].
+    /// Stands for a stored action that this version doesn't know. It is never written, and comes last because [`Self::ALL`] omits it.
     Unreadable,
 }
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [AuditAction; 95] = [
-        AuditAction::SignIn,
-        AuditAction::SignOut,
-        AuditAction::Create,
-        AuditAction::Scale,
-        AuditAction::Restart,
-        AuditAction::Delete,
-        AuditAction::Configure,
-        AuditAction::PodTemplate,
-        AuditAction::Pause,
-        AuditAction::Continue,
-        AuditAction::Abort,
-        AuditAction::FileRequest,
-        AuditAction::ApproveRequest,
-        AuditAction::DeclineRequest,
-        AuditAction::WithdrawRequest,
-        AuditAction::StartRequest,
-        AuditAction::EndRequest,
-        AuditAction::EmergencyOverride,
-        AuditAction::AccessDenied,
-        AuditAction::AddAccount,
-        AuditAction::SetPassword,
-        AuditAction::DisableAccount,
-        AuditAction::EnableAccount,
-        AuditAction::BindRole,
-        AuditAction::UnbindRole,
-        AuditAction::ExpireRole,
-        AuditAction::EndSession,
-        AuditAction::CreateToken,
-        AuditAction::RevokeToken,
-        AuditAction::AddCredential,
-        AuditAction::RemoveCredential,
-        AuditAction::SetCluster,
-        AuditAction::RemoveCluster,
-        AuditAction::Upgrade,
-        AuditAction::Stop,
-        AuditAction::Start,
-        AuditAction::Repair,
-        AuditAction::Replace,
-        AuditAction::ExpandVolumes,
-        AuditAction::Adopt,
-        AuditAction::UndoAdoption,
-        AuditAction::Restore,
-        AuditAction::Recover,
-        AuditAction::Security,
-        AuditAction::RenewCertificate,
-        AuditAction::PublishPackage,
-        AuditAction::EnablePackage,
-        AuditAction::DisablePackage,
-        AuditAction::RemovePackage,
-        AuditAction::HealPackage,
-        AuditAction::UpdatePackage,
-        AuditAction::CancelPackageUpdate,
-        AuditAction::CreateOperator,
-        AuditAction::UpgradeOperator,
-        AuditAction::RestoreOperator,
-        AuditAction::RemoveOperator,
-        AuditAction::RemoveVolumes,
-        AuditAction::ShowEnsemble,
-        AuditAction::HideEnsemble,
-        AuditAction::AcceptFinding,
-        AuditAction::ReopenFinding,
-        AuditAction::CreateZnode,
-        AuditAction::WriteZnode,
-        AuditAction::DeleteZnode,
-        AuditAction::SetZnodeAcl,
-        AuditAction::SetZnodeQuota,
-        AuditAction::CopyZnode,
-        AuditAction::MoveZnode,
-        AuditAction::ImportZnodes,
-        AuditAction::UndoZnodeChange,
-        AuditAction::BackUp,
-        AuditAction::RestoreBackup,
-        AuditAction::TakeSnapshot,
-        AuditAction::DownloadBackup,
-        AuditAction::ScanBackups,
-        AuditAction::AssignBackups,
-        AuditAction::DeleteBackups,
-        AuditAction::UploadBackup,
-        AuditAction::SetBackupSchedule,
-        AuditAction::Rehearse,
-        AuditAction::SetRehearsalSchedule,
-        AuditAction::AcknowledgeAlert,
-        AuditAction::MuteAlerts,
-        AuditAction::UnmuteAlerts,
-        AuditAction::SetThreshold,
-        AuditAction::RemoveThreshold,
-        AuditAction::SetPolicy,
-        AuditAction::RemovePolicy,
-        AuditAction::SaveReceiver,
-        AuditAction::RemoveReceiver,
-        AuditAction::AllowHost,
-        AuditAction::RemoveHost,
-        AuditAction::TestReceiver,
-        AuditAction::CreateStatusLink,
-        AuditAction::RevokeStatusLink,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len() - 1] = variants();
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
@@ -282,7 +186,7 @@ impl AuditAction {
 }
 
 /// The outcome of an audited action.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AuditResult {
@@ -296,7 +200,7 @@ pub enum AuditResult {
 }
 
 impl AuditResult {
-    pub const ALL: [AuditResult; 4] = [AuditResult::Started, AuditResult::Done, AuditResult::Refused, AuditResult::Failed];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {

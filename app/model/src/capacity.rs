@@ -13,12 +13,12 @@ use std::{iter::Sum, ops::Add};
 
 pub use claim::{Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, CeilingResult, Reservation};
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
-use crate::{form_field::FieldError, kubernetes::quantity::Quantity};
+use crate::{form_field::FieldError, kubernetes::quantity::Quantity, variants::variants};
 
 /// Something that a ceiling limits. Amounts are counts, millicores or bytes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Resource {
@@ -30,7 +30,7 @@ pub enum Resource {
 }
 
 impl Resource {
-    pub const ALL: [Resource; 5] = [Resource::Ensembles, Resource::Members, Resource::Cpu, Resource::Memory, Resource::Storage];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in forms and in the REST API.
     pub const fn key(self) -> &'static str {

@@ -7,11 +7,11 @@ pub mod search;
 pub mod what_if;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use crate::{
     EnsembleName, Health, Maintenance, Permission, QuorumBar, Timestamp, ensemble::driver::DriverKind, kubernetes::no_access::NoAccess,
-    operation::OperationRow,
+    operation::OperationRow, variants::variants,
 };
 
 /// Rows on one page.
@@ -46,7 +46,7 @@ pub struct FleetQuery {
 }
 
 /// Columns that the fleet can be sorted by.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Sort {
@@ -71,8 +71,7 @@ pub enum Sort {
 
 impl Sort {
     /// All columns, in the order of the table.
-    pub const ALL: [Sort; 9] =
-        [Sort::Health, Sort::Name, Sort::Survives, Sort::Lag, Sort::Cluster, Sort::Version, Sort::Znodes, Sort::Clients, Sort::Since];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {

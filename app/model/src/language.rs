@@ -2,11 +2,15 @@
 //!
 //! A page has one language from its first byte, so switching reloads it.
 
+use strum::VariantArray;
+
+use crate::variants::variants;
+
 /// The cookie that stores the user's choice.
 pub const COOKIE: &str = "language";
 
 /// A language of the catalogue.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Language {
     #[default]
     English,
@@ -14,7 +18,7 @@ pub enum Language {
 }
 
 impl Language {
-    pub const ALL: [Language; 2] = [Language::English, Language::Chinese];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the BCP 47 tag, for `<html lang>` and the cookie.
     pub const fn tag(self) -> &'static str {

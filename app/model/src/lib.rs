@@ -37,6 +37,7 @@ pub mod shared;
 pub mod team;
 pub mod time_range;
 pub mod timestamp;
+mod variants;
 pub mod znode;
 
 pub use self::{

@@ -6,9 +6,9 @@ mod host;
 pub use event::{AuditRecord, Event};
 pub use host::{AllowedHost, HostForm, HostPattern, HostPatternError, Network};
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use crate::{access::Scope, alert::Severity, kubernetes::selector::Selector};
+use crate::{access::Scope, alert::Severity, kubernetes::selector::Selector, variants::variants};
 
 /// A receiver's protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, IntoStaticStr)]
@@ -63,7 +63,7 @@ impl ReceiverKind {
 }
 
 /// A class of messages that a receiver can subscribe to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Topic {
@@ -77,7 +77,7 @@ pub enum Topic {
 }
 
 impl Topic {
-    pub const ALL: [Self; 4] = [Self::Alerts, Self::Requests, Self::Operations, Self::Audit];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in the configuration, REST and the database.
     pub const fn key(self) -> &'static str {

@@ -1,9 +1,9 @@
 //! Znodes: their paths, stats, ACLs and data views.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
-use crate::{Timestamp, Zxid};
+use crate::{Timestamp, Zxid, variants::variants};
 
 mod acl;
 mod cesu8;
@@ -68,7 +68,7 @@ impl Stat {
 }
 
 /// A representation of znode data for display.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DisplayMode {
@@ -85,7 +85,7 @@ pub enum DisplayMode {
 }
 
 impl DisplayMode {
-    pub const ALL: [DisplayMode; 5] = [DisplayMode::Decoded, DisplayMode::Json, DisplayMode::Text, DisplayMode::Hex, DisplayMode::Raw];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in URLs and API responses.
     pub const fn key(self) -> &'static str {

@@ -1,10 +1,10 @@
 //! Accounts and web sessions, as shown on the access pages.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{Binding, OneTimeSecret};
-use crate::Timestamp;
+use crate::{Timestamp, variants::variants};
 
 /// An account's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -15,7 +15,7 @@ pub struct AccountId(pub String);
 pub struct BindingId(pub String);
 
 /// The kind of an account's holder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AccountKind {
@@ -28,7 +28,7 @@ pub enum AccountKind {
 }
 
 impl AccountKind {
-    pub const ALL: [AccountKind; 2] = [AccountKind::User, AccountKind::Service];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {

@@ -1,17 +1,17 @@
 //! Credentials for ensembles that require clients to authenticate.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{Rights, Scope, Verb};
-use crate::{EnsembleName, Timestamp, znode::ZnodePath};
+use crate::{EnsembleName, Timestamp, variants::variants, znode::ZnodePath};
 
 /// A credential's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct CredentialId(pub String);
 
 /// A method of authenticating to ZooKeeper.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Scheme {
@@ -26,7 +26,7 @@ pub enum Scheme {
 }
 
 impl Scheme {
-    pub const ALL: [Scheme; 4] = [Scheme::Digest, Scheme::Sasl, Scheme::Super, Scheme::Tls];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in the database, forms and responses.
     pub const fn key(self) -> &'static str {

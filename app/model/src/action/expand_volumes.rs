@@ -1,6 +1,7 @@
 //! The form that expands an ensemble's volumes, and the claims that it shows.
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 use super::create::{MIN_STORAGE, check_quantity};
 use crate::{
@@ -8,10 +9,11 @@ use crate::{
     form_field::{Field, InvalidField},
     kubernetes::quantity::Quantity,
     plan::{GuardFact, Intent, Plan},
+    variants::variants,
 };
 
 /// One of a member's volumes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum VolumePurpose {
     #[default]
@@ -21,7 +23,7 @@ pub enum VolumePurpose {
 }
 
 impl VolumePurpose {
-    pub const ALL: [Self; 2] = [Self::Data, Self::Log];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     pub const fn key(self) -> &'static str {
         match self {

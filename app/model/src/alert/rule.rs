@@ -1,14 +1,14 @@
 //! The alert rules and their defaults. Rules taken from the OpenSaola package keep its limits and durations.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
-use crate::ensemble::gauge::Gauge;
+use crate::{ensemble::gauge::Gauge, variants::variants};
 
 /// An alert rule. Among the first five, the most severe supersedes the others.
 ///
 /// The variant names are public, because [`Rule::alert_name`] is derived from them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
     NoQuorum,
@@ -56,29 +56,7 @@ impl Severity {
 
 impl Rule {
     /// All rules, in declaration order.
-    pub const ALL: [Self; 21] = [
-        Self::NoQuorum,
-        Self::AtRisk,
-        Self::MemberDown,
-        Self::Degraded,
-        Self::Unreachable,
-        Self::Latency,
-        Self::Outstanding,
-        Self::PendingSyncs,
-        Self::FileDescriptors,
-        Self::Volume,
-        Self::Cpu,
-        Self::Memory,
-        Self::Connections,
-        Self::Heap,
-        Self::Epoch,
-        Self::VolumeFills,
-        Self::Certificate,
-        Self::Clock,
-        Self::ClusterSilent,
-        Self::Network,
-        Self::Database,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key, the severity, the seconds that the condition must hold, and the gauge with its limit.
     const fn row(self) -> (&'static str, Severity, u32, Option<(Gauge, u32)>) {

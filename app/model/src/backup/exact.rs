@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::BackupState;
-use crate::{EnsembleName, Timestamp, Zxid};
+use crate::{EnsembleName, Timestamp, Zxid, variants::variants};
 
 /// The metadata of one exact backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -103,7 +103,7 @@ pub fn file_name(at: Timestamp, is_encrypted: bool) -> String {
 }
 
 /// Why an exact backup was made.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum BackupCause {
@@ -120,7 +120,7 @@ pub enum BackupCause {
 }
 
 impl BackupCause {
-    pub const ALL: [Self; 6] = [Self::Schedule, Self::Request, Self::Gap, Self::Restore, Self::Found, Self::Upload];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns whether the logs were copied to their end, because no running server told what is committed.
     pub const fn is_of_stopped_server(self) -> bool {

@@ -1,6 +1,9 @@
 //! How clients connect to an ensemble, with example programs.
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
+
+use crate::variants::variants;
 
 /// The local address of the port-forward command.
 pub const FORWARDED_ADDRESS: &str = "localhost:2181";
@@ -62,7 +65,7 @@ pub fn member_connect_string(hosts: &[String], namespace: &str, port: u16) -> Op
 }
 
 /// How a client proves its identity with a password.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum Authentication {
     #[default]
@@ -73,7 +76,7 @@ pub enum Authentication {
 }
 
 impl Authentication {
-    pub const ALL: [Self; 3] = [Self::Anonymous, Self::Digest, Self::Sasl];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and templates.
     pub const fn key(self) -> &'static str {

@@ -2,12 +2,14 @@
 //! operators get stuck in.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use crate::Timestamp;
+use crate::{Timestamp, variants::variants};
 
 /// The driver of an ensemble, determined by the topmost owner object that a driver recognises.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DriverKind {
@@ -29,8 +31,7 @@ impl DriverKind {
     pub const CREATABLE: [DriverKind; 4] = [DriverKind::StatefulSet, DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable];
 
     /// All drivers, topmost layer first. If two objects share a name, the one with the earlier driver keeps the unqualified name.
-    pub const ALL: [DriverKind; 5] =
-        [DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable, DriverKind::StatefulSet, DriverKind::Foreign];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {

@@ -1,9 +1,11 @@
 //! The member metrics that users alert on. This is their single source for alerts, forecasts and `/metrics`.
 
-use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY};
+use strum::VariantArray;
+
+use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY, variants::variants};
 
 /// A member metric.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum Gauge {
     Serving,
     ResponseAge,
@@ -47,25 +49,7 @@ impl Unit {
 }
 
 impl Gauge {
-    pub const ALL: [Self; 17] = [
-        Self::Serving,
-        Self::ResponseAge,
-        Self::Latency,
-        Self::Outstanding,
-        Self::PendingSyncs,
-        Self::Lag,
-        Self::Connections,
-        Self::ConnectionLimit,
-        Self::FileDescriptors,
-        Self::Heap,
-        Self::Epoch,
-        Self::Volume,
-        Self::Cpu,
-        Self::Memory,
-        Self::VolumeLeft,
-        Self::CertificateLeft,
-        Self::ClockOffset,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     pub const fn unit(self) -> Unit {
         match self {

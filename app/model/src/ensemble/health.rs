@@ -1,10 +1,12 @@
 //! The health level of a verdict. Unknown is a valid result, and pod readiness never counts as health.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// The health of an ensemble, worst first. The fleet page sorts in this order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Health {
@@ -26,7 +28,7 @@ pub enum Health {
 
 impl Health {
     /// All levels, worst first.
-    pub const ALL: [Health; 6] = [Health::NoQuorum, Health::AtRisk, Health::Degraded, Health::Unknown, Health::Healthy, Health::Stopped];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {

@@ -1,12 +1,12 @@
 //! Entries of the members' logs.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
-use crate::{MyId, ServerFault, Timestamp};
+use crate::{MyId, ServerFault, Timestamp, variants::variants};
 
 /// The severity of a log entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum LogLevel {
@@ -22,7 +22,7 @@ pub enum LogLevel {
 
 impl LogLevel {
     /// All levels, least severe first.
-    pub const ALL: [Self; 4] = [Self::Debug, Self::Info, Self::Warn, Self::Error];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and API responses.
     pub const fn key(self) -> &'static str {

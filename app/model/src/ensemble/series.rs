@@ -5,11 +5,12 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
-use crate::{MyId, Timestamp, VoterState};
+use crate::{MyId, Timestamp, VoterState, variants::variants};
 
 /// A recorded metric. The discriminants are stored and must not change.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum Metric {
     /// An index into [`ROLES`].
@@ -46,8 +47,7 @@ pub const ROLES: [VoterState; 8] = [
 
 impl Metric {
     /// All metrics, in discriminant order.
-    pub const ALL: [Self; 9] =
-        [Self::Role, Self::Latency, Self::Outstanding, Self::Lag, Self::Connections, Self::Znodes, Self::Bytes, Self::Fsync, Self::Heap];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the numeric metrics.
     pub fn charted() -> impl Iterator<Item = Self> {

@@ -1,10 +1,12 @@
 //! Actions on ZooKeeper objects that belong to no listed ensemble, and on StatefulSets that are wrongly listed as one.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// An action on leftover volumes or on a StatefulSet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ObjectAction {
@@ -17,7 +19,7 @@ pub enum ObjectAction {
 }
 
 impl ObjectAction {
-    pub const ALL: [ObjectAction; 3] = [ObjectAction::Remove, ObjectAction::Show, ObjectAction::Hide];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {

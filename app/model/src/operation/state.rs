@@ -1,10 +1,12 @@
 //! The states of an operation, and the requests by which users control it.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// The lifecycle state of an operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum OperationState {
@@ -23,14 +25,7 @@ pub enum OperationState {
 }
 
 impl OperationState {
-    pub const ALL: [OperationState; 6] = [
-        OperationState::Queued,
-        OperationState::Running,
-        OperationState::Paused,
-        OperationState::Succeeded,
-        OperationState::Failed,
-        OperationState::Aborted,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
@@ -48,7 +43,7 @@ impl OperationState {
 }
 
 /// A user's request to an open operation. It takes effect between two steps.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ControlRequest {
@@ -61,7 +56,7 @@ pub enum ControlRequest {
 }
 
 impl ControlRequest {
-    pub const ALL: [ControlRequest; 3] = [ControlRequest::Pause, ControlRequest::Continue, ControlRequest::Abort];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {

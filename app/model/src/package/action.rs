@@ -6,12 +6,13 @@
 //! - A failed installation is cancelled before another package is enabled, because OpenSaola's retry would remove that one.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{ClusterPackages, PackageRow, PackageState};
+use crate::variants::variants;
 
 /// An action on a package.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PackageAction {
@@ -26,7 +27,7 @@ pub enum PackageAction {
 }
 
 impl PackageAction {
-    pub const ALL: [PackageAction; 4] = [PackageAction::Enable, PackageAction::Disable, PackageAction::Remove, PackageAction::Heal];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and in the REST API.
     pub const fn key(self) -> &'static str {

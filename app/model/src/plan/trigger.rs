@@ -1,16 +1,19 @@
 //! Triggers that make an owner restart its ensemble, and the reasons why a trigger may have no effect.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::PlanContext;
-use crate::ensemble::{
-    driver::{DriverKind, Layer, RolloutBlocker},
-    member::Member,
+use crate::{
+    ensemble::{
+        driver::{DriverKind, Layer, RolloutBlocker},
+        member::Member,
+    },
+    variants::variants,
 };
 
 /// The party that performs a rolling restart.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RestartBy {
@@ -27,7 +30,7 @@ pub enum RestartBy {
 
 impl RestartBy {
     /// All variants, the safest first.
-    pub const ALL: [RestartBy; 3] = [RestartBy::Menagerie, RestartBy::Owner, RestartBy::Annotation];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {

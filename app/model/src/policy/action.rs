@@ -1,13 +1,13 @@
 //! The actions that a policy has rules for.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::Policy;
-use crate::action::ActionKind;
+use crate::{action::ActionKind, variants::variants};
 
 /// An effect that a policy can restrict: each [`ActionKind`], and those that aren't operations of their own.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PolicyAction {
@@ -31,23 +31,7 @@ pub enum PolicyAction {
 
 impl PolicyAction {
     /// All actions, in display order.
-    pub const ALL: [Self; 15] = [
-        Self::Create,
-        Self::CustomSize,
-        Self::Scale,
-        Self::Restart,
-        Self::Configure,
-        Self::PodTemplate,
-        Self::Upgrade,
-        Self::Stop,
-        Self::Start,
-        Self::Repair,
-        Self::Replace,
-        Self::Delete,
-        Self::ZnodeWrite,
-        Self::ZnodeDelete,
-        Self::Restore,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in forms, responses and the database.
     pub const fn key(self) -> &'static str {
@@ -90,7 +74,7 @@ impl From<ActionKind> for PolicyAction {
 }
 
 /// What a policy requires for an action, most lenient first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Rule {
@@ -101,7 +85,7 @@ pub enum Rule {
 }
 
 impl Rule {
-    pub const ALL: [Self; 3] = [Self::Free, Self::NeedsApproval, Self::Forbidden];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in forms, responses and the database.
     pub const fn key(self) -> &'static str {

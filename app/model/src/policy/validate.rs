@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
 use super::{PodAllowLists, Policy, Rule, allow_list::is_pattern, defaults};
 use crate::{
     action::{create::Preset, pod_template::PodTemplateSource},
     form_field::{Field, FieldError, InvalidField},
     kubernetes::pod::PodKey,
+    variants::variants,
 };
 
 /// The maximum number of entries in each list of a policy.
@@ -19,7 +20,7 @@ const MAX_ENTRY_CHARS: u16 = 200;
 const EXCERPT_CHARS: usize = 80;
 
 /// A field of a policy, other than its scope.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PolicyField {
@@ -47,28 +48,7 @@ pub enum PolicyField {
 
 impl PolicyField {
     /// All fields, in form order.
-    pub const ALL: [Self; 20] = [
-        Self::Team,
-        Self::Contact,
-        Self::Presets,
-        Self::Versions,
-        Self::MaxEnsembles,
-        Self::MaxMembers,
-        Self::MaxCpu,
-        Self::MaxMemory,
-        Self::MaxStorage,
-        Self::Tolerations,
-        Self::NodeSelectors,
-        Self::Labels,
-        Self::Annotations,
-        Self::ServiceAccounts,
-        Self::PriorityClasses,
-        Self::PodDefaults,
-        Self::Rules,
-        Self::TimeZone,
-        Self::Windows,
-        Self::Freezes,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the field's name in forms.
     pub const fn key(self) -> &'static str {

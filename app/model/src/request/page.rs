@@ -1,7 +1,7 @@
 //! Data of the request list and of a request's page.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{Cause, ChangeRequest, RequestAbilities, RequestId};
 use crate::{
@@ -9,6 +9,7 @@ use crate::{
     bulk::BulkPlan,
     direct_change::DirectPreview,
     plan::{GuardFact, Plan},
+    variants::variants,
 };
 
 /// The URL parameters of the request list.
@@ -26,7 +27,7 @@ pub struct RequestQuery {
 }
 
 /// A selection of the requests that the viewer may see.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RequestView {
@@ -39,7 +40,7 @@ pub enum RequestView {
 }
 
 impl RequestView {
-    pub const ALL: [Self; 4] = [Self::Inbox, Self::Open, Self::Mine, Self::All];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {

@@ -1,10 +1,12 @@
 //! The states of a request, and the actions by which people change them.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// The lifecycle state of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RequestState {
@@ -27,17 +29,7 @@ pub enum RequestState {
 }
 
 impl RequestState {
-    pub const ALL: [Self; 9] = [
-        Self::Pending,
-        Self::Approved,
-        Self::Started,
-        Self::Done,
-        Self::Failed,
-        Self::Declined,
-        Self::Withdrawn,
-        Self::Expired,
-        Self::Outdated,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
@@ -55,7 +47,7 @@ impl RequestState {
 }
 
 /// What a person can do with an open request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RequestAction {
@@ -68,7 +60,7 @@ pub enum RequestAction {
 }
 
 impl RequestAction {
-    pub const ALL: [Self; 4] = [Self::Approve, Self::Decline, Self::Withdraw, Self::Override];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {

@@ -1,10 +1,10 @@
 //! What the znode explorer reads: the selected znode, the table of its children, and windows of the tree's branches.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{ChildrenPage, Stat, ZnodePath, ZnodeQuery, page::ZnodePage};
-use crate::Timestamp;
+use crate::{Timestamp, variants::variants};
 
 /// The number of rows on one page of the table of children.
 pub const TABLE_PAGE_SIZE: u32 = 50;
@@ -99,7 +99,7 @@ pub struct ChildRow {
     pub stat: Option<Stat>,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ChildColumn {
     #[default]
@@ -111,7 +111,7 @@ pub enum ChildColumn {
 }
 
 impl ChildColumn {
-    pub const ALL: [Self; 5] = [Self::Name, Self::Size, Self::Version, Self::Modified, Self::Owner];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// The order of the table. In URLs it is the column, after a minus sign if descending.

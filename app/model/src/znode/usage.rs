@@ -1,10 +1,10 @@
 //! The size of a subtree, by branch. These types are stored as JSON, so a new field needs a default.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
 use super::ZnodePath;
-use crate::Timestamp;
+use crate::{Timestamp, variants::variants};
 
 /// The default `jute.maxbuffer`. A Java client rejects longer responses.
 pub const PACKET_LIMIT: u64 = 0xf_ffff;
@@ -58,7 +58,7 @@ pub struct WideParent {
 }
 
 /// A measure of a branch's size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Measure {
     /// The total size of paths and data.
@@ -70,7 +70,7 @@ pub enum Measure {
 }
 
 impl Measure {
-    pub const ALL: [Self; 3] = [Self::Bytes, Self::Znodes, Self::Children];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {

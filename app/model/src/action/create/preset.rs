@@ -1,16 +1,16 @@
 //! The sizes and features that the OpenSaola package recommends. A preset only fills in the form, so every value can still be changed.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::{ClusterOffer, CreateForm, CreateOffer, VersionOffer};
-use crate::{access::Scope, ensemble::driver::DriverKind};
+use crate::{access::Scope, ensemble::driver::DriverKind, variants::variants};
 
 /// The value of [`CreateForm::preset`] that keeps the sizes as they were entered.
 pub const CUSTOM_SIZE: &str = "custom";
 
 /// A recommended set of sizes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Preset {
@@ -21,7 +21,7 @@ pub enum Preset {
 }
 
 impl Preset {
-    pub const ALL: [Preset; 2] = [Preset::Development, Preset::Production];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
     pub const fn key(self) -> &'static str {

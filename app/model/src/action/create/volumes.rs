@@ -1,12 +1,12 @@
 //! Whether a new ensemble stores its data on volumes, and whether they outlive it.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use crate::ensemble::driver::DriverKind;
+use crate::{ensemble::driver::DriverKind, variants::variants};
 
 /// Where an ensemble's data is stored, and for how long.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum VolumePolicy {
@@ -21,7 +21,7 @@ pub enum VolumePolicy {
 
 impl VolumePolicy {
     /// All policies, safest first.
-    pub const ALL: [VolumePolicy; 3] = [VolumePolicy::Retain, VolumePolicy::Delete, VolumePolicy::Ephemeral];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in forms and in the REST API.
     pub const fn key(self) -> &'static str {

@@ -1,9 +1,12 @@
 //! The table of settings: key in `zoo.cfg`, unit, bounds and the default in ZooKeeper 3.9.
 
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
+
+use crate::variants::variants;
 
 /// A ZooKeeper setting, serialised as its key in `zoo.cfg`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, VariantArray)]
 pub enum SettingKey {
     #[serde(rename = "tickTime")]
     TickTime,
@@ -139,28 +142,7 @@ const TABLE: [Setting; 20] = [
 
 impl SettingKey {
     /// All settings, in form order.
-    pub const ALL: [SettingKey; 20] = [
-        SettingKey::TickTime,
-        SettingKey::InitLimit,
-        SettingKey::SyncLimit,
-        SettingKey::MaxClientCnxns,
-        SettingKey::SnapCount,
-        SettingKey::SnapRetainCount,
-        SettingKey::PurgeInterval,
-        SettingKey::GlobalOutstandingLimit,
-        SettingKey::PreAllocSize,
-        SettingKey::CommitLogCount,
-        SettingKey::Whitelist,
-        SettingKey::SkipAcl,
-        SettingKey::ListenOnAllIps,
-        SettingKey::MinSessionTimeout,
-        SettingKey::MaxSessionTimeout,
-        SettingKey::EnforceQuota,
-        SettingKey::ExtendedTypes,
-        SettingKey::MaxBuffer,
-        SettingKey::AuthProvider,
-        SettingKey::MetricsProvider,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the setting's definition.
     pub const fn setting(self) -> &'static Setting {

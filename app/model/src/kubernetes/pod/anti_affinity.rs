@@ -1,7 +1,11 @@
 //! The supported anti-affinity rules and their topology keys.
 
+use strum::VariantArray;
+
+use crate::variants::variants;
+
 /// How members are spread across nodes and zones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum AntiAffinity {
     Off,
     /// Different nodes and different zones, if there are enough.
@@ -23,14 +27,7 @@ pub const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl AntiAffinity {
     /// All rules, in form order.
-    pub const ALL: [AntiAffinity; 6] = [
-        AntiAffinity::Off,
-        AntiAffinity::Preferred,
-        AntiAffinity::PreferredHostname,
-        AntiAffinity::PreferredZone,
-        AntiAffinity::RequiredHostname,
-        AntiAffinity::RequiredZone,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in forms.
     pub const fn key(self) -> &'static str {

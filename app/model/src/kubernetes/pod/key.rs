@@ -1,12 +1,13 @@
 //! The editable pod template fields, with the key and value format of each.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::anti_affinity::ANTI_AFFINITIES;
+use crate::variants::variants;
 
 /// A field of the pod template.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "camelCase")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PodKey {
@@ -90,30 +91,7 @@ pub const LOG_LEVELS: [&str; 5] = ["ERROR", "WARN", "INFO", "DEBUG", "TRACE"];
 
 impl PodKey {
     /// All fields, in form order.
-    pub const ALL: [PodKey; 22] = [
-        PodKey::Cpu,
-        PodKey::Memory,
-        PodKey::HeapMb,
-        PodKey::NodeSelector,
-        PodKey::Tolerations,
-        PodKey::AntiAffinity,
-        PodKey::Labels,
-        PodKey::Annotations,
-        PodKey::LogLevel,
-        PodKey::LogFormat,
-        PodKey::JvmOptions,
-        PodKey::NodeAffinity,
-        PodKey::ZoneSpread,
-        PodKey::CpuLimit,
-        PodKey::LogCollection,
-        PodKey::LivenessProbe,
-        PodKey::ReadinessProbe,
-        PodKey::ImagePullSecrets,
-        PodKey::PriorityClass,
-        PodKey::ServiceAccount,
-        PodKey::ReadOnlyRoot,
-        PodKey::ProbeType,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// The fields that a cluster's rules may demand, and for which a policy can therefore have defaults.
     pub const WITH_DEFAULTS: [PodKey; 5] =

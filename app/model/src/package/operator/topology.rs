@@ -1,10 +1,12 @@
 //! The package's two operator topologies.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// The number of operator pods. This is unrelated to the size of ensembles.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Topology {
@@ -15,7 +17,7 @@ pub enum Topology {
 }
 
 impl Topology {
-    pub const ALL: [Topology; 2] = [Topology::Standard, Topology::HighlyAvailable];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in forms and the REST API.
     pub const fn key(self) -> &'static str {

@@ -1,7 +1,7 @@
 //! The form for changing a znode, and its conversion to a `ZnodeChange`.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
 use super::{
     MAX_DATA_BYTES, MAX_ZNODES, ObservedZxids, QuotaLimit, QuotaLimits, ZnodeAction, ZnodeChange, ZnodeInputError, ZnodeMode, parse_acl,
@@ -10,11 +10,12 @@ use crate::{
     Zxid,
     form_field::{Field, FieldError},
     kubernetes::quantity::Quantity,
+    variants::variants,
     znode::{Acl, ZnodePath},
 };
 
 /// The format in which the user enters data.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum InputFormat {
@@ -30,7 +31,7 @@ pub enum InputFormat {
 }
 
 impl InputFormat {
-    pub const ALL: [InputFormat; 4] = [InputFormat::Text, InputFormat::Json, InputFormat::Hex, InputFormat::Null];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in forms.
     pub const fn key(self) -> &'static str {

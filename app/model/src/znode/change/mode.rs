@@ -1,8 +1,10 @@
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// The create mode of a znode. Ephemeral modes aren't offered, because Menagerie's sessions are short-lived.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ZnodeMode {
@@ -16,7 +18,7 @@ pub enum ZnodeMode {
 }
 
 impl ZnodeMode {
-    pub const ALL: [ZnodeMode; 3] = [ZnodeMode::Persistent, ZnodeMode::Sequential, ZnodeMode::Container];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in forms and requests.
     pub const fn key(self) -> &'static str {

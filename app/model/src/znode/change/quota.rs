@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantArray};
 
-use crate::znode::ZnodePath;
+use crate::{variants::variants, znode::ZnodePath};
 
 /// One of the limits of a quota.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum QuotaLimit {
@@ -26,7 +26,7 @@ pub enum QuotaLimit {
 
 impl QuotaLimit {
     /// All limits, in the order of ZooKeeper's quota record.
-    pub const ALL: [QuotaLimit; 4] = [QuotaLimit::Znodes, QuotaLimit::Bytes, QuotaLimit::HardBytes, QuotaLimit::HardZnodes];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in forms and requests.
     pub const fn key(self) -> &'static str {
