@@ -1,11 +1,8 @@
 //! Endpoints for the caller's identity, password and API tokens.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
+use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{TokenForm, TokenId, Verb};
-use menagerie_service::Services;
 use menagerie_wire::{Binding, Me, NewPassword, NewToken, Page, Secret, Token};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -14,7 +11,7 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Returns your account and permissions.
 #[utoipa::path(get, path = "/me", tag = "access", operation_id = "getMe", responses((status = 200, body = Me)))]
@@ -35,29 +32,21 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
 /// Changes your password and ends all your web sessions. Requires a web session, not a token.
 #[utoipa::path(post, path = "/me/password", tag = "access", operation_id = "changePassword", request_body = NewPassword,
     responses((status = 204, description = "The password was changed.")))]
-pub(super) async fn change_password(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiJson(request): ApiJson<NewPassword>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn change_password(Caller(services, cx): Caller, ApiJson(request): ApiJson<NewPassword>) -> Result<StatusCode, ApiError> {
     services.change_password(&cx, request.old, request.new).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Lists your tokens, newest first. Administrators of all scopes see every account's tokens.
 #[utoipa::path(get, path = "/tokens", tag = "access", operation_id = "listTokens", responses((status = 200, body = Page<Token>)))]
-pub(super) async fn tokens(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<Token>>, ApiError> {
+pub(super) async fn tokens(Caller(services, cx): Caller) -> Result<Json<Page<Token>>, ApiError> {
     Ok(single_page(services.list_tokens(&cx).await?.rows))
 }
 
 /// Creates a token. Its secret appears only in this response. Requires a web session, not a token.
 #[utoipa::path(post, path = "/tokens", tag = "access", operation_id = "createToken", request_body = NewToken, responses((status = 201, body = Secret)))]
 pub(super) async fn create_token(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiJson(request): ApiJson<NewToken>,
 ) -> Result<(StatusCode, Json<Secret>), ApiError> {
     let form = TokenForm {
@@ -83,11 +72,7 @@ pub struct IdPath {
 /// Revokes a token.
 #[utoipa::path(delete, path = "/tokens/{id}", tag = "access", operation_id = "revokeToken", params(IdPath),
     responses((status = 204, description = "The token was revoked.")))]
-pub(super) async fn revoke_token(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn revoke_token(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.revoke_token(&cx, &TokenId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -3,11 +3,8 @@
 //!
 //! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
@@ -28,18 +25,19 @@ use menagerie_wire::{
 
 use super::{
     change_options::{ChangeParams, check_if_match},
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiQuery},
     requests::respond_submitted,
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 /// Creates an ensemble.
 #[utoipa::path(post, path = "/ensembles", tag = "ensembles", operation_id = "createEnsemble", params(ChangeParams), request_body = NewEnsemble,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(request): ApiJson<NewEnsemble>,
 ) -> Result<Response, ApiError> {
@@ -57,15 +55,14 @@ pub(super) async fn create(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ScaleTo,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn scale(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(request): ApiJson<ScaleTo>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::scale(request.members, request.observers);
-    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
 /// Restarts one member or all: through Menagerie, with the leader last, or through the ensemble's operator or controller.
@@ -73,9 +70,8 @@ pub(super) async fn scale(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Restart,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn restart(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(ensemble): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(restart): ApiJson<Restart>,
@@ -86,7 +82,7 @@ pub(super) async fn restart(
         return Err(Error::new(AppError::BadParameter { name: "member".into(), reason }, "could not accept a restart").into());
     }
     let intent = Intent::restart(by, restart.member);
-    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
+    plan_or_start(&services, cx, &ensemble, intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
 }
 
 /// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
@@ -94,15 +90,14 @@ pub(super) async fn restart(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Delete,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn delete(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(delete): ApiJson<Delete>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Delete { volumes: delete.volumes };
-    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
+    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
 }
 
 /// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
@@ -110,14 +105,13 @@ pub(super) async fn delete(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn repair(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &path.into(), Intent::Repair, params, &headers, confirm).await
+    plan_or_start(&services, cx, &name, Intent::Repair, params, &headers, confirm).await
 }
 
 /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
@@ -125,15 +119,14 @@ pub(super) async fn repair(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ReplaceMember,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn replace(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(replace): ApiJson<ReplaceMember>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Replace { myid: replace.member };
-    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
+    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
 }
 
 /// Expands the members' volumes while they are in use, and brings back members whose disks were full.
@@ -141,14 +134,12 @@ pub(super) async fn replace(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ExpandVolumes,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn expand_volumes(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<ExpandVolumes>,
 ) -> Result<Response, ApiError> {
-    let name = path.into();
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
     let form = ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
@@ -166,14 +157,12 @@ pub(super) async fn expand_volumes(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = RestoreTo,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn restore(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<RestoreTo>,
 ) -> Result<Response, ApiError> {
-    let name = path.into();
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
     let form = RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: String::new() };
@@ -189,15 +178,14 @@ pub(super) async fn restore(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Recover,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn recover(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<Recover>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Recover { lost: body.lost };
-    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: body.reason, plan: body.plan }).await
+    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: body.reason, plan: body.plan }).await
 }
 
 /// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or continues an interrupted adoption.
@@ -205,14 +193,13 @@ pub(super) async fn recover(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn adopt(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &path.into(), Intent::Adopt, params, &headers, confirm).await
+    plan_or_start(&services, cx, &name, Intent::Adopt, params, &headers, confirm).await
 }
 
 /// Takes an unfinished adoption back: restores the original pod template, and restarts the members that were converted.
@@ -220,14 +207,13 @@ pub(super) async fn adopt(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn undo_adoption(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &path.into(), Intent::UndoAdoption, params, &headers, confirm).await
+    plan_or_start(&services, cx, &name, Intent::UndoAdoption, params, &headers, confirm).await
 }
 
 /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
@@ -235,14 +221,13 @@ pub(super) async fn undo_adoption(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn stop(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &path.into(), Intent::Stop, params, &headers, confirm).await
+    plan_or_start(&services, cx, &name, Intent::Stop, params, &headers, confirm).await
 }
 
 /// Starts a stopped ensemble with its previous number of members.
@@ -250,14 +235,13 @@ pub(super) async fn stop(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn start(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(confirm): ApiJson<Confirm>,
 ) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &path.into(), Intent::Start, params, &headers, confirm).await
+    plan_or_start(&services, cx, &name, Intent::Start, params, &headers, confirm).await
 }
 
 /// Changes ZooKeeper's version, one member at a time.
@@ -265,15 +249,14 @@ pub(super) async fn start(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = UpgradeTo,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn upgrade(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(request): ApiJson<UpgradeTo>,
 ) -> Result<Response, ApiError> {
     let intent = Intent::Upgrade { version: request.version, image: String::new() };
-    plan_or_start(&services, cx, &path.into(), intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
 }
 
 async fn plan_or_start(

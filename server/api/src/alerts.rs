@@ -1,11 +1,7 @@
 //! Endpoints for alerts, mutes and thresholds.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::access::Scope;
-use menagerie_service::Services;
 use menagerie_wire::{Alert, AlertRule, Created, Mute, NewMute, NewThreshold, Page, Threshold};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -15,7 +11,7 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// The scope to filter by.
 #[derive(Deserialize, IntoParams)]
@@ -36,11 +32,7 @@ impl ScopeParams {
 /// Lists firing alerts, most urgent first.
 #[utoipa::path(get, path = "/alerts", tag = "alerts", operation_id = "listAlerts", params(ScopeParams),
     responses((status = 200, body = Page<Alert>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<ScopeParams>,
-) -> Json<Page<Alert>> {
+pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<ScopeParams>) -> Json<Page<Alert>> {
     let rows = services.list_alerts(&cx, &params.into_scope());
     let rights = cx.rights();
     single_page(
@@ -54,8 +46,7 @@ pub(super) async fn list(
 #[utoipa::path(get, path = "/alerts/resolved", tag = "alerts", operation_id = "listResolvedAlerts", params(ScopeParams),
     responses((status = 200, body = Page<Alert>)))]
 pub(super) async fn list_resolved(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(params): ApiQuery<ScopeParams>,
 ) -> Result<Json<Page<Alert>>, ApiError> {
     let alerts = services.list_resolved_alerts(&cx, &params.into_scope()).await?;
@@ -65,11 +56,7 @@ pub(super) async fn list_resolved(
 /// Acknowledges an alert to show that the caller is handling it. The alert keeps firing.
 #[utoipa::path(post, path = "/alerts/{id}/acknowledge", tag = "alerts", operation_id = "acknowledgeAlert", params(IdPath),
     responses((status = 204, description = "The alert was acknowledged.")))]
-pub(super) async fn acknowledge(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn acknowledge(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.acknowledge_alert(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -77,33 +64,21 @@ pub(super) async fn acknowledge(
 /// Lists active mutes.
 #[utoipa::path(get, path = "/alert-mutes", tag = "alerts", operation_id = "listMutes", params(ScopeParams),
     responses((status = 200, body = Page<Mute>)))]
-pub(super) async fn list_mutes(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<ScopeParams>,
-) -> Json<Page<Mute>> {
+pub(super) async fn list_mutes(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<ScopeParams>) -> Json<Page<Mute>> {
     single_page(services.list_mutes(&cx, &params.into_scope()))
 }
 
 /// Mutes alerts. They are still listed, but not sent until the mute ends.
 #[utoipa::path(post, path = "/alert-mutes", tag = "alerts", operation_id = "muteAlerts", request_body = NewMute,
     responses((status = 201, body = Created)))]
-pub(super) async fn mute(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiJson(body): ApiJson<NewMute>,
-) -> Result<(StatusCode, Json<Created>), ApiError> {
+pub(super) async fn mute(Caller(services, cx): Caller, ApiJson(body): ApiJson<NewMute>) -> Result<(StatusCode, Json<Created>), ApiError> {
     Ok((StatusCode::CREATED, Json(Created { id: services.mute_alerts(&cx, &body.into()).await? })))
 }
 
 /// Ends a mute. Alerts that are still firing are then sent.
 #[utoipa::path(delete, path = "/alert-mutes/{id}", tag = "alerts", operation_id = "unmuteAlerts", params(IdPath),
     responses((status = 204, description = "The mute has ended.")))]
-pub(super) async fn unmute(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn unmute(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.unmute_alerts(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -111,22 +86,14 @@ pub(super) async fn unmute(
 /// Lists the alert rules with their effective thresholds.
 #[utoipa::path(get, path = "/alert-rules", tag = "alerts", operation_id = "listAlertRules", params(ScopeParams),
     responses((status = 200, body = Page<AlertRule>)))]
-pub(super) async fn list_rules(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<ScopeParams>,
-) -> Json<Page<AlertRule>> {
+pub(super) async fn list_rules(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<ScopeParams>) -> Json<Page<AlertRule>> {
     single_page(services.alert_rules(&cx, &params.into_scope()).rules)
 }
 
 /// Lists the thresholds that override the defaults.
 #[utoipa::path(get, path = "/alert-thresholds", tag = "alerts", operation_id = "listThresholds", params(ScopeParams),
     responses((status = 200, body = Page<Threshold>)))]
-pub(super) async fn list_thresholds(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<ScopeParams>,
-) -> Json<Page<Threshold>> {
+pub(super) async fn list_thresholds(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<ScopeParams>) -> Json<Page<Threshold>> {
     single_page(services.list_thresholds(&cx, &params.into_scope()))
 }
 
@@ -134,8 +101,7 @@ pub(super) async fn list_thresholds(
 #[utoipa::path(post, path = "/alert-thresholds", tag = "alerts", operation_id = "setThreshold", request_body = NewThreshold,
     responses((status = 201, body = Created)))]
 pub(super) async fn set_threshold(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiJson(body): ApiJson<NewThreshold>,
 ) -> Result<(StatusCode, Json<Created>), ApiError> {
     Ok((StatusCode::CREATED, Json(Created { id: services.set_threshold(&cx, &body.into()).await? })))
@@ -144,11 +110,7 @@ pub(super) async fn set_threshold(
 /// Removes a threshold.
 #[utoipa::path(delete, path = "/alert-thresholds/{id}", tag = "alerts", operation_id = "removeThreshold", params(IdPath),
     responses((status = 204, description = "The threshold was removed.")))]
-pub(super) async fn remove_threshold(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn remove_threshold(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.remove_threshold(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

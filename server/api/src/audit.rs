@@ -1,20 +1,15 @@
 //! Endpoints for the audit log, limited to what the caller's roles cover.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use axum::Json;
+use menagerie_core::error::{Error, Result};
 use menagerie_model::{audit::AuditQuery, error::AppError};
-use menagerie_service::{Services, audit::invalid_audit_field};
+use menagerie_service::audit::invalid_audit_field;
 use menagerie_wire::{AuditChain, AuditEvent, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::{cursor, extract::ApiQuery};
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 const CURSOR_KIND: &str = "audit";
 
@@ -49,11 +44,7 @@ pub struct Filters {
 
 /// Lists audit events, newest first, 50 per page.
 #[utoipa::path(get, path = "/audit", tag = "audit", operation_id = "listAudit", params(Filters), responses((status = 200, body = Page<AuditEvent>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(filters): ApiQuery<Filters>,
-) -> Result<Json<Page<AuditEvent>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<AuditEvent>>, ApiError> {
     let page = services.list_audit(&cx, &parse_filters(&filters)?).await?;
     let next = page.next_before.map(|number| cursor::encode(CURSOR_KIND, &filters, &number));
     Ok(Json(Page { items: page.events.into_iter().map(AuditEvent::from).collect(), next, total: Some(page.matched.into()) }))
@@ -84,9 +75,6 @@ pub(super) fn parse_filters(filters: &Filters) -> Result<AuditQuery> {
 
 /// Verifies the hash chain from the first record to the last. Requires permission to read the whole audit log.
 #[utoipa::path(get, path = "/audit/chain", tag = "audit", operation_id = "verifyAudit", responses((status = 200, body = AuditChain)))]
-pub(super) async fn verify(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<AuditChain>, ApiError> {
+pub(super) async fn verify(Caller(services, cx): Caller) -> Result<Json<AuditChain>, ApiError> {
     Ok(Json(services.verify_audit(&cx).await?.into()))
 }

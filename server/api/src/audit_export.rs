@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use axum::{
-    Extension,
     body::Body,
-    extract::State,
     http::{HeaderValue, header},
     response::{IntoResponse, Response},
 };
@@ -19,7 +17,7 @@ use super::{
     audit::{Filters, parse_filters},
     extract::ApiQuery,
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// The column names, after a byte order mark that tells spreadsheets the text is UTF-8.
 const CSV_HEADER: &str =
@@ -31,22 +29,14 @@ const CSV_HEADER: &str =
 /// apostrophe.
 #[utoipa::path(get, path = "/audit/export.csv", tag = "audit", operation_id = "exportAudit", params(Filters),
     responses((status = 200, content_type = "text/csv", body = String)))]
-pub(super) async fn export_csv(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(filters): ApiQuery<Filters>,
-) -> Result<Response, ApiError> {
+pub(super) async fn export_csv(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Response, ApiError> {
     stream_export(services, cx, parse_filters(&filters)?, &CSV).await
 }
 
 /// Exports all matching events as JSON Lines, newest first, in the format of `listAudit`.
 #[utoipa::path(get, path = "/audit/export.jsonl", tag = "audit", operation_id = "exportAuditLines", params(Filters),
     responses((status = 200, content_type = "text/plain", body = String)))]
-pub(super) async fn export_json_lines(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(filters): ApiQuery<Filters>,
-) -> Result<Response, ApiError> {
+pub(super) async fn export_json_lines(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Response, ApiError> {
     stream_export(services, cx, parse_filters(&filters)?, &JSON_LINES).await
 }
 

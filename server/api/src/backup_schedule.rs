@@ -1,8 +1,6 @@
 //! Endpoints for an ensemble's backup schedule.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
+use axum::Json;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName,
@@ -13,11 +11,11 @@ use menagerie_wire::BackupSchedule;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+use super::extract::{ApiJson, ApiQuery};
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 type ScheduleResponse = Result<Json<BackupSchedule>, ApiError>;
 
@@ -47,12 +45,8 @@ pub struct ScheduleParams {
 /// Returns the backup schedule in force.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "getBackupSchedule",
     params(EnsemblePath), responses((status = 200, body = BackupSchedule)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> ScheduleResponse {
-    let settings = services.get_backup_schedule(&cx, &ensemble.into()).await?;
+pub(super) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> ScheduleResponse {
+    let settings = services.get_backup_schedule(&cx, &name).await?;
     Ok(Json(SchedulePlan { settings, deletes: Vec::new() }.into()))
 }
 
@@ -60,25 +54,23 @@ pub(super) async fn get(
 #[utoipa::path(put, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "setBackupSchedule",
     params(EnsemblePath, ScheduleParams), request_body = BackupSchedule, responses((status = 200, body = BackupSchedule)))]
 pub(super) async fn set(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ScheduleParams>,
     ApiJson(body): ApiJson<BackupSchedule>,
 ) -> ScheduleResponse {
-    change(&services, &cx, &ensemble.into(), &body.into(), &params).await
+    change(&services, &cx, &name, &body.into(), &params).await
 }
 
 /// Returns an ensemble to the backup schedule of the configuration file.
 #[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "resetBackupSchedule",
     params(EnsemblePath, ScheduleParams), responses((status = 200, body = BackupSchedule)))]
 pub(super) async fn reset(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ScheduleParams>,
 ) -> ScheduleResponse {
-    change(&services, &cx, &ensemble.into(), &ScheduleForm::reset(), &params).await
+    change(&services, &cx, &name, &ScheduleForm::reset(), &params).await
 }
 
 async fn change(

@@ -1,27 +1,26 @@
 //! Endpoints for znode backups, restores and ZooKeeper snapshots.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::context::RequestContext;
 use menagerie_model::request::Submitted;
-use menagerie_service::Services;
 use menagerie_wire::{Backup, ChangeRequest, NewRestore, Page, Restore};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     change_options::SubmitParams,
-    ensembles::{EnsemblePath, single_page},
-    extract::{ApiJson, ApiPath, ApiQuery},
+    ensembles::single_page,
+    extract::{ApiJson, ApiQuery},
     requests::respond_requested,
 };
-use crate::{download::attachment, problem::ApiError};
+use crate::{
+    caller::{Caller, EnsemblePath},
+    download::attachment,
+    problem::ApiError,
+};
 
 /// The backup to download.
 #[derive(Deserialize, IntoParams)]
@@ -37,12 +36,8 @@ pub struct BackupParams {
 /// Lists an ensemble's backups, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "listBackups", params(EnsemblePath),
     responses((status = 200, body = Page<Backup>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<Backup>>, ApiError> {
-    Ok(single_page(services.list_backups(&cx, &ensemble.into()).await?))
+pub(super) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Backup>>, ApiError> {
+    Ok(single_page(services.list_backups(&cx, &name).await?))
 }
 
 /// Downloads a backup, gzipped, in the format of `exportZnodes`.
@@ -51,34 +46,25 @@ pub(super) async fn list(
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup", tag = "znodes", operation_id = "getBackup", params(EnsemblePath, BackupParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<BackupParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.download_backup(&cx, &ensemble.into(), &params.at).await?))
+    Ok(attachment(services.download_backup(&cx, &name, &params.at).await?))
 }
 
 /// Starts a backup. Poll `listBackups` for the result.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "createBackup", params(EnsemblePath),
     responses((status = 201, body = Backup)))]
-pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<(StatusCode, Json<Backup>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.back_up(&cx, &ensemble.into()).await?.into())))
+pub(super) async fn create(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<(StatusCode, Json<Backup>), ApiError> {
+    Ok((StatusCode::CREATED, Json(services.back_up(&cx, &name).await?.into())))
 }
 
 /// Lists the last 20 restores of this ensemble's backups, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "listRestores", params(EnsemblePath),
     responses((status = 200, body = Page<Restore>)))]
-pub(super) async fn list_restores(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<Restore>>, ApiError> {
-    Ok(single_page(services.list_restores(&cx, &ensemble.into()).await?))
+pub(super) async fn list_restores(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Restore>>, ApiError> {
+    Ok(single_page(services.list_restores(&cx, &name).await?))
 }
 
 /// Starts restoring a backup into an empty ensemble, which is then compared with the backup.
@@ -88,14 +74,13 @@ pub(super) async fn list_restores(
     request_body = NewRestore, responses((status = 201, body = Restore),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn restore(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     params: SubmitParams,
     ApiJson(body): ApiJson<NewRestore>,
 ) -> Result<Response, ApiError> {
     let cx = params.apply(cx)?;
-    match services.restore_backup(&cx, &ensemble.into(), &body.into()).await? {
+    match services.restore_backup(&cx, &name, &body.into()).await? {
         Submitted::Started(restore) => Ok((StatusCode::CREATED, Json(Restore::from(restore))).into_response()),
         Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
     }
@@ -106,10 +91,6 @@ pub(super) async fn restore(
 /// It contains every znode regardless of ACLs, so the request is audited and only for administrators.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/snapshot", tag = "znodes", operation_id = "takeSnapshot", params(EnsemblePath),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
-pub(super) async fn take_snapshot(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Response, ApiError> {
-    Ok(attachment(services.take_snapshot(&cx, &ensemble.into()).await?))
+pub(super) async fn take_snapshot(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Response, ApiError> {
+    Ok(attachment(services.take_snapshot(&cx, &name).await?))
 }

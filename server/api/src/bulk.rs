@@ -1,18 +1,11 @@
 //! Endpoints to plan, request and control bulk changes. They are listed, read and approved as change requests.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_core::error::{Error, Result};
 use menagerie_model::{action::ActionKind, bulk::BulkForm, error::AppError, operation::ControlRequest, request::RequestId};
-use menagerie_service::Services;
 use menagerie_wire::{
     ChangeRequest,
     bulk::{BulkPlan, NewBulkChange},
@@ -24,7 +17,7 @@ use super::{
     requests::{RequestPath, respond_requested},
     settings::to_inputs,
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Restarts, upgrades or configures many ensembles: a canary first, then several at a time, until the first failure.
 ///
@@ -33,8 +26,7 @@ use crate::problem::ApiError;
     request_body = NewBulkChange,
     responses((status = 200, body = BulkPlan, description = "The plan, with `dryRun=true`."), (status = 202, body = ChangeRequest)))]
 pub(super) async fn request(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<NewBulkChange>,
 ) -> Result<Response, ApiError> {
@@ -50,42 +42,26 @@ pub(super) async fn request(
 /// Starts no further ensemble of a bulk change until it is continued. Running operations go on.
 #[utoipa::path(post, path = "/requests/{id}/pause", tag = "requests", operation_id = "pauseBulkChange", params(RequestPath),
     responses((status = 200, body = ChangeRequest)))]
-pub(super) async fn pause(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<RequestPath>,
-    _: ApiQuery<NoParams>,
-) -> Result<Json<ChangeRequest>, ApiError> {
-    control(services, cx, path, ControlRequest::Pause).await
+pub(super) async fn pause(caller: Caller, path: ApiPath<RequestPath>, _: ApiQuery<NoParams>) -> Result<Json<ChangeRequest>, ApiError> {
+    control(caller, path, ControlRequest::Pause).await
 }
 
 /// Resumes a paused bulk change.
 #[utoipa::path(post, path = "/requests/{id}/continue", tag = "requests", operation_id = "continueBulkChange", params(RequestPath),
     responses((status = 200, body = ChangeRequest)))]
-pub(super) async fn resume(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<RequestPath>,
-    _: ApiQuery<NoParams>,
-) -> Result<Json<ChangeRequest>, ApiError> {
-    control(services, cx, path, ControlRequest::Continue).await
+pub(super) async fn resume(caller: Caller, path: ApiPath<RequestPath>, _: ApiQuery<NoParams>) -> Result<Json<ChangeRequest>, ApiError> {
+    control(caller, path, ControlRequest::Continue).await
 }
 
 /// Cancels the ensembles of a bulk change that haven't started. Running operations go on.
 #[utoipa::path(post, path = "/requests/{id}/abort", tag = "requests", operation_id = "abortBulkChange", params(RequestPath),
     responses((status = 200, body = ChangeRequest)))]
-pub(super) async fn abort(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<RequestPath>,
-    _: ApiQuery<NoParams>,
-) -> Result<Json<ChangeRequest>, ApiError> {
-    control(services, cx, path, ControlRequest::Abort).await
+pub(super) async fn abort(caller: Caller, path: ApiPath<RequestPath>, _: ApiQuery<NoParams>) -> Result<Json<ChangeRequest>, ApiError> {
+    control(caller, path, ControlRequest::Abort).await
 }
 
 async fn control(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<RequestPath>,
     control: ControlRequest,
 ) -> Result<Json<ChangeRequest>, ApiError> {

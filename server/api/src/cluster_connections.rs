@@ -1,14 +1,9 @@
 //! Endpoints with which global administrators add, change and remove Kubernetes clusters.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
+use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::cluster_connection as model;
-use menagerie_service::{
-    Services,
-    cluster_connection::{ManifestForm, access_manifest},
-};
+use menagerie_service::cluster_connection::{ManifestForm, access_manifest};
 use menagerie_wire::{ClusterConnection, Page, SaveClusterConnection};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -17,15 +12,12 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery, NoParams},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Lists the clusters of the configuration file, then the at most 100 added ones. Tokens are never returned.
 #[utoipa::path(get, path = "/cluster-connections", tag = "clusters", operation_id = "listClusterConnections",
     responses((status = 200, body = Page<ClusterConnection>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<ClusterConnection>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<ClusterConnection>>, ApiError> {
     Ok(single_page(services.get_cluster_connections(&cx).await?.rows))
 }
 
@@ -44,8 +36,7 @@ pub struct ConnectionPath {
 #[utoipa::path(put, path = "/cluster-connections/{cluster}", tag = "clusters", operation_id = "saveClusterConnection", params(ConnectionPath),
     request_body = SaveClusterConnection, responses((status = 200, body = ClusterConnection)))]
 pub(super) async fn save(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ConnectionPath>,
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<SaveClusterConnection>,
@@ -61,8 +52,7 @@ pub(super) async fn save(
 #[utoipa::path(delete, path = "/cluster-connections/{cluster}", tag = "clusters", operation_id = "removeClusterConnection", params(ConnectionPath),
     responses((status = 204, description = "The cluster was removed.")))]
 pub(super) async fn remove(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ConnectionPath>,
     _: ApiQuery<NoParams>,
 ) -> Result<StatusCode, ApiError> {

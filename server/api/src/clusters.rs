@@ -1,27 +1,20 @@
 //! Endpoints for Kubernetes clusters: their status, their OpenSaola resources and the options for new ensembles.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::context::RequestContext;
-use menagerie_service::Services;
+use axum::Json;
 use menagerie_wire::{Cluster, Offer, Package, Page, PlatformAction, PlatformOperator};
 
 use super::ensembles::single_page;
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Lists the clusters in which the caller can view anything, with their connection status.
 #[utoipa::path(get, path = "/clusters", tag = "clusters", operation_id = "listClusters", responses((status = 200, body = Page<Cluster>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<Cluster>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<Cluster>>, ApiError> {
     Ok(single_page(services.get_viewer(&cx)?.clusters))
 }
 
 /// Lists OpenSaola's ZooKeeper packages in the visible clusters, with the ensembles that use them.
 #[utoipa::path(get, path = "/packages", tag = "clusters", operation_id = "listPackages", responses((status = 200, body = Page<Package>)))]
-pub(super) async fn list_packages(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Json<Page<Package>> {
+pub(super) async fn list_packages(Caller(services, cx): Caller) -> Json<Page<Package>> {
     let clusters = services.list_packages(&cx).clusters.into_iter();
     single_page(
         clusters.flat_map(|cluster| cluster.packages.into_iter().map(move |row| Package::from_row(&cluster.cluster, row))).collect(),
@@ -30,10 +23,7 @@ pub(super) async fn list_packages(State(services): State<Arc<Services>>, Extensi
 
 /// Lists the ZooKeeper operators that OpenSaola runs in the visible clusters.
 #[utoipa::path(get, path = "/platform/operators", tag = "clusters", operation_id = "listPlatformOperators", responses((status = 200, body = Page<PlatformOperator>)))]
-pub(super) async fn list_operators(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Json<Page<PlatformOperator>> {
+pub(super) async fn list_operators(Caller(services, cx): Caller) -> Json<Page<PlatformOperator>> {
     let clusters = services.list_packages_with_locks(&cx).await.clusters.into_iter();
     single_page(
         clusters
@@ -46,18 +36,12 @@ pub(super) async fn list_operators(
 ///
 /// Includes actions that OpenSaola has since garbage-collected. This list is separate from Menagerie's audit log.
 #[utoipa::path(get, path = "/platform/actions", tag = "clusters", operation_id = "listPlatformActions", responses((status = 200, body = Page<PlatformAction>)))]
-pub(super) async fn list_actions(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Json<Page<PlatformAction>> {
+pub(super) async fn list_actions(Caller(services, cx): Caller) -> Json<Page<PlatformAction>> {
     single_page(services.list_packages(&cx).clusters.into_iter().flat_map(|cluster| cluster.actions).map(PlatformAction::from).collect())
 }
 
 /// Returns the options for a new ensemble: versions, and the namespaces and storage classes of each reachable cluster.
 #[utoipa::path(get, path = "/offer", tag = "clusters", operation_id = "getOffer", responses((status = 200, body = Offer)))]
-pub(super) async fn get_create_options(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Offer>, ApiError> {
+pub(super) async fn get_create_options(Caller(services, cx): Caller) -> Result<Json<Offer>, ApiError> {
     Ok(Json(services.get_create_options(&cx)?.into()))
 }

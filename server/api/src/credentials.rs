@@ -1,11 +1,8 @@
 //! Endpoints for the credentials that Menagerie uses to authenticate to ensembles.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::access::{CredentialForm, CredentialId};
-use menagerie_service::{Services, access::Secrets};
+use menagerie_service::access::Secrets;
 use menagerie_wire::{ConfirmCredential, Created, Credential, NewCredential, Page};
 
 use super::{
@@ -13,14 +10,11 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Lists the ensemble credentials in the scopes that the caller administers. Passwords are never returned.
 #[utoipa::path(get, path = "/credentials", tag = "access", operation_id = "listCredentials", responses((status = 200, body = Page<Credential>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<Credential>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<Credential>>, ApiError> {
     Ok(single_page(services.list_credentials(&cx)?))
 }
 
@@ -29,8 +23,7 @@ pub(super) async fn list(
 /// Replaces any credential with the same kind, name and scope, including its password.
 #[utoipa::path(post, path = "/credentials", tag = "access", operation_id = "addCredential", request_body = NewCredential, responses((status = 201, body = Created)))]
 pub(super) async fn add(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiJson(body): ApiJson<NewCredential>,
 ) -> Result<(StatusCode, Json<Created>), ApiError> {
     let form = CredentialForm { kind: body.kind, name: body.name, scope: body.scope, used_for: body.used_for };
@@ -41,11 +34,7 @@ pub(super) async fn add(
 /// Removes a credential. ZooKeeper sessions that were opened with it are not reused.
 #[utoipa::path(delete, path = "/credentials/{id}", tag = "access", operation_id = "removeCredential", params(IdPath),
     responses((status = 204, description = "The credential was removed.")))]
-pub(super) async fn remove(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn remove(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.remove_credential(&cx, &CredentialId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -54,8 +43,7 @@ pub(super) async fn remove(
 #[utoipa::path(post, path = "/credentials/{id}/confirm", tag = "access", operation_id = "confirmCredential", params(IdPath),
     request_body = ConfirmCredential, responses((status = 204, description = "The credential was confirmed.")))]
 pub(super) async fn confirm(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<ConfirmCredential>,
 ) -> Result<StatusCode, ApiError> {

@@ -1,11 +1,8 @@
 //! Endpoints for ensembles, their members and their events. Everything but an ensemble's operations is served from memory.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
+    Json,
     body::Bytes,
-    extract::State,
     http::{HeaderValue, Uri, header},
     response::{IntoResponse, Response},
 };
@@ -19,11 +16,11 @@ use menagerie_wire::{Ensemble, EnsembleRow, KubeEvent, Member, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
-use super::{
-    cursor,
-    extract::{ApiPath, ApiQuery},
+use super::{cursor, extract::ApiQuery};
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 const CURSOR_KIND: &str = "ensembles";
 
@@ -102,11 +99,7 @@ pub(super) fn page_size(requested: Option<u16>, default: u16, max: u16) -> Resul
 
 /// Lists the ensembles visible to the caller, sorted by cluster, namespace and name.
 #[utoipa::path(get, path = "/ensembles", tag = "ensembles", operation_id = "listEnsembles", params(Filters), responses((status = 200, body = Page<EnsembleRow>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    uri: Uri,
-) -> Result<Response, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller, uri: Uri) -> Result<Response, ApiError> {
     let key = uri.query().unwrap_or_default();
     // Only a valid query is cached, so a repeated one needn't be parsed.
     let body = services.cached_list(&cx, key).map_or_else(|| build_list(&services, &cx, key, &uri), Ok)?;
@@ -125,35 +118,11 @@ fn build_list(services: &Services, cx: &RequestContext, key: &str, uri: &Uri) ->
     }))
 }
 
-/// The path parameters that identify an ensemble.
-#[derive(Deserialize, IntoParams)]
-#[into_params(parameter_in = Path)]
-pub struct EnsemblePath {
-    /// The cluster's name in Menagerie's configuration.
-    #[param(example = "alpha")]
-    cluster: String,
-    #[param(example = "orders")]
-    namespace: String,
-    /// The ensemble's name.
-    #[param(example = "zk-orders")]
-    name: String,
-}
-
-impl From<EnsemblePath> for EnsembleName {
-    fn from(path: EnsemblePath) -> Self {
-        EnsembleName::new(path.cluster, path.namespace, path.name)
-    }
-}
-
 /// Returns an ensemble. The `ETag` identifies the version of its Kubernetes object.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}", tag = "ensembles", operation_id = "getEnsemble", params(EnsemblePath),
     responses((status = 200, body = Ensemble, headers(("ETag" = String, description = "Send it as `If-Match` with an action.")))))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Response, ApiError> {
-    let page = services.get_ensemble_summary(&cx, &ensemble.into()).await?;
+pub(super) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Response, ApiError> {
+    let page = services.get_ensemble_summary(&cx, &name).await?;
     let etag = HeaderValue::from_str(&etag(&page.status)).ok();
     let mut response = Json(Ensemble::from(page)).into_response();
     etag.map(|etag| response.headers_mut().insert(header::ETAG, etag));
@@ -168,23 +137,15 @@ pub(super) fn etag(status: &menagerie_model::EnsembleStatus) -> String {
 /// Lists an ensemble's members, sorted by `myid`.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/members", tag = "ensembles", operation_id = "listMembers", params(EnsemblePath),
     responses((status = 200, body = Page<Member>)))]
-pub(super) async fn list_members(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<Member>>, ApiError> {
-    Ok(single_page(services.get_status(&cx, &ensemble.into())?.members.clone()))
+pub(super) async fn list_members(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Member>>, ApiError> {
+    Ok(single_page(services.get_status(&cx, &name)?.members.clone()))
 }
 
 /// Lists recent Kubernetes events for an ensemble's objects, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/events", tag = "ensembles", operation_id = "listEvents", params(EnsemblePath),
     responses((status = 200, body = Page<KubeEvent>)))]
-pub(super) async fn list_events(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<KubeEvent>>, ApiError> {
-    Ok(single_page(services.get_status(&cx, &ensemble.into())?.events.iter().map(|event| (**event).clone()).collect()))
+pub(super) async fn list_events(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<KubeEvent>>, ApiError> {
+    Ok(single_page(services.get_status(&cx, &name)?.events.iter().map(|event| (**event).clone()).collect()))
 }
 
 /// Wraps a list that is never paginated.

@@ -7,11 +7,9 @@
 //!
 //! - A resumed stream sends what changed in the meantime, or announces that everything is sent again.
 
-use std::{convert::Infallible, sync::Arc, time::Duration};
+use std::{convert::Infallible, time::Duration};
 
 use axum::{
-    Extension,
-    extract::State,
     http::{HeaderMap, StatusCode},
     response::{
         IntoResponse, Response,
@@ -28,7 +26,7 @@ use sha2::{Digest, Sha256};
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::{extract::ApiPath, operations::OperationPath};
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// How long changes are batched, so that a cluster restart doesn't send a thousand events.
 const BATCH_DELAY: Duration = Duration::from_millis(250);
@@ -42,11 +40,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(700);
 #[utoipa::path(get, path = "/events/ensembles", tag = "ensembles", operation_id = "watchEnsembles",
     params(("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Resume after this event.")),
     responses((status = 200, content_type = "text/event-stream", body = StreamEvent)))]
-pub(super) async fn watch_ensembles(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    headers: HeaderMap,
-) -> Result<Response, ApiError> {
+pub(super) async fn watch_ensembles(Caller(services, cx): Caller, headers: HeaderMap) -> Result<Response, ApiError> {
     let permit = services.acquire_stream_permit(&cx)?;
     let epoch = services.started_at.ms();
     let resumed = last_event_id(&headers).map(|id| {
@@ -106,8 +100,7 @@ fn token_deadline(services: &Services, cx: &RequestContext) -> Instant {
     params(OperationPath, ("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Resume after this event.")),
     responses((status = 200, content_type = "text/event-stream", body = StreamEvent), (status = 204, description = "The operation's final event was already sent.")))]
 pub(super) async fn watch_operation(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<OperationPath>,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {

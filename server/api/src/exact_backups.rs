@@ -1,20 +1,17 @@
 //! Endpoints for exact backups, and for reading znodes from them.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode, response::Response};
 use menagerie_model::backup::past::PastQuery;
-use menagerie_service::Services;
 use menagerie_wire::{ExactBackup, Page, PastComparison, PastZnode, RestoreRange};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    ensembles::{EnsemblePath, single_page},
-    extract::{ApiPath, ApiQuery},
+use super::{ensembles::single_page, extract::ApiQuery};
+use crate::{
+    caller::{Caller, EnsemblePath},
+    download::attachment,
+    problem::ApiError,
 };
-use crate::{download::attachment, problem::ApiError};
 
 /// The backup to download.
 #[derive(Deserialize, IntoParams)]
@@ -51,23 +48,18 @@ impl From<PastParams> for PastQuery {
 /// Lists an ensemble's exact backups, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups", tag = "znodes", operation_id = "listExactBackups", params(EnsemblePath),
     responses((status = 200, body = Page<ExactBackup>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<ExactBackup>>, ApiError> {
-    Ok(single_page(services.get_exact_backups(&cx, &ensemble.into()).await?.backups))
+pub(super) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<ExactBackup>>, ApiError> {
+    Ok(single_page(services.get_exact_backups(&cx, &name).await?.backups))
 }
 
 /// Starts an exact backup. Poll `listExactBackups` for the result.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups", tag = "znodes", operation_id = "createExactBackup", params(EnsemblePath),
     responses((status = 201, body = ExactBackup)))]
 pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
 ) -> Result<(StatusCode, Json<ExactBackup>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.back_up_exactly(&cx, &ensemble.into()).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.back_up_exactly(&cx, &name).await?.into())))
 }
 
 /// Downloads an exact backup as it is stored: a gzipped tar archive, which may be encrypted.
@@ -76,57 +68,52 @@ pub(super) async fn create(
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup", tag = "znodes", operation_id = "getExactBackup", params(EnsemblePath, ExactBackupParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ExactBackupParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.download_exact_backup(&cx, &ensemble.into(), &params.at).await?))
+    Ok(attachment(services.download_exact_backup(&cx, &name, &params.at).await?))
 }
 
 /// Lists the periods that shipped transaction logs cover, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restore-ranges", tag = "znodes", operation_id = "listRestoreRanges", params(EnsemblePath),
     responses((status = 200, body = Page<RestoreRange>)))]
 pub(super) async fn list_ranges(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
 ) -> Result<Json<Page<RestoreRange>>, ApiError> {
-    Ok(single_page(services.get_exact_backups(&cx, &ensemble.into()).await?.ranges))
+    Ok(single_page(services.get_exact_backups(&cx, &name).await?.ranges))
 }
 
 /// Exports a subtree as it was, in the format of `exportZnodes`. Only for administrators of the ensemble.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/export", tag = "znodes", operation_id = "exportPastZnodes", params(EnsemblePath, PastParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn export(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.export_past_znodes(&cx, &ensemble.into(), &params.into()).await?))
+    Ok(attachment(services.export_past_znodes(&cx, &name, &params.into()).await?))
 }
 
 /// Reads a znode as it was, with the writes of any client before then. It reads a whole backup and its logs, so it can take a while.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/znode", tag = "znodes", operation_id = "getPastZnode", params(EnsemblePath, PastParams),
     responses((status = 200, body = PastZnode)))]
 pub(super) async fn get_past_znode(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Json<PastZnode>, ApiError> {
-    Ok(Json(services.get_past_znode(&cx, &ensemble.into(), &params.into()).await?.into()))
+    Ok(Json(services.get_past_znode(&cx, &name, &params.into()).await?.into()))
 }
 
 /// Compares a subtree as it was with the live one. Only for administrators of the ensemble. It reads both, so it can take a while.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/compare", tag = "znodes", operation_id = "comparePastZnodes", params(EnsemblePath, PastParams),
     responses((status = 200, body = PastComparison)))]
 pub(super) async fn compare(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Json<PastComparison>, ApiError> {
-    Ok(Json(services.compare_past_znodes(&cx, &ensemble.into(), &params.into()).await?.into()))
+    Ok(Json(services.compare_past_znodes(&cx, &name, &params.into()).await?.into()))
 }

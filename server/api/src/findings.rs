@@ -1,11 +1,7 @@
 //! Endpoints to list, accept and reopen the fleet's findings.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::{EnsembleName, fleet::findings::AcceptForm};
-use menagerie_service::Services;
 use menagerie_wire::{FindingKind, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
@@ -14,7 +10,7 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// The path parameters that identify an ensemble's finding.
 #[derive(Deserialize, IntoParams)]
@@ -63,7 +59,7 @@ pub struct Reopen {}
 
 /// Lists the findings of all ensembles by kind, most severe first. Accepted findings are omitted.
 #[utoipa::path(get, path = "/findings", tag = "ensembles", operation_id = "listFindings", responses((status = 200, body = Page<FindingKind>)))]
-pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Json<Page<FindingKind>> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Json<Page<FindingKind>> {
     let page = services.list_findings(&cx);
     single_page(page.groups.into_iter().filter_map(|group| FindingKind::from_group(group, page.now)).collect())
 }
@@ -72,8 +68,7 @@ pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): E
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/accept", tag = "ensembles", operation_id = "acceptFinding",
     params(FindingPath), request_body = Accept, responses((status = 204, description = "The finding was accepted.")))]
 pub(super) async fn accept(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<FindingPath>,
     ApiJson(body): ApiJson<Accept>,
 ) -> Result<StatusCode, ApiError> {
@@ -86,8 +81,7 @@ pub(super) async fn accept(
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/reopen", tag = "ensembles", operation_id = "reopenFinding",
     params(FindingPath), request_body = Reopen, responses((status = 204, description = "The finding was reopened.")))]
 pub(super) async fn reopen(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<FindingPath>,
     ApiJson(Reopen {}): ApiJson<Reopen>,
 ) -> Result<StatusCode, ApiError> {

@@ -1,11 +1,7 @@
 //! Endpoints for the rules that map OIDC groups to roles.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::access::{GroupRuleForm, GroupRuleId};
-use menagerie_service::Services;
 use menagerie_wire::{Created, GroupRule, NewGroupRule, Page};
 
 use super::{
@@ -13,22 +9,18 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Lists the OIDC group rules in the scopes that the caller administers, sorted by group.
 #[utoipa::path(get, path = "/group-rules", tag = "access", operation_id = "listGroupRules", responses((status = 200, body = Page<GroupRule>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<GroupRule>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<GroupRule>>, ApiError> {
     Ok(single_page(services.list_group_rules(&cx).await?))
 }
 
 /// Adds a rule that grants a role to a group's members. It has no effect until it is enforced.
 #[utoipa::path(post, path = "/group-rules", tag = "access", operation_id = "addGroupRule", request_body = NewGroupRule, responses((status = 201, body = Created)))]
 pub(super) async fn add(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiJson(body): ApiJson<NewGroupRule>,
 ) -> Result<(StatusCode, Json<Created>), ApiError> {
     let form = GroupRuleForm { group: body.group, role: body.role, scope: body.scope };
@@ -38,31 +30,18 @@ pub(super) async fn add(
 /// Enforces a rule. It applies immediately to all members of the group.
 #[utoipa::path(post, path = "/group-rules/{id}/enforce", tag = "access", operation_id = "enforceGroupRule", params(IdPath),
     responses((status = 204, description = "The rule is enforced.")))]
-pub(super) async fn enforce(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
-    set_enforced(services, cx, path, true).await
+pub(super) async fn enforce(caller: Caller, path: ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
+    set_enforced(caller, path, true).await
 }
 
 /// Suspends a rule. It grants nothing, but the web UI previews what it would grant.
 #[utoipa::path(post, path = "/group-rules/{id}/suspend", tag = "access", operation_id = "suspendGroupRule", params(IdPath),
     responses((status = 204, description = "The rule is suspended.")))]
-pub(super) async fn suspend(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
-    set_enforced(services, cx, path, false).await
+pub(super) async fn suspend(caller: Caller, path: ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
+    set_enforced(caller, path, false).await
 }
 
-async fn set_enforced(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-    is_enforced: bool,
-) -> Result<StatusCode, ApiError> {
+async fn set_enforced(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>, is_enforced: bool) -> Result<StatusCode, ApiError> {
     services.set_group_rule_enabled(&cx, &GroupRuleId(path.id), is_enforced).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -70,11 +49,7 @@ async fn set_enforced(
 /// Removes a rule.
 #[utoipa::path(delete, path = "/group-rules/{id}", tag = "access", operation_id = "removeGroupRule", params(IdPath),
     responses((status = 204, description = "The rule was removed.")))]
-pub(super) async fn remove(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn remove(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.remove_group_rule(&cx, &GroupRuleId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

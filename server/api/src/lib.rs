@@ -14,6 +14,7 @@ mod backup_schedule;
 mod backups;
 pub mod body_limit;
 mod bulk;
+pub mod caller;
 mod change_options;
 mod clients;
 mod cluster_connections;

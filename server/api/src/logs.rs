@@ -1,20 +1,17 @@
 //! Endpoints for the logs of an ensemble's members.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, response::Response};
-use menagerie_core::context::RequestContext;
+use axum::{Json, response::Response};
 use menagerie_model::ensemble::log_page::LogQuery;
-use menagerie_service::Services;
 use menagerie_wire::Logs;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    ensembles::EnsemblePath,
-    extract::{ApiPath, ApiQuery},
+use super::extract::ApiQuery;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    download::attachment,
+    problem::ApiError,
 };
-use crate::{download::attachment, problem::ApiError};
 
 /// Filters for log entries.
 #[derive(Default, Deserialize, IntoParams)]
@@ -49,22 +46,20 @@ impl From<LogParams> for LogQuery {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs", tag = "ensembles", operation_id = "getLogs", params(EnsemblePath, LogParams),
     responses((status = 200, body = Logs)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<LogParams>,
 ) -> Result<Json<Logs>, ApiError> {
-    Ok(Json(services.read_logs(&cx, &ensemble.into(), &params.into()).await?.into()))
+    Ok(Json(services.read_logs(&cx, &name, &params.into()).await?.into()))
 }
 
 /// Exports all matching log entries as a text file, oldest first, from the last 100,000 lines of each container.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs/export", tag = "ensembles", operation_id = "exportLogs", params(EnsemblePath, LogParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn export(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<LogParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.export_logs(&cx, &ensemble.into(), &params.into()).await?))
+    Ok(attachment(services.export_logs(&cx, &name, &params.into()).await?))
 }

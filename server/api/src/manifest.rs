@@ -1,20 +1,16 @@
 //! The endpoint for the manifests of an ensemble's Kubernetes objects.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::context::RequestContext;
+use axum::Json;
 use menagerie_model::kubernetes::manifest::ManifestQuery;
-use menagerie_service::Services;
 use menagerie_wire::Manifest;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    ensembles::EnsemblePath,
-    extract::{ApiPath, ApiQuery},
+use super::extract::ApiQuery;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 /// The object to read. Defaults to the top-level object that the user declares.
 #[derive(Deserialize, IntoParams)]
@@ -35,11 +31,10 @@ pub struct ManifestParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/manifest", tag = "ensembles", operation_id = "getManifest",
     params(EnsemblePath, ManifestParams), responses((status = 200, body = Manifest)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ManifestParams>,
 ) -> Result<Json<Manifest>, ApiError> {
     let query = ManifestQuery { kind: params.kind, object: params.object };
-    Ok(Json(services.get_manifest(&cx, &ensemble.into(), &query).await?.into()))
+    Ok(Json(services.get_manifest(&cx, &name, &query).await?.into()))
 }

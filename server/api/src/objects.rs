@@ -1,15 +1,11 @@
 //! Endpoints for ZooKeeper objects that belong to no listed ensemble.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_core::error::Error;
 use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction, request::Submitted};
-use menagerie_service::Services;
 use menagerie_wire::{ChangeRequest, ObjectChange, OtherObject, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
@@ -20,7 +16,7 @@ use super::{
     extract::{ApiJson, ApiPath, ApiQuery},
     requests::respond_requested,
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// The path parameters that identify an object and an action on it.
 #[derive(Deserialize, IntoParams)]
@@ -54,7 +50,7 @@ pub struct ChangeObject {
 
 /// Lists volumes left by deleted ensembles, and unlisted StatefulSets that might run ZooKeeper.
 #[utoipa::path(get, path = "/objects", tag = "clusters", operation_id = "listObjects", responses((status = 200, body = Page<OtherObject>)))]
-pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Json<Page<OtherObject>> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Json<Page<OtherObject>> {
     let page = services.list_objects(&cx).await;
     single_page(page.retained.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
 }
@@ -67,8 +63,7 @@ pub(super) async fn list(State(services): State<Arc<Services>>, Extension(cx): E
     request_body = ChangeObject, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ObjectActionPath>,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ChangeObject>,

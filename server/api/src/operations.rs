@@ -1,10 +1,7 @@
 //! Endpoints to list, read, pause, resume and abort operations.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::{StatusCode, header},
     response::{IntoResponse, Response},
 };
@@ -23,7 +20,7 @@ use super::{
     ensembles::{check_allowed, page_size},
     extract::{ApiPath, ApiQuery},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 const CURSOR_KIND: &str = "operations";
 
@@ -51,11 +48,7 @@ pub struct Filters {
 /// Lists operations, newest first.
 #[utoipa::path(get, path = "/operations", tag = "operations", operation_id = "listOperations", params(Filters),
     responses((status = 200, body = Page<OperationRow>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(filters): ApiQuery<Filters>,
-) -> Result<Json<Page<OperationRow>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<OperationRow>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
     check_allowed("state", &filters.state, |key| OperationState::from_key(key).is_some())?;
     let before: Option<OperationId> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
@@ -77,50 +70,33 @@ pub struct OperationPath {
 /// Returns an operation: what it is waiting for or where it stopped, and every step with its evidence.
 #[utoipa::path(get, path = "/operations/{id}", tag = "operations", operation_id = "getOperation", params(OperationPath),
     responses((status = 200, body = Operation)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<OperationPath>,
-) -> Result<Json<Operation>, ApiError> {
+pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<OperationPath>) -> Result<Json<Operation>, ApiError> {
     Ok(Json(services.get_operation(&cx, &OperationId(path.id)).await?.into()))
 }
 
 /// Pauses an operation after its current step.
 #[utoipa::path(post, path = "/operations/{id}/pause", tag = "operations", operation_id = "pauseOperation", params(OperationPath),
     responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn pause(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<OperationPath>,
-) -> Result<Response, ApiError> {
-    control(services, cx, path, ControlRequest::Pause).await
+pub(super) async fn pause(caller: Caller, path: ApiPath<OperationPath>) -> Result<Response, ApiError> {
+    control(caller, path, ControlRequest::Pause).await
 }
 
 /// Resumes a paused operation.
 #[utoipa::path(post, path = "/operations/{id}/continue", tag = "operations", operation_id = "continueOperation", params(OperationPath),
     responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn resume(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<OperationPath>,
-) -> Result<Response, ApiError> {
-    control(services, cx, path, ControlRequest::Continue).await
+pub(super) async fn resume(caller: Caller, path: ApiPath<OperationPath>) -> Result<Response, ApiError> {
+    control(caller, path, ControlRequest::Continue).await
 }
 
 /// Aborts an operation after its current step.
 #[utoipa::path(post, path = "/operations/{id}/abort", tag = "operations", operation_id = "abortOperation", params(OperationPath),
     responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn abort(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<OperationPath>,
-) -> Result<Response, ApiError> {
-    control(services, cx, path, ControlRequest::Abort).await
+pub(super) async fn abort(caller: Caller, path: ApiPath<OperationPath>) -> Result<Response, ApiError> {
+    control(caller, path, ControlRequest::Abort).await
 }
 
 async fn control(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<OperationPath>,
     request: ControlRequest,
 ) -> Result<Response, ApiError> {

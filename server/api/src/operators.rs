@@ -1,19 +1,13 @@
 //! Endpoints to create and change OpenSaola's MiddlewareOperators.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_core::error::Error;
 use menagerie_model::{error::AppError, package::operator::OperatorAction};
-use menagerie_service::{
-    Services,
-    package::{ChangeOutcome, Confirmation, OperatorRequest},
-};
+use menagerie_service::package::{ChangeOutcome, Confirmation, OperatorRequest};
 use menagerie_wire::{ConfirmPackage, NewOperator, OperatorChange};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -23,7 +17,7 @@ use super::{
     extract::{ApiJson, ApiPath, ApiQuery},
     packages::{ClusterPath, status_code},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// The path parameters that identify an operator and an action on it.
 #[derive(Deserialize, IntoParams)]
@@ -53,8 +47,7 @@ pub struct OperatorActionPath {
         (status = 201, body = OperatorChange, description = "The operator's pods are ready."),
         (status = 202, body = OperatorChange, description = "The operator was created, but its pods were not ready within 30 s.")))]
 pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ClusterPath>,
     ApiQuery(params): ApiQuery<DryRunParams>,
     ApiJson(body): ApiJson<NewOperator>,
@@ -80,8 +73,7 @@ pub(super) async fn create(
     responses((status = 200, body = OperatorChange, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = OperatorChange, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<OperatorActionPath>,
     ApiQuery(params): ApiQuery<DryRunParams>,
     ApiJson(body): ApiJson<ConfirmPackage>,

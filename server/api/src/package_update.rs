@@ -1,28 +1,23 @@
 //! The endpoint that updates the package of an ensemble managed by OpenSaola.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::context::RequestContext;
 use menagerie_model::request::Submitted;
-use menagerie_service::{
-    Services,
-    package::{ChangeOutcome, UpdateConfirmation},
-};
+use menagerie_service::package::{ChangeOutcome, UpdateConfirmation};
 use menagerie_wire::{ChangePackage, PackageUpdate};
 
 use super::{
     change_options::ChangeParams,
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiQuery},
     requests::respond_requested,
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 /// Updates an OpenSaola ensemble to the enabled package, or withdraws an update that OpenSaola cannot apply.
 ///
@@ -32,14 +27,12 @@ use crate::problem::ApiError;
     responses((status = 200, body = PackageUpdate, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn update(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ChangePackage>,
 ) -> Result<Response, ApiError> {
     let cx = params.apply(cx)?;
-    let name = ensemble.into();
     let is_withdrawal = body.take_back;
     if params.dry_run {
         let plan = services.review_package_update(&cx, &name, Some(is_withdrawal)).await?;

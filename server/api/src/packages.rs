@@ -1,19 +1,14 @@
 //! Endpoints to publish and change OpenSaola packages.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::{Request, State},
+    Json,
+    extract::Request,
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_core::error::Error;
 use menagerie_model::{error::AppError, package::PackageAction};
-use menagerie_service::{
-    Services, package,
-    package::{ChangeOutcome, Confirmation, MAX_UPLOAD_BYTES},
-};
+use menagerie_service::package::{self, ChangeOutcome, Confirmation, MAX_UPLOAD_BYTES};
 use menagerie_wire::{ConfirmPackage, PackageChange, PackageCheck};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
@@ -22,7 +17,7 @@ use super::{
     change_options::DryRunParams,
     extract::{ApiJson, ApiPath, ApiQuery, read_bytes},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// The path parameter that identifies a Kubernetes cluster.
 #[derive(Deserialize, IntoParams)]
@@ -80,8 +75,7 @@ pub struct Archive(#[expect(dead_code, reason = "only for the OpenAPI document; 
         (status = 201, body = PackageChange, description = "The package is enabled."),
         (status = 202, body = PackageChange, description = "The package was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn publish(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ClusterPath>,
     ApiQuery(params): ApiQuery<PublishParams>,
     request: Request,
@@ -110,8 +104,7 @@ pub(super) async fn publish(
     responses((status = 200, body = PackageChange, description = "The result, or the plan with `dryRun=true`."),
         (status = 202, body = PackageChange, description = "The change was written, but OpenSaola has not responded yet.")))]
 pub(super) async fn change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<PackageActionPath>,
     ApiQuery(params): ApiQuery<DryRunParams>,
     ApiJson(body): ApiJson<ConfirmPackage>,

@@ -1,31 +1,26 @@
 //! Endpoints to read and change an ensemble's pod template.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     action::pod_template::{PodFieldInput, PodForm, PodKey},
     error::AppError,
 };
-use menagerie_service::Services;
 use menagerie_wire::{ChangePodTemplate, FieldValue, Operation, Plan, PodTemplate};
 
 use super::{
     change_options::{ChangeParams, check_if_match},
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiQuery},
     requests::respond_submitted,
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
     let to_input = |(name, value): (&String, &FieldValue)| {
@@ -51,12 +46,8 @@ fn unknown_field(name: &str) -> Error {
 /// Returns the current pod template, read directly from Kubernetes.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "getPodTemplate",
     params(EnsemblePath), responses((status = 200, body = PodTemplate)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<PodTemplate>, ApiError> {
-    Ok(Json(services.read_pod_template(&cx, &ensemble.into()).await?.into()))
+pub(super) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<PodTemplate>, ApiError> {
+    Ok(Json(services.read_pod_template(&cx, &name).await?.into()))
 }
 
 /// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
@@ -64,14 +55,12 @@ pub(super) async fn get(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangePodTemplate,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<ChangePodTemplate>,
 ) -> Result<Response, ApiError> {
-    let name = ensemble.into();
     let form = to_form(&body)?;
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;

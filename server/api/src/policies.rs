@@ -1,16 +1,13 @@
 //! Endpoints for policies and for onboarding a team. A scope is a query parameter, because proxies rewrite encoded slashes in paths.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::{context::RequestContext, error::Error};
+use axum::{Json, http::StatusCode};
+use menagerie_core::error::Error;
 use menagerie_model::{
     access::Scope,
     error::AppError,
     policy::{PolicyCheck, PolicyFact},
     policy_form::parse_scope,
 };
-use menagerie_service::Services;
 use menagerie_wire::{NewTeam, OnboardedTeam, Page, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -19,7 +16,7 @@ use super::{
     cursor,
     extract::{ApiJson, ApiQuery, NoParams},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 const CURSOR_KIND: &str = "policies";
 const PAGE_SIZE: u32 = 100;
@@ -61,8 +58,7 @@ pub struct DeleteParams {
 /// Lists the policies that apply in the scopes that the caller can view, by scope, 100 per page.
 #[utoipa::path(get, path = "/policies", tag = "policies", operation_id = "listPolicies", params(ListParams), responses((status = 200, body = Page<StoredPolicy>)))]
 pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(params): ApiQuery<ListParams>,
 ) -> Result<Json<Page<StoredPolicy>>, ApiError> {
     let after: Option<Scope> = cursor::decode(CURSOR_KIND, &(), params.cursor.as_deref())?;
@@ -77,30 +73,21 @@ pub(super) async fn list(
 
 /// Returns the policy of exactly one scope.
 #[utoipa::path(get, path = "/policy", tag = "policies", operation_id = "getPolicy", params(ScopeParams), responses((status = 200, body = StoredPolicy)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<ScopeParams>,
-) -> Result<Json<StoredPolicy>, ApiError> {
+pub(super) async fn get(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<ScopeParams>) -> Result<Json<StoredPolicy>, ApiError> {
     let stored = services.get_policy(&cx, &parse_scope(&params.scope)?).await?;
     Ok(Json(stored.ok_or_else(|| Error::new(AppError::NoPolicy, "could not find a policy"))?.into()))
 }
 
 /// Returns what saving a policy would change, without saving it.
 #[utoipa::path(post, path = "/policies/preview", tag = "policies", operation_id = "previewPolicy", request_body = Policy, responses((status = 200, body = PolicyPreview)))]
-pub(super) async fn preview(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiJson(policy): ApiJson<Policy>,
-) -> Result<Json<PolicyPreview>, ApiError> {
+pub(super) async fn preview(Caller(services, cx): Caller, ApiJson(policy): ApiJson<Policy>) -> Result<Json<PolicyPreview>, ApiError> {
     Ok(Json(services.preview_policy(&cx, policy.parse()?).await?.into()))
 }
 
 /// Creates or replaces a policy. It takes an administrator of a wider scope. Saving the stored policy again changes nothing.
 #[utoipa::path(put, path = "/policy", tag = "policies", operation_id = "savePolicy", params(ScopeParams), request_body = SavePolicy, responses((status = 200, body = StoredPolicy)))]
 pub(super) async fn save(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(params): ApiQuery<ScopeParams>,
     ApiJson(body): ApiJson<SavePolicy>,
 ) -> Result<Json<StoredPolicy>, ApiError> {
@@ -115,30 +102,21 @@ pub(super) async fn save(
 /// Deletes a policy. Ensembles, roles and wider policies stay.
 #[utoipa::path(delete, path = "/policy", tag = "policies", operation_id = "deletePolicy", params(DeleteParams),
     responses((status = 204, description = "The policy was deleted.")))]
-pub(super) async fn delete(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(params): ApiQuery<DeleteParams>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn delete(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<DeleteParams>) -> Result<StatusCode, ApiError> {
     services.delete_policy(&cx, &parse_scope(&params.scope)?, params.revision, &params.reason).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Returns what onboarding a team would do, without doing it.
 #[utoipa::path(post, path = "/teams/preview", tag = "policies", operation_id = "previewTeam", request_body = NewTeam, responses((status = 200, body = TeamPreview)))]
-pub(super) async fn preview_team(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiJson(body): ApiJson<NewTeam>,
-) -> Result<Json<TeamPreview>, ApiError> {
+pub(super) async fn preview_team(Caller(services, cx): Caller, ApiJson(body): ApiJson<NewTeam>) -> Result<Json<TeamPreview>, ApiError> {
     Ok(Json(services.preview_team(&cx, &body.parse()?).await?.into()))
 }
 
 /// Grants a team's roles and saves its scope's first policy, all or nothing. Rules for groups are enforced at once.
 #[utoipa::path(post, path = "/teams", tag = "policies", operation_id = "onboardTeam", request_body = NewTeam, responses((status = 201, body = OnboardedTeam)))]
 pub(super) async fn onboard_team(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<NewTeam>,
 ) -> Result<(StatusCode, Json<OnboardedTeam>), ApiError> {

@@ -1,11 +1,8 @@
 //! Endpoints for receivers, their allowed hosts and deliveries.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::receiver::{HostForm, ReceiverForm};
-use menagerie_service::{Services, receiver::ReceiverSecrets};
+use menagerie_service::receiver::ReceiverSecrets;
 use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverPreview, ReceiverSettings};
 
 use super::{
@@ -13,26 +10,19 @@ use super::{
     ensembles::single_page,
     extract::{ApiJson, ApiPath, ApiQuery, NoParams},
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Lists the receivers whose scopes the caller may configure.
 #[utoipa::path(get, path = "/alert-receivers", tag = "alerts", operation_id = "listReceivers",
     responses((status = 200, body = Page<Receiver>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<Receiver>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<Receiver>>, ApiError> {
     Ok(single_page(services.list_receivers(&cx).await?))
 }
 
 /// Returns the named receiver.
 #[utoipa::path(get, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "getReceiver", params(IdPath),
     responses((status = 200, body = Receiver)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<Json<Receiver>, ApiError> {
+pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Receiver>, ApiError> {
     Ok(Json(services.get_receiver(&cx, &path.id).await?.into()))
 }
 
@@ -40,8 +30,7 @@ pub(super) async fn get(
 #[utoipa::path(put, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "saveReceiver", params(IdPath), request_body = ReceiverSettings,
     responses((status = 200, body = Receiver)))]
 pub(super) async fn save(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<ReceiverSettings>,
@@ -54,8 +43,7 @@ pub(super) async fn save(
 #[utoipa::path(post, path = "/alert-receivers/{id}/preview", tag = "alerts", operation_id = "previewReceiver", params(IdPath),
     request_body = ReceiverSettings, responses((status = 200, body = ReceiverPreview)))]
 pub(super) async fn preview(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<ReceiverSettings>,
 ) -> Result<Json<ReceiverPreview>, ApiError> {
@@ -74,8 +62,7 @@ fn to_form(name: String, body: ReceiverSettings) -> (ReceiverForm, ReceiverSecre
 #[utoipa::path(delete, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "removeReceiver", params(IdPath),
     responses((status = 204, description = "The receiver was removed.")))]
 pub(super) async fn remove(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<StatusCode, ApiError> {
@@ -86,31 +73,21 @@ pub(super) async fn remove(
 /// Sends a test notification to the named receiver, without retries. If it is not delivered, `failure` gives the reason.
 #[utoipa::path(post, path = "/alert-receivers/{id}/test", tag = "alerts", operation_id = "testReceiver", params(IdPath),
     responses((status = 200, body = Delivery)))]
-pub(super) async fn test(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<Json<Delivery>, ApiError> {
+pub(super) async fn test(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Delivery>, ApiError> {
     Ok(Json(services.test_receiver(&cx, &path.id).await?.into()))
 }
 
 /// Lists the last 50 deliveries, newest first.
 #[utoipa::path(get, path = "/alert-deliveries", tag = "alerts", operation_id = "listDeliveries",
     responses((status = 200, body = Page<Delivery>)))]
-pub(super) async fn list_deliveries(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<Delivery>>, ApiError> {
+pub(super) async fn list_deliveries(Caller(services, cx): Caller) -> Result<Json<Page<Delivery>>, ApiError> {
     Ok(single_page(services.list_deliveries(&cx).await?))
 }
 
 /// Lists the hosts that receivers may use.
 #[utoipa::path(get, path = "/alert-hosts", tag = "alerts", operation_id = "listAllowedHosts",
     responses((status = 200, body = Page<AllowedHost>)))]
-pub(super) async fn list_hosts(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<AllowedHost>>, ApiError> {
+pub(super) async fn list_hosts(Caller(services, cx): Caller) -> Result<Json<Page<AllowedHost>>, ApiError> {
     Ok(single_page(services.list_allowed_hosts(&cx).await?))
 }
 
@@ -118,8 +95,7 @@ pub(super) async fn list_hosts(
 #[utoipa::path(post, path = "/alert-hosts", tag = "alerts", operation_id = "allowHost", request_body = AllowedHost,
     responses((status = 200, body = AllowedHost)))]
 pub(super) async fn allow_host(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<AllowedHost>,
 ) -> Result<Json<AllowedHost>, ApiError> {
@@ -130,8 +106,7 @@ pub(super) async fn allow_host(
 #[utoipa::path(delete, path = "/alert-hosts/{id}", tag = "alerts", operation_id = "removeAllowedHost", params(IdPath),
     responses((status = 204, description = "The host is no longer allowed.")))]
 pub(super) async fn remove_host(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<StatusCode, ApiError> {

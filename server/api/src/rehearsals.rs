@@ -1,74 +1,59 @@
 //! Endpoints for the rehearsals of restores.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::backup::rehearsal::RehearsalForm;
-use menagerie_service::Services;
 use menagerie_wire::{Page, Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
 
-use super::{
-    ensembles::{EnsemblePath, single_page},
-    extract::{ApiJson, ApiPath},
+use super::{ensembles::single_page, extract::ApiJson};
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 /// Lists an ensemble's last ten rehearsals and its last proven one, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsals", tag = "znodes", operation_id = "listRehearsals", params(EnsemblePath),
     responses((status = 200, body = Page<Rehearsal>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<Rehearsal>>, ApiError> {
-    Ok(single_page(services.get_rehearsals(&cx, &ensemble.into()).await?.all))
+pub(super) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Rehearsal>>, ApiError> {
+    Ok(single_page(services.get_rehearsals(&cx, &name).await?.all))
 }
 
 /// Starts a rehearsal. Poll `listRehearsals` for the result. The caller must also administer the temporary ensemble's namespace.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsals", tag = "znodes", operation_id = "createRehearsal", params(EnsemblePath),
     request_body = Rehearse, responses((status = 201, body = Rehearsal)))]
 pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiJson(body): ApiJson<Rehearse>,
 ) -> Result<(StatusCode, Json<Rehearsal>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.rehearse(&cx, &ensemble.into(), &body.namespace).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.rehearse(&cx, &name, &body.namespace).await?.into())))
 }
 
 /// Returns the rehearsal schedule.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsal-schedule", tag = "znodes", operation_id = "getRehearsalSchedule",
     params(EnsemblePath), responses((status = 200, body = RehearsalSchedule)))]
 pub(super) async fn get_schedule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
 ) -> Result<Json<RehearsalSchedule>, ApiError> {
-    Ok(Json(services.get_rehearsals(&cx, &ensemble.into()).await?.schedule.into()))
+    Ok(Json(services.get_rehearsals(&cx, &name).await?.schedule.into()))
 }
 
 /// Sets the rehearsal schedule. The rehearsals use the caller's permissions.
 #[utoipa::path(put, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsal-schedule", tag = "znodes", operation_id = "setRehearsalSchedule",
     params(EnsemblePath), request_body = SetRehearsalSchedule, responses((status = 200, body = RehearsalSchedule)))]
 pub(super) async fn set_schedule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiJson(body): ApiJson<SetRehearsalSchedule>,
 ) -> Result<Json<RehearsalSchedule>, ApiError> {
     let form = RehearsalForm { every_days: body.every_days.to_string(), namespace: body.namespace };
-    Ok(Json(services.save_rehearsal_schedule(&cx, &ensemble.into(), &form).await?.into()))
+    Ok(Json(services.save_rehearsal_schedule(&cx, &name, &form).await?.into()))
 }
 
 /// Removes the rehearsal schedule. A rehearsal that has begun goes on.
 #[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsal-schedule", tag = "znodes", operation_id = "removeRehearsalSchedule",
     params(EnsemblePath), responses((status = 204, description = "There is no schedule any more.")))]
-pub(super) async fn remove_schedule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<StatusCode, ApiError> {
-    services.save_rehearsal_schedule(&cx, &ensemble.into(), &RehearsalForm::default()).await?;
+pub(super) async fn remove_schedule(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<StatusCode, ApiError> {
+    services.save_rehearsal_schedule(&cx, &name, &RehearsalForm::default()).await?;
     Ok(StatusCode::NO_CONTENT)
 }

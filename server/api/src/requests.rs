@@ -1,10 +1,7 @@
 //! Endpoints to list, read and decide change requests. A request is filed through the endpoint of its change.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::{StatusCode, header},
     response::{IntoResponse, Response},
 };
@@ -24,7 +21,7 @@ use super::{
     extract::{ApiJson, ApiPath, ApiQuery, NoParams},
     operations::respond_accepted,
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 const CURSOR_KIND: &str = "requests";
 
@@ -56,8 +53,7 @@ pub struct Filters {
 #[utoipa::path(get, path = "/requests", tag = "requests", operation_id = "listRequests", params(Filters),
     responses((status = 200, body = Page<ChangeRequest>)))]
 pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(filters): ApiQuery<Filters>,
 ) -> Result<Json<Page<ChangeRequest>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
@@ -81,22 +77,14 @@ pub struct RequestPath {
 /// Returns a change request. To follow one, poll it until `isFinal` is true.
 #[utoipa::path(get, path = "/requests/{id}", tag = "requests", operation_id = "getRequest", params(RequestPath),
     responses((status = 200, body = ChangeRequest)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<RequestPath>,
-) -> Result<Json<ChangeRequest>, ApiError> {
+pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<RequestPath>) -> Result<Json<ChangeRequest>, ApiError> {
     Ok(Json(services.find_request(&cx, &RequestId(path.id)).await?.into()))
 }
 
 /// Plans an open request's change as things stand now, without changing anything.
 #[utoipa::path(get, path = "/requests/{id}/preview", tag = "requests", operation_id = "previewRequest", params(RequestPath),
     responses((status = 200, body = RequestPreview)))]
-pub(super) async fn preview(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<RequestPath>,
-) -> Result<Json<RequestPreview>, ApiError> {
+pub(super) async fn preview(Caller(services, cx): Caller, ApiPath(path): ApiPath<RequestPath>) -> Result<Json<RequestPreview>, ApiError> {
     Ok(Json(services.get_request(&cx, &RequestId(path.id)).await?.into()))
 }
 
@@ -104,57 +92,52 @@ pub(super) async fn preview(
 #[utoipa::path(post, path = "/requests/{id}/approve", tag = "requests", operation_id = "approveRequest", params(RequestPath),
     request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
 pub(super) async fn approve(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
+    caller: Caller,
     path: ApiPath<RequestPath>,
     _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
-    decide(services, cx, path, body, RequestAction::Approve).await
+    decide(caller, path, body, RequestAction::Approve).await
 }
 
 /// Declines a request that hasn't started.
 #[utoipa::path(post, path = "/requests/{id}/decline", tag = "requests", operation_id = "declineRequest", params(RequestPath),
     request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
 pub(super) async fn decline(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
+    caller: Caller,
     path: ApiPath<RequestPath>,
     _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
-    decide(services, cx, path, body, RequestAction::Decline).await
+    decide(caller, path, body, RequestAction::Decline).await
 }
 
 /// Withdraws the caller's own request, unless it has started.
 #[utoipa::path(post, path = "/requests/{id}/withdraw", tag = "requests", operation_id = "withdrawRequest", params(RequestPath),
     request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
 pub(super) async fn withdraw(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
+    caller: Caller,
     path: ApiPath<RequestPath>,
     _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
-    decide(services, cx, path, body, RequestAction::Withdraw).await
+    decide(caller, path, body, RequestAction::Withdraw).await
 }
 
 /// Starts an approved request in an emergency, regardless of its time, windows and freezes. The scope's receivers are notified.
 #[utoipa::path(post, path = "/requests/{id}/override", tag = "requests", operation_id = "overrideRequest", params(RequestPath),
     request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
 pub(super) async fn override_schedule(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
+    caller: Caller,
     path: ApiPath<RequestPath>,
     _: ApiQuery<NoParams>,
     body: ApiJson<RequestDecision>,
 ) -> Result<Json<ChangeRequest>, ApiError> {
-    decide(services, cx, path, body, RequestAction::Override).await
+    decide(caller, path, body, RequestAction::Override).await
 }
 
 async fn decide(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<RequestPath>,
     ApiJson(body): ApiJson<RequestDecision>,
     action: RequestAction,

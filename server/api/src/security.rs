@@ -1,34 +1,26 @@
 //! Endpoints that show and change an ensemble's TLS and SASL.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
-use menagerie_core::context::RequestContext;
-use menagerie_service::Services;
 use menagerie_wire::{ChangeSecurity, Operation, Plan, Security};
 
 use super::{
     change_options::{ChangeParams, check_if_match},
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiQuery},
     requests::respond_submitted,
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 /// Returns the TLS and SASL that Menagerie has set up for one of its own ensembles. Passwords are only in the Secrets that it names.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/security", tag = "ensembles", operation_id = "getSecurity",
     params(EnsemblePath), responses((status = 200, body = Security)))]
-pub(super) async fn get_security(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
-) -> Result<Json<Security>, ApiError> {
-    let name = path.into();
+pub(super) async fn get_security(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Security>, ApiError> {
     Ok(Json(Security::new(&name, services.security_overview(&cx, &name).await?)))
 }
 
@@ -37,14 +29,12 @@ pub(super) async fn get_security(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ChangeSecurity,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn change_security(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<ChangeSecurity>,
 ) -> Result<Response, ApiError> {
-    let name = path.into();
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
     let form = body.to_form();

@@ -1,26 +1,18 @@
 //! Endpoints to list and end users' web sessions.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::access::AccountId;
-use menagerie_service::Services;
 use menagerie_wire::{Page, Session};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{access::IdPath, ensembles::single_page, extract::ApiPath};
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 /// Lists a user's web sessions, newest first. Only administrators of the whole fleet can list another user's.
 #[utoipa::path(get, path = "/people/{id}/sessions", tag = "access", operation_id = "listSessions", params(IdPath),
     responses((status = 200, body = Page<Session>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<Json<Page<Session>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Page<Session>>, ApiError> {
     Ok(single_page(services.list_account_sessions(&cx, &AccountId(path.id)).await?))
 }
 
@@ -39,11 +31,7 @@ pub struct SessionPath {
 /// Ends a web session. Only administrators of the whole fleet can end another user's.
 #[utoipa::path(delete, path = "/people/{id}/sessions/{key}", tag = "access", operation_id = "endSession", params(SessionPath),
     responses((status = 204, description = "The session has ended.")))]
-pub(super) async fn end(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<SessionPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn end(Caller(services, cx): Caller, ApiPath(path): ApiPath<SessionPath>) -> Result<StatusCode, ApiError> {
     services.end_session(&cx, &AccountId(path.id), &path.key).await?;
     Ok(StatusCode::NO_CONTENT)
 }

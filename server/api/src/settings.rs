@@ -1,31 +1,28 @@
 //! Endpoints to read and change an ensemble's settings.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::collections::BTreeMap;
 
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     action::setting::{ConfigureForm, SettingInput, SettingKey},
     error::AppError,
 };
-use menagerie_service::Services;
 use menagerie_wire::{Configure, Operation, Plan, SettingValue, Settings};
 
 use super::{
     change_options::{ChangeParams, check_if_match},
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiQuery},
     requests::respond_submitted,
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 pub(super) fn to_inputs(settings: &BTreeMap<String, SettingValue>) -> Result<Vec<SettingInput>> {
     let to_input = |(name, value): (&String, &SettingValue)| {
@@ -54,12 +51,8 @@ fn unknown_setting(name: &str) -> Error {
 /// Returns the current settings with their defaults and bounds, read directly from Kubernetes.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/settings", tag = "ensembles", operation_id = "getSettings",
     params(EnsemblePath), responses((status = 200, body = Settings)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Settings>, ApiError> {
-    Ok(Json(services.get_settings(&cx, &ensemble.into()).await?.into()))
+pub(super) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Settings>, ApiError> {
+    Ok(Json(services.get_settings(&cx, &name).await?.into()))
 }
 
 /// Changes settings and restarts the members one at a time to apply them.
@@ -67,14 +60,12 @@ pub(super) async fn get(
     params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
     responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
 pub(super) async fn configure(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     headers: HeaderMap,
     ApiJson(body): ApiJson<Configure>,
 ) -> Result<Response, ApiError> {
-    let name = ensemble.into();
     let form = to_form(&body)?;
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;

@@ -1,24 +1,23 @@
 //! Endpoints for links to an ensemble's status page.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode};
 use menagerie_model::{
     EnsembleName,
     ensemble::{status_link, status_link::StatusLinkForm},
 };
-use menagerie_service::Services;
 use menagerie_wire::Page;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
     access,
-    ensembles::{EnsemblePath, single_page},
+    ensembles::single_page,
     extract::{ApiJson, ApiPath},
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 /// A link to a status page that needs no sign-in.
 #[derive(Serialize, ToSchema)]
@@ -53,25 +52,19 @@ pub struct NewStatusLink {
 /// Lists the unexpired links to an ensemble's status page.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(EnsemblePath),
     responses((status = 200, body = Page<StatusLink>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
-) -> Result<Json<Page<StatusLink>>, ApiError> {
-    Ok(single_page(services.list_status_links(&cx, &ensemble.into()).await?))
+pub(super) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<StatusLink>>, ApiError> {
+    Ok(single_page(services.list_status_links(&cx, &name).await?))
 }
 
 /// Creates a public link that shows the ensemble's availability, now and over the last 30 days.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "createStatusLink", params(EnsemblePath), request_body = NewStatusLink,
     responses((status = 201, body = StatusLink)))]
 pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(ensemble): EnsemblePath,
     ApiJson(body): ApiJson<NewStatusLink>,
 ) -> Result<(StatusCode, Json<StatusLink>), ApiError> {
-    let (link, url) =
-        services.create_status_link(&cx, &ensemble.into(), &StatusLinkForm { name: body.name, days: body.days.to_string() }).await?;
+    let (link, url) = services.create_status_link(&cx, &ensemble, &StatusLinkForm { name: body.name, days: body.days.to_string() }).await?;
     Ok((StatusCode::CREATED, Json(StatusLink { secret: Some(url.secret), ..link.into() })))
 }
 
@@ -79,8 +72,7 @@ pub(super) async fn create(
 #[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}", tag = "ensembles", operation_id = "revokeStatusLink", params(EnsemblePath, access::IdPath),
     responses((status = 204, description = "The link was revoked.")))]
 pub(super) async fn revoke(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath((cluster, namespace, name, id)): ApiPath<(String, String, String, String)>,
 ) -> Result<StatusCode, ApiError> {
     services.revoke_status_link(&cx, &EnsembleName::new(cluster, namespace, name), &id).await?;

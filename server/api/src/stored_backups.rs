@@ -1,20 +1,21 @@
 //! Endpoints for the backups that no present ensemble has made: those of deleted ensembles, found ones and uploaded ones.
 
-use std::{io, sync::Arc};
+use std::io;
 
-use axum::{Extension, Json, body::Body, extract::State, http::StatusCode};
+use axum::{Json, body::Body, http::StatusCode};
 use futures::{StreamExt, TryStreamExt};
-use menagerie_core::context::RequestContext;
-use menagerie_service::Services;
 use menagerie_wire::{DeleteEarlierBackups, EarlierBackups, ExactBackup, NewStoreScan, Page, StoreScan};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::{EnsemblePath, single_page},
-    extract::{ApiJson, ApiPath, ApiQuery},
+    ensembles::single_page,
+    extract::{ApiJson, ApiQuery},
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 /// The options of an upload.
 #[derive(Deserialize, IntoParams)]
@@ -52,10 +53,7 @@ pub struct UploadedParams {
 /// Lists the names under which deleted ensembles have left backups, in the clusters that the caller administers.
 #[utoipa::path(get, path = "/backup-store/earlier-backups", tag = "znodes", operation_id = "listEarlierBackups",
     responses((status = 200, body = Page<EarlierBackups>)))]
-pub(super) async fn list_earlier(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<EarlierBackups>>, ApiError> {
+pub(super) async fn list_earlier(Caller(services, cx): Caller) -> Result<Json<Page<EarlierBackups>>, ApiError> {
     Ok(single_page(services.list_earlier_backups(&cx).await?))
 }
 
@@ -63,12 +61,11 @@ pub(super) async fn list_earlier(
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/earlier-backups/assign", tag = "znodes", operation_id = "assignEarlierBackups",
     params(EnsemblePath, AssignParams), responses((status = 204, description = "They are assigned.")))]
 pub(super) async fn assign_earlier(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<AssignParams>,
 ) -> Result<StatusCode, ApiError> {
-    services.assign_earlier_backups(&cx, &ensemble.into(), &params.backup).await?;
+    services.assign_earlier_backups(&cx, &name, &params.backup).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -76,21 +73,17 @@ pub(super) async fn assign_earlier(
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/earlier-backups/delete", tag = "znodes", operation_id = "deleteEarlierBackups",
     params(EnsemblePath), request_body = DeleteEarlierBackups, responses((status = 204, description = "They are deleted.")))]
 pub(super) async fn delete_earlier(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiJson(body): ApiJson<DeleteEarlierBackups>,
 ) -> Result<StatusCode, ApiError> {
-    services.delete_earlier_backups(&cx, &ensemble.into(), body.assigned, body.count, &body.reason).await?;
+    services.delete_earlier_backups(&cx, &name, body.assigned, body.count, &body.reason).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Lists the last scan of the store for each scope, newest first.
 #[utoipa::path(get, path = "/backup-store/scans", tag = "znodes", operation_id = "listStoreScans", responses((status = 200, body = Page<StoreScan>)))]
-pub(super) async fn list_scans(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-) -> Result<Json<Page<StoreScan>>, ApiError> {
+pub(super) async fn list_scans(Caller(services, cx): Caller) -> Result<Json<Page<StoreScan>>, ApiError> {
     Ok(single_page(services.list_store_scans(&cx).await?))
 }
 
@@ -98,8 +91,7 @@ pub(super) async fn list_scans(
 #[utoipa::path(post, path = "/backup-store/scans", tag = "znodes", operation_id = "createStoreScan", request_body = NewStoreScan,
     responses((status = 201, body = StoreScan)))]
 pub(super) async fn scan(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiJson(body): ApiJson<NewStoreScan>,
 ) -> Result<(StatusCode, Json<StoreScan>), ApiError> {
     Ok((StatusCode::CREATED, Json(services.scan_store(&cx, &body.scope).await?.into())))
@@ -112,13 +104,12 @@ pub(super) async fn scan(
     params(EnsemblePath, UploadParams), request_body(content = String, content_type = "application/octet-stream"),
     responses((status = 201, body = ExactBackup)))]
 pub(super) async fn upload(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<UploadParams>,
     body: Body,
 ) -> Result<(StatusCode, Json<ExactBackup>), ApiError> {
-    let mut upload = services.begin_upload(&cx, &ensemble.into()).await?;
+    let mut upload = services.begin_upload(&cx, &name).await?;
     upload.add_archive(body.into_data_stream().map_err(io::Error::other).boxed()).await?;
     Ok((StatusCode::CREATED, Json(services.finish_upload(&cx, upload, params.without_logs).await?.into())))
 }
@@ -127,11 +118,10 @@ pub(super) async fn upload(
 #[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups/upload", tag = "znodes", operation_id = "deleteUploadedBackup",
     params(EnsemblePath, UploadedParams), responses((status = 204, description = "It is deleted.")))]
 pub(super) async fn delete_uploaded(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<UploadedParams>,
 ) -> Result<StatusCode, ApiError> {
-    services.delete_uploaded_backup(&cx, &ensemble.into(), &params.at).await?;
+    services.delete_uploaded_backup(&cx, &name, &params.at).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,22 +1,18 @@
 //! Endpoints that report use by team and by ensemble.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::header,
     response::{IntoResponse, Response},
 };
-use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, capacity::Resource, team::Team};
-use menagerie_service::{Services, access::validate};
+use menagerie_service::access::validate;
 use menagerie_wire::{EnsembleUsage, Page, TeamUsage};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::{audit_export::escape_cell, cursor, ensembles::page_size, extract::ApiQuery};
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 const TEAMS_CURSOR: &str = "teams";
 const ENSEMBLES_CURSOR: &str = "team-ensembles";
@@ -49,8 +45,7 @@ pub struct TeamFilters {
 #[utoipa::path(get, path = "/teams", tag = "policies", operation_id = "listTeams", params(TeamFilters),
     responses((status = 200, body = Page<TeamUsage>)))]
 pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(filters): ApiQuery<TeamFilters>,
 ) -> Result<Json<Page<TeamUsage>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
@@ -83,8 +78,7 @@ pub struct EnsembleFilters {
 #[utoipa::path(get, path = "/teams/ensembles", tag = "policies", operation_id = "listTeamEnsembles", params(EnsembleFilters),
     responses((status = 200, body = Page<EnsembleUsage>)))]
 pub(super) async fn list_ensembles(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(filters): ApiQuery<EnsembleFilters>,
 ) -> Result<Json<Page<EnsembleUsage>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
@@ -112,11 +106,7 @@ pub struct ExportFilter {
 /// as a formula are prefixed with an apostrophe.
 #[utoipa::path(get, path = "/teams/export.csv", tag = "policies", operation_id = "exportTeams", params(ExportFilter),
     responses((status = 200, content_type = "text/csv", body = String)))]
-pub(super) async fn export_csv(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(filter): ApiQuery<ExportFilter>,
-) -> Result<Response, ApiError> {
+pub(super) async fn export_csv(Caller(services, cx): Caller, ApiQuery(filter): ApiQuery<ExportFilter>) -> Result<Response, ApiError> {
     let rows: String = services.list_teams(&cx, &filter.q.unwrap_or_default()).await?.iter().map(to_csv_row).collect();
     let headers = [(header::CONTENT_TYPE, "text/csv; charset=utf-8"), (header::CONTENT_DISPOSITION, "attachment; filename=\"teams.csv\"")];
     Ok((headers, format!("{CSV_HEADER}{rows}")).into_response())

@@ -1,20 +1,16 @@
 //! Endpoints for an ensemble's timeline and metric history.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::context::RequestContext;
+use axum::Json;
 use menagerie_model::ensemble::timeline::TimelineQuery;
-use menagerie_service::Services;
 use menagerie_wire::{Series, Timeline};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    ensembles::EnsemblePath,
-    extract::{ApiPath, ApiQuery},
+use super::extract::ApiQuery;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 /// The time range of the series.
 #[derive(Default, Deserialize, IntoParams)]
@@ -44,22 +40,20 @@ pub struct TimelineParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/timeline", tag = "ensembles", operation_id = "getTimeline", params(EnsemblePath, TimelineParams),
     responses((status = 200, body = Timeline)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(TimelineParams { range, before }): ApiQuery<TimelineParams>,
 ) -> Result<Json<Timeline>, ApiError> {
-    Ok(Json(services.list_timeline(&cx, &ensemble.into(), &TimelineQuery { range, before, ..TimelineQuery::default() }).await?.into()))
+    Ok(Json(services.list_timeline(&cx, &name, &TimelineQuery { range, before, ..TimelineQuery::default() }).await?.into()))
 }
 
 /// Returns each member's metrics as up to 180 points, each the peak of its interval.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/series", tag = "ensembles", operation_id = "getSeries", params(EnsemblePath, SeriesParams),
     responses((status = 200, body = Series)))]
 pub(super) async fn get_series(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(SeriesParams { range, at }): ApiQuery<SeriesParams>,
 ) -> Result<Json<Series>, ApiError> {
-    Ok(Json(services.get_series(&cx, &ensemble.into(), &TimelineQuery { range, at, ..TimelineQuery::default() }).await?.into()))
+    Ok(Json(services.get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() }).await?.into()))
 }

@@ -1,11 +1,8 @@
 //! Endpoints for users, service accounts and their role bindings.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
-use menagerie_core::context::RequestContext;
+use axum::{Json, http::StatusCode, response::Response};
 use menagerie_model::access::{AccountForm, AccountId, BindingId, RoleForm, UsersQuery};
-use menagerie_service::{Services, access::validate};
+use menagerie_service::access::validate;
 use menagerie_wire::{Account, ChangeRequest, NewAccount, NewBinding, NewRoleRequest, Page, Secret};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
@@ -16,7 +13,7 @@ use super::{
     extract::{ApiJson, ApiPath, ApiQuery, NoParams},
     requests::respond_requested,
 };
-use crate::problem::ApiError;
+use crate::{caller::Caller, problem::ApiError};
 
 const CURSOR_KIND: &str = "people";
 const PAGE_SIZE: u32 = 50;
@@ -38,11 +35,7 @@ pub struct Filters {
 
 /// Lists accounts by name, 50 per page, with their bindings in the scopes that the caller administers.
 #[utoipa::path(get, path = "/people", tag = "access", operation_id = "listPeople", params(Filters), responses((status = 200, body = Page<Account>)))]
-pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiQuery(filters): ApiQuery<Filters>,
-) -> Result<Json<Page<Account>>, ApiError> {
+pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<Account>>, ApiError> {
     let page_number: u32 = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?.unwrap_or(1);
     let page = services.list_users(&cx, &UsersQuery { q: filters.q.clone(), page: page_number.to_string(), open: String::new() }).await?;
     let next = (page.page * PAGE_SIZE < page.matched).then(|| cursor::encode(CURSOR_KIND, &filters, &(page.page + 1)));
@@ -51,21 +44,13 @@ pub(super) async fn list(
 
 /// Returns an account.
 #[utoipa::path(get, path = "/people/{id}", tag = "access", operation_id = "getPerson", params(IdPath), responses((status = 200, body = Account)))]
-pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<Json<Account>, ApiError> {
+pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Account>, ApiError> {
     Ok(Json(services.get_user(&cx, &AccountId(path.id)).await?.into()))
 }
 
 /// Adds an account. A user's password is returned only in this response.
 #[utoipa::path(post, path = "/people", tag = "access", operation_id = "addPerson", request_body = NewAccount, responses((status = 201, body = Secret)))]
-pub(super) async fn add(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiJson(body): ApiJson<NewAccount>,
-) -> Result<(StatusCode, Json<Secret>), ApiError> {
+pub(super) async fn add(Caller(services, cx): Caller, ApiJson(body): ApiJson<NewAccount>) -> Result<(StatusCode, Json<Secret>), ApiError> {
     let form = AccountForm { name: body.name, kind: body.kind, role: body.role, scope: body.scope };
     let (id, password) = services.add_account(&cx, &form).await?;
     Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: password.map(|password| password.secret) })))
@@ -74,31 +59,18 @@ pub(super) async fn add(
 /// Disables an account and ends its web sessions. The account loses all access, but its name stays in the audit log.
 #[utoipa::path(post, path = "/people/{id}/disable", tag = "access", operation_id = "disablePerson", params(IdPath),
     responses((status = 204, description = "The account is disabled.")))]
-pub(super) async fn disable(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
-    set_disabled(services, cx, path, true).await
+pub(super) async fn disable(caller: Caller, path: ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
+    set_disabled(caller, path, true).await
 }
 
 /// Enables a disabled account.
 #[utoipa::path(post, path = "/people/{id}/enable", tag = "access", operation_id = "enablePerson", params(IdPath),
     responses((status = 204, description = "The account is enabled.")))]
-pub(super) async fn enable(
-    services: State<Arc<Services>>,
-    cx: Extension<RequestContext>,
-    path: ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
-    set_disabled(services, cx, path, false).await
+pub(super) async fn enable(caller: Caller, path: ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
+    set_disabled(caller, path, false).await
 }
 
-async fn set_disabled(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-    is_disabled: bool,
-) -> Result<StatusCode, ApiError> {
+async fn set_disabled(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>, is_disabled: bool) -> Result<StatusCode, ApiError> {
     services.set_disabled(&cx, &AccountId(path.id), is_disabled).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -106,8 +78,7 @@ async fn set_disabled(
 /// Resets a user's password and ends their web sessions. The new password is returned only in this response.
 #[utoipa::path(post, path = "/people/{id}/password", tag = "access", operation_id = "resetPassword", params(IdPath), responses((status = 201, body = Secret)))]
 pub(super) async fn reset_password(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<(StatusCode, Json<Secret>), ApiError> {
     let password = services.reset_password(&cx, &AccountId(path.id.clone())).await?;
@@ -118,8 +89,7 @@ pub(super) async fn reset_password(
 #[utoipa::path(post, path = "/people/{id}/bindings", tag = "access", operation_id = "bindRole", params(IdPath), request_body = NewBinding,
     responses((status = 201, body = menagerie_wire::Binding)))]
 pub(super) async fn bind(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<NewBinding>,
 ) -> Result<(StatusCode, Json<menagerie_wire::Binding>), ApiError> {
@@ -135,8 +105,7 @@ pub(super) async fn bind(
 #[utoipa::path(post, path = "/role-requests", tag = "access", operation_id = "requestRole", request_body = NewRoleRequest,
     responses((status = 202, body = ChangeRequest)))]
 pub(super) async fn request_role(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<NewRoleRequest>,
 ) -> Result<Response, ApiError> {
@@ -148,11 +117,7 @@ pub(super) async fn request_role(
 /// Removes a role binding.
 #[utoipa::path(delete, path = "/bindings/{id}", tag = "access", operation_id = "unbindRole", params(IdPath),
     responses((status = 204, description = "The binding was removed.")))]
-pub(super) async fn unbind(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(path): ApiPath<IdPath>,
-) -> Result<StatusCode, ApiError> {
+pub(super) async fn unbind(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
     services.unbind_role(&cx, &BindingId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,16 +1,13 @@
 //! The endpoint that simulates the loss of nodes, zones or pods.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::context::RequestContext;
+use axum::Json;
 use menagerie_model::fleet::{what_if, what_if::WhatIfQuery};
-use menagerie_service::Services;
 use menagerie_wire::variant_name;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
 use super::extract::ApiQuery;
+use crate::caller::Caller;
 
 /// The outage to simulate.
 #[derive(Default, Deserialize, IntoParams)]
@@ -55,8 +52,7 @@ pub struct Affected {
 #[utoipa::path(get, path = "/what-if", tag = "ensembles", operation_id = "whatIf", params(WhatIfParams),
     responses((status = 200, body = WhatIf)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     ApiQuery(WhatIfParams { cluster, nodes, zones, pods }): ApiQuery<WhatIfParams>,
 ) -> Json<WhatIf> {
     let page = services.what_if(&cx, &WhatIfQuery { cluster, nodes, zones, pods });

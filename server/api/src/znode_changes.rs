@@ -5,8 +5,7 @@
 use std::sync::Arc;
 
 use axum::{
-    Extension, Json,
-    extract::State,
+    Json,
     http::header,
     response::{IntoResponse, Response},
 };
@@ -32,12 +31,15 @@ use utoipa::IntoParams;
 
 use super::{
     change_options::{ChangeParams, SubmitParams},
-    ensembles::{EnsemblePath, single_page},
-    extract::{ApiJson, ApiPath, ApiQuery},
+    ensembles::single_page,
+    extract::{ApiJson, ApiQuery},
     requests::respond_requested,
     znode_convert::{self, describe_change, parse_confirmation},
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 type ChangeResponse = Result<Response, ApiError>;
 
@@ -56,12 +58,11 @@ pub struct ZnodeParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/data", tag = "znodes", operation_id = "getZnodeData", params(EnsemblePath, ZnodeParams),
     responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>, headers(("ETag" = String, description = "The version of the data.")))))]
 pub(super) async fn get_data(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(ensemble): EnsemblePath,
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Response, ApiError> {
-    let (path, bytes, version) = services.znode_data(&cx, &ensemble.into(), &params.path).await?;
+    let (path, bytes, version) = services.znode_data(&cx, &ensemble, &params.path).await?;
     let name: String = path.name().chars().map(|c| if c.is_ascii_alphanumeric() || "-._".contains(c) { c } else { '_' }).collect();
     let name = if name.is_empty() { "root".to_owned() } else { name };
     let headers = [
@@ -76,12 +77,11 @@ pub(super) async fn get_data(
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/changes", tag = "znodes", operation_id = "listZnodeChanges", params(EnsemblePath, ZnodeParams),
     responses((status = 200, body = Page<ZnodeChangeRow>)))]
 pub(super) async fn list(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Json<Page<ZnodeChangeRow>>, ApiError> {
-    let changes = services.list_znode_changes(&cx, &ensemble.into(), &params.path).await?;
+    let changes = services.list_znode_changes(&cx, &name, &params.path).await?;
     Ok(single_page(changes.into_iter().map(ZnodeChangeRow::from).collect()))
 }
 
@@ -90,14 +90,13 @@ pub(super) async fn list(
     request_body = CreateZnode, responses((status = 200, body = ZnodeChangeResult),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     params: SubmitParams,
     ApiJson(body): ApiJson<CreateZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    apply(&services, &cx, &ensemble.into(), znode_convert::parse_create(&body)?, parse_confirmation(&body.reason, "", "")?).await
+    apply(&services, &cx, &name, znode_convert::parse_create(&body)?, parse_confirmation(&body.reason, "", "")?).await
 }
 
 /// Replaces a znode's data.
@@ -105,9 +104,8 @@ pub(super) async fn create(
     request_body = WriteZnode, responses((status = 200, body = ZnodeChangeResult),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn write(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     params: SubmitParams,
     ApiJson(body): ApiJson<WriteZnode>,
 ) -> ChangeResponse {
@@ -115,7 +113,7 @@ pub(super) async fn write(
     apply(
         &services,
         &cx,
-        &ensemble.into(),
+        &name,
         znode_convert::parse_write(&body)?,
         Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
     )
@@ -127,22 +125,21 @@ pub(super) async fn write(
     request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn set_acl(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<SetZnodeAcl>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
     if params.dry_run {
         let form = ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) };
-        let page = services.plan_znode_change(&cx, &ensemble.into(), (ZnodeAction::Acl, form), None).await?;
+        let page = services.plan_znode_change(&cx, &name, (ZnodeAction::Acl, form), None).await?;
         return match page.subtree_refusal {
             Some(refusal) if body.below.is_some() => Err(Error::new(*refusal, "could not plan the ACL of a subtree").into()),
             _ => Ok(Json(ZnodeChangeResult::from_plan(page)).into_response()),
         };
     }
-    apply(&services, &cx, &ensemble.into(), znode_convert::parse_acl(&body)?, znode_convert::parse_acl_confirmation(&body)?).await
+    apply(&services, &cx, &name, znode_convert::parse_acl(&body)?, znode_convert::parse_acl_confirmation(&body)?).await
 }
 
 /// Sets or removes a subtree's quota.
@@ -150,21 +147,13 @@ pub(super) async fn set_acl(
     request_body = SetZnodeQuota, responses((status = 200, body = ZnodeChangeResult),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn set_quota(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     params: SubmitParams,
     ApiJson(body): ApiJson<SetZnodeQuota>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    apply(
-        &services,
-        &cx,
-        &ensemble.into(),
-        znode_convert::parse_quota(&body)?,
-        parse_confirmation(&body.reason, &body.confirm, &body.czxid)?,
-    )
-    .await
+    apply(&services, &cx, &name, znode_convert::parse_quota(&body)?, parse_confirmation(&body.reason, &body.confirm, &body.czxid)?).await
 }
 
 /// Copies a subtree, except for ephemeral znodes.
@@ -172,14 +161,13 @@ pub(super) async fn set_quota(
     request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn copy(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    copy_or_move(&services, &cx, &ensemble.into(), (ZnodeAction::Copy, params), body).await
+    copy_or_move(&services, &cx, &name, (ZnodeAction::Copy, params), body).await
 }
 
 /// Moves a subtree. The move is atomic if it fits into one transaction.
@@ -187,14 +175,13 @@ pub(super) async fn copy(
     request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn move_subtree(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    copy_or_move(&services, &cx, &ensemble.into(), (ZnodeAction::Move, params), body).await
+    copy_or_move(&services, &cx, &name, (ZnodeAction::Move, params), body).await
 }
 
 /// Deletes a znode, recursively if `below` is set.
@@ -202,17 +189,16 @@ pub(super) async fn move_subtree(
     request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn delete(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<DeleteZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return plan(&services, &cx, &ensemble.into(), ZnodeAction::Delete, path_form(body.path)).await;
+        return plan(&services, &cx, &name, ZnodeAction::Delete, path_form(body.path)).await;
     }
-    apply(&services, &cx, &ensemble.into(), znode_convert::parse_delete(&body)?, znode_convert::parse_delete_confirmation(&body)?).await
+    apply(&services, &cx, &name, znode_convert::parse_delete(&body)?, znode_convert::parse_delete_confirmation(&body)?).await
 }
 
 /// Recursively deletes a batch of a znode's children, in name order. Repeat the request until `cleared.remaining` is 0.
@@ -220,18 +206,17 @@ pub(super) async fn delete(
     request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or with `dryRun=true` whether it could be undone."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn clear(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ClearZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return plan(&services, &cx, &ensemble.into(), ZnodeAction::Clear, path_form(body.path)).await;
+        return plan(&services, &cx, &name, ZnodeAction::Clear, path_form(body.path)).await;
     }
     let (clear, confirmation) = znode_convert::parse_clear(&body)?;
-    apply(&services, &cx, &ensemble.into(), clear, confirmation).await
+    apply(&services, &cx, &name, clear, confirmation).await
 }
 
 /// Undoes a change from the last 30 days, unless the znodes have been modified since.
@@ -239,14 +224,13 @@ pub(super) async fn clear(
     request_body = UndoZnodeChange, responses((status = 200, body = ZnodeChangeResult),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn undo(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     params: SubmitParams,
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    respond(&services, &cx, services.undo_znode_change(&cx, &ensemble.into(), body.number).await?).await
+    respond(&services, &cx, services.undo_znode_change(&cx, &name, body.number).await?).await
 }
 
 async fn copy_or_move(

@@ -1,28 +1,19 @@
 //! Endpoints to export subtrees as JSON Lines and to import them in batches.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Json,
+    Json,
     body::Body,
-    extract::State,
     http::header,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     error::AppError,
     form_field::Field,
     request::Submitted,
     znode::change::{ImportFileError, ZnodeInputError},
 };
-use menagerie_service::{
-    Services,
-    znode::{Record, parse_substitute_acl, substitute_hidden_digests},
-};
+use menagerie_service::znode::{Record, parse_substitute_acl, substitute_hidden_digests};
 use menagerie_wire::{ChangeRequest, ImportZnodes, ZnodesImported};
 use serde::Deserialize;
 use tracing::error;
@@ -30,12 +21,14 @@ use utoipa::IntoParams;
 
 use super::{
     change_options::ChangeParams,
-    ensembles::EnsemblePath,
-    extract::{ApiJson, ApiPath, ApiQuery},
+    extract::{ApiJson, ApiQuery},
     requests::respond_requested,
     znode_convert::{describe_import, invalid_field, parse_counter, parse_znode},
 };
-use crate::problem::ApiError;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
+};
 
 /// The subtree to export, and the position to resume from.
 #[derive(Deserialize, IntoParams)]
@@ -58,12 +51,11 @@ pub struct ExportParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/export", tag = "znodes", operation_id = "exportZnodes", params(EnsemblePath, ExportParams),
     responses((status = 200, content_type = "text/plain", body = String)))]
 pub(super) async fn export(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ExportParams>,
 ) -> Result<Response, ApiError> {
-    let mut export = services.export_znodes(&cx, &ensemble.into(), &params.path, &params.after).await?;
+    let mut export = services.export_znodes(&cx, &name, &params.path, &params.after).await?;
     // Read the first batch before sending anything, so that a failure can still become an error response.
     let first = export.next(&services, &cx).await?.unwrap_or_default();
     let chunks = async_stream::stream! {
@@ -96,9 +88,8 @@ pub fn parse_record(znode: serde_json::Value) -> Result<Record> {
     request_body = ImportZnodes, responses((status = 200, body = ZnodesImported, description = "The result, or a preview with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(super) async fn import(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<ImportZnodes>,
 ) -> Result<Response, ApiError> {
@@ -111,7 +102,6 @@ pub(super) async fn import(
     substitute_hidden_digests(&mut records, &parse_substitute_acl(&body.substitute_acl.join("\n"))?)?;
     let options = (body.replace, body.reason.as_str(), params.dry_run);
     let counters = body.counters.into_iter().map(parse_counter).collect::<Result<Vec<_>>>()?;
-    let name = ensemble.into();
     let mut imported = match services.import_znodes(&cx, &name, records, options).await? {
         Submitted::Started(imported) => imported,
         Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,

@@ -1,19 +1,15 @@
 //! The endpoint that measures a subtree's size.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::context::RequestContext;
-use menagerie_service::Services;
+use axum::Json;
 use menagerie_wire::ZnodeUsage;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::{
-    ensembles::EnsemblePath,
-    extract::{ApiPath, ApiQuery},
+use super::extract::ApiQuery;
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 /// The subtree to measure.
 #[derive(Deserialize, IntoParams)]
@@ -30,10 +26,9 @@ pub struct UsageParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/usage", tag = "znodes", operation_id = "getZnodeUsage", params(EnsemblePath, UsageParams),
     responses((status = 200, body = ZnodeUsage)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<UsageParams>,
 ) -> Result<Json<ZnodeUsage>, ApiError> {
-    Ok(Json(services.znode_usage(&cx, &ensemble.into(), &params.path).await?.into()))
+    Ok(Json(services.znode_usage(&cx, &name, &params.path).await?.into()))
 }

@@ -1,21 +1,16 @@
 //! Endpoints to read, list, search and compare znodes.
 
-use std::sync::Arc;
-
-use axum::{Extension, Json, extract::State};
-use menagerie_core::context::RequestContext;
+use axum::Json;
 use menagerie_model::znode::{CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery, search::FindQuery};
-use menagerie_service::Services;
 use menagerie_wire::{Child, Page, Znode, ZnodeDifference, ZnodeHit};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
-use super::{
-    cursor,
-    ensembles::{EnsemblePath, check_allowed},
-    extract::{ApiPath, ApiQuery},
+use super::{cursor, ensembles::check_allowed, extract::ApiQuery};
+use crate::{
+    caller::{Caller, EnsemblePath},
+    problem::ApiError,
 };
-use crate::problem::ApiError;
 
 const CHILDREN_CURSOR: &str = "children";
 const FIND_CURSOR: &str = "found";
@@ -40,15 +35,14 @@ pub struct ZnodeParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode", tag = "znodes", operation_id = "getZnode", params(EnsemblePath, ZnodeParams),
     responses((status = 200, body = Znode)))]
 pub(super) async fn get(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Json<Znode>, ApiError> {
     check_allowed("form", &params.form, |form| DisplayMode::ALL.iter().any(|candidate| candidate.key() == form))?;
     let form = params.form.unwrap_or_else(|| DisplayMode::Json.key().to_owned());
     let query = ZnodeQuery { path: params.path, form, ..ZnodeQuery::default() };
-    Ok(Json(services.get_znode(&cx, &ensemble.into(), &query).await?.into()))
+    Ok(Json(services.get_znode(&cx, &name, &query).await?.into()))
 }
 
 /// The subtrees to compare.
@@ -80,14 +74,13 @@ pub struct CompareParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/compare", tag = "znodes", operation_id = "compareZnodes", params(EnsemblePath, CompareParams),
     responses((status = 200, body = Page<ZnodeDifference>)))]
 pub(super) async fn compare(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<CompareParams>,
 ) -> Result<Json<Page<ZnodeDifference>>, ApiError> {
     let after: String = cursor::decode(COMPARE_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
     let query = CompareQuery { path: params.path.clone(), with: params.with.clone(), other: params.other.clone(), after };
-    let page = services.compare_znodes(&cx, &ensemble.into(), &query).await?;
+    let page = services.compare_znodes(&cx, &name, &query).await?;
     let next = page.next.map(|next| cursor::encode(COMPARE_CURSOR, &params, &next));
     Ok(Json(Page { items: page.rows.into_iter().map(ZnodeDifference::from).collect(), next, total: None }))
 }
@@ -117,14 +110,13 @@ pub struct FindParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/find", tag = "znodes", operation_id = "findZnodes", params(EnsemblePath, FindParams),
     responses((status = 200, body = Page<ZnodeHit>)))]
 pub(super) async fn find(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<FindParams>,
 ) -> Result<Json<Page<ZnodeHit>>, ApiError> {
     let after: String = cursor::decode(FIND_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
     let query = FindQuery { path: params.path.clone(), text: params.text.clone(), after };
-    let page = services.find_znodes(&cx, &ensemble.into(), &query).await?;
+    let page = services.find_znodes(&cx, &name, &query).await?;
     let next = page.next.map(|next| cursor::encode(FIND_CURSOR, &params, &next.to_string()));
     Ok(Json(Page { items: page.hits.into_iter().map(ZnodeHit::from).collect(), next, total: None }))
 }
@@ -152,15 +144,14 @@ pub struct ChildrenParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/children", tag = "znodes", operation_id = "listChildren",
     params(EnsemblePath, ChildrenParams), responses((status = 200, body = Page<Child>)))]
 pub(super) async fn list_children(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    ApiPath(ensemble): ApiPath<EnsemblePath>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ChildrenParams>,
 ) -> Result<Json<Page<Child>>, ApiError> {
     let offset: u32 = cursor::decode(CHILDREN_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
     let query =
         ZnodeQuery { path: params.path.clone(), prefix: params.prefix.clone(), offset: offset.to_string(), ..ZnodeQuery::default() };
-    let level = services.get_znode(&cx, &ensemble.into(), &query).await?.levels.pop();
+    let level = services.get_znode(&cx, &name, &query).await?.levels.pop();
     // If children were deleted in the meantime, the cursor may point past the end of the list.
     let Some(ChildrenPage { children, total, .. }) = level.filter(|level| level.offset == offset) else {
         return Ok(Json(Page { items: Vec::new(), next: None, total: None }));

@@ -4,8 +4,6 @@
 
 mod self_service;
 
-use std::sync::Arc;
-
 use axum::{
     Extension, Form,
     body::Body,
@@ -13,7 +11,7 @@ use axum::{
     http::{Method, request::Parts},
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::problem;
+use menagerie_api::{caller::Caller, problem};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -24,7 +22,6 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_routes::Href;
-use menagerie_service::Services;
 pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token};
 use serde::{Deserialize, de::DeserializeOwned};
 
@@ -68,12 +65,7 @@ fn retry_url(form: &AddForm) -> Href {
 }
 
 /// Binds a role.
-pub(crate) async fn bind(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-    Form(form): Form<RoleForm>,
-) -> Response {
+pub(crate) async fn bind(Caller(services, cx): Caller, Path(id): Path<String>, Form(form): Form<RoleForm>) -> Response {
     let id = AccountId(id);
     let bound = async {
         services.check_form_scope(&cx, &form.scope)?;
@@ -83,11 +75,7 @@ pub(crate) async fn bind(
 }
 
 /// Removes a role binding.
-pub(crate) async fn unbind(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-) -> Response {
+pub(crate) async fn unbind(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     match services.unbind_role(&cx, &BindingId(id)).await {
         Ok(account) => redirect(Ok(()), &cx, &account_url(&account)),
         Err(error) => redirect(Err(error), &cx, &routes::users(&UsersQuery::default())),
@@ -95,21 +83,16 @@ pub(crate) async fn unbind(
 }
 
 /// Disables an account.
-pub(crate) async fn disable(services: State<Arc<Services>>, cx: Extension<RequestContext>, id: Path<String>) -> Response {
-    set_disabled(services, cx, id, true).await
+pub(crate) async fn disable(caller: Caller, id: Path<String>) -> Response {
+    set_disabled(caller, id, true).await
 }
 
 /// Enables a disabled account.
-pub(crate) async fn enable(services: State<Arc<Services>>, cx: Extension<RequestContext>, id: Path<String>) -> Response {
-    set_disabled(services, cx, id, false).await
+pub(crate) async fn enable(caller: Caller, id: Path<String>) -> Response {
+    set_disabled(caller, id, false).await
 }
 
-async fn set_disabled(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-    disabled: bool,
-) -> Response {
+async fn set_disabled(Caller(services, cx): Caller, Path(id): Path<String>, disabled: bool) -> Response {
     let id = AccountId(id);
     redirect(services.set_disabled(&cx, &id, disabled).await, &cx, &account_url(&id))
 }

@@ -1,12 +1,10 @@
 //! Form handlers for clusters that are added in the console. Tokens are write-only.
 
-use std::sync::Arc;
-
-use axum::{Extension, Form, extract::State, response::Response};
-use menagerie_core::context::RequestContext;
+use axum::{Form, response::Response};
+use menagerie_api::caller::Caller;
 use menagerie_model::cluster_connection::ConnectionsQuery;
 use menagerie_routes as routes;
-use menagerie_service::{Services, cluster_connection::echoed_input};
+use menagerie_service::cluster_connection::echoed_input;
 use secrecy::SecretString;
 use serde::Deserialize;
 
@@ -21,11 +19,7 @@ pub struct SaveForm {
     token: SecretString,
 }
 
-pub(crate) async fn save(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(SaveForm { query, token }): Form<SaveForm>,
-) -> Response {
+pub(crate) async fn save(Caller(services, cx): Caller, Form(SaveForm { query, token }): Form<SaveForm>) -> Response {
     let ConnectionsQuery { edit, input } = query;
     let result =
         if edit.is_empty() { services.add_cluster(&cx, &input, &token).await } else { services.save_cluster(&cx, &input, &token).await };
@@ -33,10 +27,6 @@ pub(crate) async fn save(
     redirect(result.map(drop), &cx, &routes::clusters(&next))
 }
 
-pub(crate) async fn remove(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<ConnectionsQuery>,
-) -> Response {
+pub(crate) async fn remove(Caller(services, cx): Caller, Form(form): Form<ConnectionsQuery>) -> Response {
     redirect(services.remove_cluster(&cx, &form.edit).await, &cx, &routes::clusters(&ConnectionsQuery::default()))
 }

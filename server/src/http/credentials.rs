@@ -1,16 +1,10 @@
 //! Form handlers for ensemble credentials. Passwords are write-only.
 
-use std::sync::Arc;
-
-use axum::{
-    Extension, Form,
-    extract::{Path, State},
-    response::Response,
-};
-use menagerie_core::context::RequestContext;
+use axum::{Form, extract::Path, response::Response};
+use menagerie_api::caller::Caller;
 use menagerie_model::access::{CredentialForm, CredentialId};
 use menagerie_routes as routes;
-use menagerie_service::{Services, access::Secrets};
+use menagerie_service::access::Secrets;
 use serde::Deserialize;
 
 use super::access::redirect;
@@ -24,11 +18,7 @@ pub struct AddForm {
     secrets: Secrets,
 }
 
-pub(crate) async fn add(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<AddForm>,
-) -> Response {
+pub(crate) async fn add(Caller(services, cx): Caller, Form(form): Form<AddForm>) -> Response {
     let added = async {
         services.check_form_scope(&cx, &form.credential.scope)?;
         services.add_credential(&cx, &form.credential, &form.secrets).await
@@ -39,11 +29,7 @@ pub(crate) async fn add(
     }
 }
 
-pub(crate) async fn remove(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-) -> Response {
+pub(crate) async fn remove(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     redirect(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
 }
 
@@ -55,12 +41,7 @@ pub struct Confirmation {
 }
 
 /// Confirms a credential for a new ensemble.
-pub(crate) async fn confirm(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-    Form(form): Form<Confirmation>,
-) -> Response {
+pub(crate) async fn confirm(Caller(services, cx): Caller, Path(id): Path<String>, Form(form): Form<Confirmation>) -> Response {
     redirect(
         services.confirm_credential(&cx, &CredentialId(id), &form.ensemble).await,
         &cx,

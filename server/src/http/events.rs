@@ -8,8 +8,6 @@ mod fleet;
 mod operation;
 mod znode;
 
-use std::sync::Arc;
-
 use axum::{
     Extension,
     extract::{Path, Query, State},
@@ -18,17 +16,19 @@ use axum::{
 use feed::{EnsembleFeed, LayoutFeed};
 use fleet::FleetFeed;
 pub use fleet::RecentUpdates;
-use menagerie_api::problem;
+use menagerie_api::{
+    caller::{Caller, EnsemblePath},
+    problem,
+};
 use menagerie_core::context::RequestContext;
 use menagerie_model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, operation::page::OperationQuery, znode::ZnodeQuery};
-use menagerie_service::Services;
 use operation::{OperationFeed, OperationsFeed};
 use znode::ZnodeFeed;
 
 use super::AppState;
 
 /// Streams only the data of the layout that all pages share.
-pub(crate) async fn layout(State(services): State<Arc<Services>>, Extension(cx): Extension<RequestContext>) -> Response {
+pub(crate) async fn layout(Caller(services, cx): Caller) -> Response {
     feed::stream(services, cx, LayoutFeed)
 }
 
@@ -42,11 +42,7 @@ pub(crate) async fn fleet(
 }
 
 /// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just started knows none.
-pub(crate) async fn ensemble(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path((cluster, namespace, name)): Path<(String, String, String)>,
-) -> Response {
+pub(crate) async fn ensemble(Caller(services, cx): Caller, Path((cluster, namespace, name)): Path<(String, String, String)>) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     match cx.authorize(Verb::View, &name) {
         Ok(()) => feed::stream(services.clone(), cx.clone(), EnsembleFeed::new(services, cx, name)),
@@ -55,12 +51,7 @@ pub(crate) async fn ensemble(
 }
 
 /// Streams changes to the znodes on a page.
-pub(crate) async fn znode(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-    Query(query): Query<ZnodeQuery>,
-) -> Response {
+pub(crate) async fn znode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Query(query): Query<ZnodeQuery>) -> Response {
     let result = services.follow_znode(&cx, &name, query);
     match result {
         Ok(subscription) => {
@@ -72,20 +63,12 @@ pub(crate) async fn znode(
 }
 
 /// Streams one page of the operation list.
-pub(crate) async fn operations(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Query(query): Query<OperationQuery>,
-) -> Response {
+pub(crate) async fn operations(Caller(services, cx): Caller, Query(query): Query<OperationQuery>) -> Response {
     feed::stream(services.clone(), cx.clone(), OperationsFeed::new(services, cx, query))
 }
 
 /// Streams one operation. The page keeps its content while Postgres is unavailable.
-pub(crate) async fn operation(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-) -> Response {
+pub(crate) async fn operation(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     let id = OperationId(id);
     match services.get_operation(&cx, &id).await {
         Err(error) if error.kind.status() == 404 => problem::problem(&problem::log(error, &cx.request_id)),

@@ -13,17 +13,19 @@ mod znode_import;
 mod znodes;
 
 use menagerie_model::action::size::parse_observers;
-use std::sync::Arc;
 
 use axum::{
     Extension, Form,
-    extract::{Path, State},
+    extract::Path,
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::{problem, problem::problem};
+use menagerie_api::{
+    caller::{Caller, EnsemblePath},
+    problem::{self, problem},
+};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, OperationId,
+    OperationId,
     action::{
         SimpleAction,
         create::CreateForm,
@@ -41,7 +43,6 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_routes::{Href, SubmitForm};
-use menagerie_service::Services;
 use serde::Deserialize;
 
 use self::submit::{WithSubmit, submit_context};
@@ -53,9 +54,6 @@ pub(crate) use self::{
     znode_import::import_znodes,
     znodes::{change_znode, copy_compared_znodes, undo_znode_change},
 };
-
-/// The path parameters that identify an ensemble: cluster, namespace and name.
-type EnsemblePath = Path<EnsembleName>;
 
 /// The confirmation form of a plan page.
 #[derive(Deserialize)]
@@ -81,9 +79,8 @@ pub struct ConfirmForm {
 
 /// Confirms a restart.
 pub(crate) async fn restart(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     // An unknown value falls back to a restart by Menagerie, which the fingerprint of another method's plan won't match.
@@ -98,10 +95,9 @@ pub(crate) async fn restart(
 
 /// Confirms the action without parameters that the route provides as an extension.
 pub(crate) async fn simple_action(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Extension(action): Extension<SimpleAction>,
-    Path(name): EnsemblePath,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     let intent = action.intent.clone();
@@ -117,9 +113,8 @@ pub(crate) async fn simple_action(
 
 /// Confirms a member replacement. The user must type the pod's name.
 pub(crate) async fn replace(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     // An unparsable ID becomes 0, and is refused as an unknown member.
@@ -142,9 +137,8 @@ pub struct ConfirmExpansion {
 }
 
 pub(crate) async fn expand_volumes(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmExpansion { storage, volume, form }, submit): WithSubmit<ConfirmExpansion>,
 ) -> Response {
     let input = ExpandForm::for_review(volume, &storage);
@@ -164,9 +158,8 @@ pub struct ConfirmRestore<T> {
 
 /// Confirms a restore from an exact backup. The user must type the ensemble's name.
 pub(crate) async fn restore(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmRestore { input, form }, submit): WithSubmit<ConfirmRestore<RestorePointForm>>,
 ) -> Response {
     let input = RestorePointForm { review: "yes".into(), ..input };
@@ -178,9 +171,8 @@ pub(crate) async fn restore(
 
 /// Confirms a recovery. The user must type the ensemble's name.
 pub(crate) async fn recover(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmRestore { input, form }, submit): WithSubmit<ConfirmRestore<RecoverQuery>>,
 ) -> Response {
     let intent = Intent::Recover { lost: input.members() };
@@ -200,9 +192,8 @@ pub struct ConfirmSecurity {
 }
 
 pub(crate) async fn security(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmSecurity { input, form }, submit): WithSubmit<ConfirmSecurity>,
 ) -> Response {
     let change = async |cx: RequestContext| services.request_security(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
@@ -211,9 +202,8 @@ pub(crate) async fn security(
 
 /// Confirms a deletion. The user must type the ensemble's name.
 pub(crate) async fn delete(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     let volumes = form.volumes == routes::DELETE_VOLUMES;
@@ -237,9 +227,8 @@ pub struct ConfirmScale {
 
 /// Confirms scaling.
 pub(crate) async fn scale(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmScale { typed, observers, form }, submit): WithSubmit<ConfirmScale>,
 ) -> Response {
     let change = async |cx: RequestContext| match (form.to.trim().parse(), parse_observers(&observers)) {
@@ -265,9 +254,8 @@ pub struct ConfirmUpgrade {
 
 /// Confirms an upgrade.
 pub(crate) async fn upgrade(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmUpgrade { version, confirm }, submit): WithSubmit<ConfirmUpgrade>,
 ) -> Response {
     let intent = Intent::Upgrade { version: version.clone(), image: String::new() };
@@ -277,9 +265,8 @@ pub(crate) async fn upgrade(
 
 /// Confirms a settings change. The request contains both the settings form and the confirmation.
 pub(crate) async fn configure(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
@@ -291,9 +278,8 @@ pub(crate) async fn configure(
 
 /// Confirms a pod template change. The request contains both the template form and the confirmation.
 pub(crate) async fn pod_template(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): EnsemblePath,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
@@ -317,8 +303,7 @@ pub struct ConfirmCreate {
 
 /// Confirms a new ensemble.
 pub(crate) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     WithSubmit(ConfirmCreate { form, confirm, first }, submit): WithSubmit<ConfirmCreate>,
 ) -> Response {
     if first == "yes" && services.needs_create_form(&cx).await {
@@ -334,11 +319,7 @@ pub(crate) async fn create(
 }
 
 /// Confirms a bulk change. The request contains both its form and the confirmation.
-pub(crate) async fn bulk_change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
-) -> Response {
+pub(crate) async fn bulk_change(Caller(services, cx): Caller, WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>) -> Response {
     let reason = form_field(&pairs, "reason");
     let fingerprint = plan_fingerprint(&pairs);
     let query = BulkQuery::from_pairs(pairs);
@@ -348,11 +329,7 @@ pub(crate) async fn bulk_change(
 }
 
 /// Requests that a running operation pause, resume or abort.
-pub(crate) async fn control_operation(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path((id, control)): Path<(String, String)>,
-) -> Response {
+pub(crate) async fn control_operation(Caller(services, cx): Caller, Path((id, control)): Path<(String, String)>) -> Response {
     let Some(control) = ControlRequest::from_key(&control) else { return problem(&AppError::NoPage) };
     let id = OperationId(id);
     let result = services.control_operation(&cx, &id, control).await;
@@ -361,8 +338,7 @@ pub(crate) async fn control_operation(
 
 /// Approves, declines, withdraws or overrides a change request, or controls a bulk change.
 pub(crate) async fn decide_request(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((id, action)): Path<(RequestId, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {

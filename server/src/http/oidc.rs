@@ -10,18 +10,12 @@ use axum::{
     http::{HeaderMap, HeaderValue, header},
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::problem;
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_api::{caller::Caller, problem};
+use menagerie_core::error::{Error, Result};
 use menagerie_middleware::cookie;
 use menagerie_model::access::{GroupRuleForm, GroupRuleId};
 use menagerie_routes as routes;
-use menagerie_service::{
-    Services,
-    account::{Accounts, CallbackParams, Visitor},
-};
+use menagerie_service::account::{Accounts, CallbackParams, Visitor};
 use serde::Deserialize;
 use tower_sessions::Session;
 
@@ -114,11 +108,7 @@ fn redirect_to_login(error: Error, visitor: &Visitor, next: &str) -> Response {
 }
 
 /// Adds a rule for a group.
-pub(crate) async fn add_rule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<GroupRuleForm>,
-) -> Response {
+pub(crate) async fn add_rule(Caller(services, cx): Caller, Form(form): Form<GroupRuleForm>) -> Response {
     let page = routes::oidc(&Default::default());
     let added = async {
         services.check_form_scope(&cx, &form.scope)?;
@@ -131,11 +121,7 @@ pub(crate) async fn add_rule(
 }
 
 /// Enforces, suspends or removes a group rule.
-pub(crate) async fn change_rule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path((id, change)): Path<(String, String)>,
-) -> Response {
+pub(crate) async fn change_rule(Caller(services, cx): Caller, Path((id, change)): Path<(String, String)>) -> Response {
     let id = GroupRuleId(id);
     let result = match change.as_str() {
         "enforce" => services.set_group_rule_enabled(&cx, &id, true).await,

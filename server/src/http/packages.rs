@@ -14,7 +14,10 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
-use menagerie_api::{problem, problem::problem};
+use menagerie_api::{
+    caller::Caller,
+    problem::{self, problem},
+};
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName,
@@ -87,8 +90,7 @@ pub struct ConfirmForm {
 }
 
 pub(crate) async fn change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((cluster, package, action)): Path<(String, String, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
@@ -116,8 +118,7 @@ pub struct ConfirmUpdate {
 
 /// Updates an ensemble's package, or withdraws a requested update. Success redirects to the ensemble's page, which shows the outcome.
 pub(crate) async fn update(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((cluster, namespace, name)): Path<(String, String, String)>,
     WithSubmit(form, submit): WithSubmit<ConfirmUpdate>,
 ) -> Response {

@@ -2,8 +2,6 @@
 //!
 //! A review or a rejected form is rendered directly into the response, because a policy is too long for a URL.
 
-use std::sync::Arc;
-
 use axum::{
     Extension, Form,
     body::Body,
@@ -11,7 +9,7 @@ use axum::{
     http::{Method, request::Parts},
     response::Response,
 };
-use menagerie_api::problem;
+use menagerie_api::{caller::Caller, problem};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     access::Scope,
@@ -72,11 +70,7 @@ async fn submit_policy(services: &Services, cx: &RequestContext, page: &mut Poli
     Ok(None)
 }
 
-pub(crate) async fn delete(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<PolicyForm>,
-) -> Response {
+pub(crate) async fn delete(Caller(services, cx): Caller, Form(form): Form<PolicyForm>) -> Response {
     let scope = match parse_scope(form.scope()) {
         Ok(scope) => scope,
         Err(error) => return redirect(Err(error.into()), &cx, &policy_list()),

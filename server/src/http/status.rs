@@ -1,19 +1,19 @@
 //! Handlers for public status pages and their links.
 
-use std::sync::Arc;
-
 use axum::{
     Extension,
     extract::{Path, Request, State},
     http::StatusCode,
     response::Response,
 };
-use menagerie_api::problem;
+use menagerie_api::{
+    caller::{Caller, EnsemblePath},
+    problem,
+};
 use menagerie_core::context::RequestContext;
 use menagerie_middleware::RequestId;
 use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
 use menagerie_routes as routes;
-use menagerie_service::Services;
 use serde::Deserialize;
 
 use super::{
@@ -41,7 +41,7 @@ pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id))
 pub(crate) async fn create_link(
     State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    EnsemblePath(name): EnsemblePath,
     request: Request,
 ) -> Response {
     let (parts, form) = match read_form::<StatusLinkForm>(request, &cx).await {
@@ -55,8 +55,7 @@ pub(crate) async fn create_link(
 }
 
 pub(crate) async fn revoke_link(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((cluster, namespace, name, id)): Path<(String, String, String, String)>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);

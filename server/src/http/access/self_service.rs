@@ -1,27 +1,21 @@
 //! Form handlers for a user's own roles, sessions, password and tokens. A global administrator can also manage those of other users.
 
-use std::sync::Arc;
-
 use axum::{
     Extension, Form,
     extract::{Path, Request, State},
     response::Response,
 };
+use menagerie_api::caller::Caller;
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{AccountId, RoleForm, TokenForm, TokenId};
 use menagerie_routes as routes;
-use menagerie_service::Services;
 use secrecy::SecretString;
 use serde::Deserialize;
 
 use super::{AppState, account_url, read_form, redirect, redirect_with_reason, render_with_secret};
 
 /// Ends a web session.
-pub(crate) async fn end_session(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path((account, key)): Path<(String, String)>,
-) -> Response {
+pub(crate) async fn end_session(Caller(services, cx): Caller, Path((account, key)): Path<(String, String)>) -> Response {
     let account = AccountId(account);
     let return_url = if account.0 == cx.account().to_string() { routes::sessions() } else { account_url(&account) };
     redirect(services.end_session(&cx, &account, &key).await, &cx, &return_url)
@@ -36,11 +30,7 @@ pub struct PasswordForm {
 }
 
 /// Changes the user's password. This ends all their sessions, so they land on the sign-in page.
-pub(crate) async fn change_password(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<PasswordForm>,
-) -> Response {
+pub(crate) async fn change_password(Caller(services, cx): Caller, Form(form): Form<PasswordForm>) -> Response {
     redirect(services.change_password(&cx, form.old, form.new).await, &cx, &routes::sessions())
 }
 
@@ -56,11 +46,7 @@ pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): E
     }
 }
 
-pub(crate) async fn revoke_token(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-) -> Response {
+pub(crate) async fn revoke_token(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     redirect(services.revoke_token(&cx, &TokenId(id)).await, &cx, &routes::tokens())
 }
 
@@ -74,11 +60,7 @@ pub struct RoleRequestForm {
 }
 
 /// Requests a role, and redirects to the request.
-pub(crate) async fn request_role(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<RoleRequestForm>,
-) -> Response {
+pub(crate) async fn request_role(Caller(services, cx): Caller, Form(form): Form<RoleRequestForm>) -> Response {
     let requested = async {
         services.check_form_scope(&cx, &form.role.scope)?;
         services.request_role(&cx, &form.role, &form.reason).await

@@ -1,26 +1,23 @@
 //! Form handlers for alerts. Each redirects back to its page.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Form,
-    extract::{Path, Query, State},
+    Form,
+    extract::{Path, Query},
     response::Response,
 };
-use menagerie_core::context::RequestContext;
+use menagerie_api::caller::Caller;
 use menagerie_model::{
     alert::{MuteForm, ThresholdForm, list::AlertQuery},
     receiver::{HostForm, ReceiverForm},
     time_range::TimeQuery,
 };
 use menagerie_routes as routes;
-use menagerie_service::{Services, receiver::ReceiverSecrets};
+use menagerie_service::receiver::ReceiverSecrets;
 
 use crate::http::access::{redirect, redirect_with_reason};
 
 pub(crate) async fn acknowledge(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Query(list): Query<AlertQuery>,
     Query(time): Query<TimeQuery>,
     Path(id): Path<String>,
@@ -29,8 +26,7 @@ pub(crate) async fn acknowledge(
 }
 
 pub(crate) async fn mute(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Query(list): Query<AlertQuery>,
     Query(time): Query<TimeQuery>,
     Form(form): Form<MuteForm>,
@@ -45,8 +41,7 @@ pub(crate) async fn mute(
 }
 
 pub(crate) async fn unmute(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Query(list): Query<AlertQuery>,
     Query(time): Query<TimeQuery>,
     Path(id): Path<String>,
@@ -54,11 +49,7 @@ pub(crate) async fn unmute(
     redirect(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
 }
 
-pub(crate) async fn set_threshold(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<ThresholdForm>,
-) -> Response {
+pub(crate) async fn set_threshold(Caller(services, cx): Caller, Form(form): Form<ThresholdForm>) -> Response {
     let result = async {
         services.check_form_scope(&cx, &form.scope)?;
         services.set_threshold(&cx, &form).await.map(drop)
@@ -68,29 +59,17 @@ pub(crate) async fn set_threshold(
     redirect(result, &cx, &routes::alert_rules(&next_form))
 }
 
-pub(crate) async fn remove_threshold(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-) -> Response {
+pub(crate) async fn remove_threshold(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     redirect(services.remove_threshold(&cx, &id).await, &cx, &routes::alert_rules(&ThresholdForm::default()))
 }
 
 /// Sends a test notification. The result appears in the delivery list.
-pub(crate) async fn test_receiver(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<String>,
-) -> Response {
+pub(crate) async fn test_receiver(Caller(services, cx): Caller, Path(name): Path<String>) -> Response {
     redirect(services.test_receiver(&cx, &name).await.map(drop), &cx, &routes::receivers())
 }
 
 /// Saves a receiver. After an error, the form comes back without the URL and the secret.
-pub(crate) async fn save_receiver(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(pairs): Form<Vec<(String, String)>>,
-) -> Response {
+pub(crate) async fn save_receiver(Caller(services, cx): Caller, Form(pairs): Form<Vec<(String, String)>>) -> Response {
     // Each topic is a checkbox of the same name.
     let field = |name: &str| pairs.iter().filter(|(key, _)| key == name).map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(",");
     let form = ReceiverForm {
@@ -109,28 +88,16 @@ pub(crate) async fn save_receiver(
     redirect(result, &cx, &page)
 }
 
-pub(crate) async fn remove_receiver(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<String>,
-) -> Response {
+pub(crate) async fn remove_receiver(Caller(services, cx): Caller, Path(name): Path<String>) -> Response {
     redirect(services.remove_receiver(&cx, &name).await, &cx, &routes::receivers())
 }
 
-pub(crate) async fn allow_host(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<HostForm>,
-) -> Response {
+pub(crate) async fn allow_host(Caller(services, cx): Caller, Form(form): Form<HostForm>) -> Response {
     let result = services.allow_host(&cx, &form).await.map(drop);
     let page = if result.is_ok() { routes::receivers() } else { routes::host_form(&form.without_secrets()) };
     redirect(result, &cx, &page)
 }
 
-pub(crate) async fn remove_host(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(pattern): Path<String>,
-) -> Response {
+pub(crate) async fn remove_host(Caller(services, cx): Caller, Path(pattern): Path<String>) -> Response {
     redirect(services.remove_host(&cx, &pattern).await, &cx, &routes::receivers())
 }

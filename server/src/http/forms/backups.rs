@@ -1,13 +1,14 @@
 //! Form handlers for an ensemble's backups.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Form,
-    extract::{Path, State},
+    Form,
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::{download::attachment, problem};
+use menagerie_api::{
+    caller::{Caller, EnsemblePath},
+    download::attachment,
+    problem,
+};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName,
@@ -15,45 +16,30 @@ use menagerie_model::{
     request::Submitted,
 };
 use menagerie_routes as routes;
-use menagerie_service::Services;
 use serde::Deserialize;
 
 use super::submit::{WithSubmit, submit_context};
 use crate::http::access::redirect;
 
 /// Starts a backup.
-pub(crate) async fn back_up(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-) -> Response {
+pub(crate) async fn back_up(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
     redirect(services.back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
 /// Starts an exact backup.
-pub(crate) async fn back_up_exactly(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-) -> Response {
+pub(crate) async fn back_up_exactly(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
     redirect(services.back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
 /// Starts a rehearsal.
-pub(crate) async fn rehearse(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-    Form(form): Form<RehearsalForm>,
-) -> Response {
+pub(crate) async fn rehearse(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<RehearsalForm>) -> Response {
     return_to_rehearsals(services.rehearse(&cx, &name, &form.namespace).await.map(drop), &cx, &name, &form)
 }
 
 /// Sets or removes the rehearsal schedule.
 pub(crate) async fn save_rehearsal_schedule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     Form(form): Form<RehearsalForm>,
 ) -> Response {
     return_to_rehearsals(services.save_rehearsal_schedule(&cx, &name, &form).await.map(drop), &cx, &name, &form)
@@ -66,9 +52,8 @@ fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &Ensemble
 
 /// Starts or requests a restore.
 pub(crate) async fn restore_backup(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<RestoreForm>,
 ) -> Response {
     let submitted = async { services.restore_backup(&submit_context(&cx, &submit)?, &name, &form).await };
@@ -84,11 +69,7 @@ pub(crate) async fn restore_backup(
 }
 
 /// Responds with a member's snapshot as a download.
-pub(crate) async fn take_snapshot(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-) -> Response {
+pub(crate) async fn take_snapshot(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
     services.take_snapshot(&cx, &name).await.map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
 }
 
@@ -103,9 +84,8 @@ pub struct ConfirmSchedule {
 
 /// Sets or resets the backup schedule.
 pub(crate) async fn save_backup_schedule(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     Form(ConfirmSchedule { form, delete_backups }): Form<ConfirmSchedule>,
 ) -> Response {
     let saved = services.save_backup_schedule(&cx, &name, &form, delete_backups.parse().unwrap_or(0), "").await;

@@ -1,21 +1,18 @@
 //! Form handlers for accepted findings, saved fleet views and bookmarks.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Form,
-    extract::{Path, State},
+    Form,
+    extract::Path,
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_core::context::RequestContext;
+use menagerie_api::caller::{Caller, EnsemblePath};
 use menagerie_model::{
     EnsembleName,
     access::Scope,
     fleet::{FleetQuery, findings::AcceptForm},
 };
 use menagerie_routes as routes;
-use menagerie_service::Services;
 use serde::Deserialize;
 
 use super::form_field;
@@ -24,11 +21,7 @@ use crate::http::access::{redirect, redirect_with_reason};
 type Pairs = Form<Vec<(String, String)>>;
 
 /// Accepts a finding for each selected ensemble.
-pub(crate) async fn accept_findings(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(pairs): Pairs,
-) -> Response {
+pub(crate) async fn accept_findings(Caller(services, cx): Caller, Form(pairs): Pairs) -> Response {
     let field = |key| form_field(&pairs, key);
     let form = AcceptForm { kind: field("kind"), reason: field("reason"), days: field("days") };
     let accepted = async {
@@ -41,11 +34,7 @@ pub(crate) async fn accept_findings(
 }
 
 /// Reopens an accepted finding.
-pub(crate) async fn reopen_finding(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(pairs): Pairs,
-) -> Response {
+pub(crate) async fn reopen_finding(Caller(services, cx): Caller, Form(pairs): Pairs) -> Response {
     let kind = form_field(&pairs, "kind");
     let reopened = async {
         for name in selected_ensembles(&pairs) {
@@ -68,11 +57,7 @@ pub struct ViewForm {
 }
 
 /// Saves a view of the fleet.
-pub(crate) async fn save_view(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<ViewForm>,
-) -> Response {
+pub(crate) async fn save_view(Caller(services, cx): Caller, Form(form): Form<ViewForm>) -> Response {
     let query: FleetQuery = routes::parse_query(&form.query);
     let saved = services.save_view(&cx, &form.view, &form.query, !form.shared.is_empty()).await;
     let page = if saved.is_ok() { routes::fleet(&query) } else { routes::save_view(&query) };
@@ -80,21 +65,12 @@ pub(crate) async fn save_view(
 }
 
 /// Removes a saved view.
-pub(crate) async fn remove_view(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(id): Path<String>,
-) -> Response {
+pub(crate) async fn remove_view(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     redirect(services.remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
 }
 
 /// Bookmarks the page's znode or removes a bookmark, then redirects back to the page unless that posted in the background.
-pub(crate) async fn bookmark_znode(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-    Form(pairs): Pairs,
-) -> Response {
+pub(crate) async fn bookmark_znode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(pairs): Pairs) -> Response {
     let path = form_field(&pairs, "path");
     let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();

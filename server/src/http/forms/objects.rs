@@ -1,17 +1,15 @@
 //! The form handler for ZooKeeper objects outside the listed ensembles: deletes volumes, and shows or hides StatefulSets.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension,
-    extract::{Path, State},
+    extract::Path,
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::{problem, problem::problem};
-use menagerie_core::context::RequestContext;
+use menagerie_api::{
+    caller::Caller,
+    problem::{self, problem},
+};
 use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction, request::Submitted};
 use menagerie_routes as routes;
-use menagerie_service::Services;
 
 use super::{
     ConfirmForm,
@@ -20,8 +18,7 @@ use super::{
 
 /// Confirms an action on an object.
 pub(crate) async fn object(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {

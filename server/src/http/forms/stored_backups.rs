@@ -9,12 +9,13 @@ use std::{
 };
 
 use axum::{
-    Extension, Form,
+    Form,
     body::Body,
-    extract::{FromRequest, Multipart, Path, Request, State},
+    extract::{FromRequest, Multipart, Request},
     response::Response,
 };
 use futures::{StreamExt, TryStreamExt};
+use menagerie_api::caller::{Caller, EnsemblePath};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, backup::stored::DeleteEarlierForm};
 use menagerie_routes as routes;
@@ -41,27 +42,21 @@ pub struct BackupForm {
     at: String,
 }
 
-pub(crate) async fn scan(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Form(form): Form<ScanForm>,
-) -> Response {
+pub(crate) async fn scan(Caller(services, cx): Caller, Form(form): Form<ScanForm>) -> Response {
     redirect(services.scan_store(&cx, &form.scope).await.map(drop), &cx, &routes::objects())
 }
 
 pub(crate) async fn assign_earlier(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     Form(form): Form<BackupForm>,
 ) -> Response {
     redirect(services.assign_earlier_backups(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
 }
 
 pub(crate) async fn delete_earlier(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     Form(form): Form<DeleteEarlierForm>,
 ) -> Response {
     let are_assigned = !form.assigned.is_empty();
@@ -71,12 +66,7 @@ pub(crate) async fn delete_earlier(
     redirect_with_reason(result, &cx, &page, &form.reason)
 }
 
-pub(crate) async fn upload(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
-    request: Request,
-) -> Response {
+pub(crate) async fn upload(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, request: Request) -> Response {
     redirect(receive_upload(&services, &cx, &name, request).await, &cx, &routes::backups(&name))
 }
 
@@ -111,9 +101,8 @@ fn limit_buffered(body: Body, buffered: Arc<AtomicUsize>) -> Body {
 }
 
 pub(crate) async fn delete_uploaded(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     Form(form): Form<BackupForm>,
 ) -> Response {
     redirect(services.delete_uploaded_backup(&cx, &name, &form.at).await, &cx, &routes::backups(&name))

@@ -8,12 +8,12 @@ use std::{collections::HashSet, sync::Arc};
 use axum::{
     Extension,
     body::Body,
-    extract::{Path, Request, State},
+    extract::{Request, State},
     http::Method,
     response::{IntoResponse, Redirect, Response},
 };
 use futures::TryStreamExt;
-use menagerie_api::problem;
+use menagerie_api::{caller::EnsemblePath, problem};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -68,7 +68,7 @@ struct ImportForm {
 pub(crate) async fn import_znodes(
     State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    EnsemblePath(name): EnsemblePath,
     request: Request,
 ) -> Response {
     let (mut parts, body) = request.into_parts();

@@ -3,8 +3,6 @@
 //! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly, with the input filled in.
 //! The explorer posts the same forms in the background, and asks for a [`ZnodeReply`] instead.
 
-use std::sync::Arc;
-
 use axum::{
     Extension, Form, Json,
     body::Body,
@@ -12,7 +10,11 @@ use axum::{
     http::{HeaderMap, Method, StatusCode, header},
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::{body_limit::ZNODE_FIELDS_LIMIT, problem, problem::problem};
+use menagerie_api::{
+    body_limit::ZNODE_FIELDS_LIMIT,
+    caller::{Caller, EnsemblePath},
+    problem::{self, problem},
+};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_i18n::Messages;
 use menagerie_model::{
@@ -94,9 +96,8 @@ pub(crate) async fn change_znode(
 
 /// Copies the selected znodes from one compared tree to the other.
 pub(crate) async fn copy_compared_znodes(
-    State(services): State<Arc<menagerie_service::Services>>,
-    Extension(cx): Extension<RequestContext>,
-    Path(name): Path<EnsembleName>,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let field = |key| form_field(&pairs, key);
@@ -113,8 +114,7 @@ pub(crate) async fn copy_compared_znodes(
 }
 
 pub(crate) async fn undo_znode_change(
-    State(services): State<Arc<menagerie_service::Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
     headers: HeaderMap,
 ) -> Response {

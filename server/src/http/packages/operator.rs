@@ -1,23 +1,17 @@
 //! Form handlers that create and change operators.
 
-use std::sync::Arc;
-
 use axum::{
-    Extension, Form,
-    extract::{Path, State},
+    Form,
+    extract::Path,
     response::{IntoResponse, Redirect, Response},
 };
-use menagerie_api::problem::problem;
-use menagerie_core::context::RequestContext;
+use menagerie_api::{caller::Caller, problem::problem};
 use menagerie_model::{
     error::AppError,
     package::operator::{OperatorAction, OperatorForm},
 };
 use menagerie_routes as routes;
-use menagerie_service::{
-    Services,
-    package::{ChangeOutcome, Confirmation, OperatorRequest},
-};
+use menagerie_service::package::{ChangeOutcome, Confirmation, OperatorRequest};
 use serde::Deserialize;
 
 use super::{ConfirmForm, redirect_with_error, redirect_with_input};
@@ -34,8 +28,7 @@ pub struct ConfirmCreate {
 }
 
 pub(crate) async fn create(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path(cluster): Path<String>,
     Form(ConfirmCreate { form, reason, seen }): Form<ConfirmCreate>,
 ) -> Response {
@@ -52,8 +45,7 @@ pub(crate) async fn create(
 }
 
 pub(crate) async fn change(
-    State(services): State<Arc<Services>>,
-    Extension(cx): Extension<RequestContext>,
+    Caller(services, cx): Caller,
     Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
