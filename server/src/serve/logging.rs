@@ -23,7 +23,15 @@ pub(super) fn subscriber(
         LogFormat::Json => lines.json().flatten_event(true).with_span_list(false).boxed(),
         LogFormat::Text => lines.boxed(),
     };
-    tracing_subscriber::registry().with(filter).with(lines.with_filter(filter_fn(is_shown)))
+    tracing_subscriber::registry()
+        .with(filter)
+        .with(filter_fn(|metadata| !is_session_span(metadata)))
+        .with(lines.with_filter(filter_fn(is_shown)))
+}
+
+/// The session layer wraps each handler in a span. Hiding it isn't enough: a task that the handler spawns would get it, not the request's.
+fn is_session_span(metadata: &Metadata<'_>) -> bool {
+    metadata.is_span() && metadata.target() == "tower_sessions::service"
 }
 
 /// Hides the spans of libraries. They would take the place of the request or the operation, and their fields may contain user input.
@@ -39,7 +47,7 @@ mod tests {
     };
 
     use serde_json::{Value, json};
-    use tracing::{info, info_span, subscriber::with_default, warn};
+    use tracing::{Span, info, info_span, subscriber::with_default, warn};
 
     use super::*;
 
@@ -74,5 +82,16 @@ mod tests {
             assert!(text.contains("0194") && !text.contains("secret"), "{filter}: {text}");
         }
         assert_eq!(written(LogFormat::Json, "error", log), "");
+    }
+
+    #[test]
+    fn work_that_a_handler_passes_on_names_its_request() {
+        let log = || {
+            let session = || info_span!(target: "tower_sessions::service", "call");
+            let current = span::request("0194").in_scope(|| session().in_scope(Span::current));
+            current.in_scope(|| info!("made a backup"));
+        };
+        let line: Value = written(LogFormat::Json, "info", log).parse().unwrap();
+        assert_eq!(line["span"]["request.id"], "0194");
     }
 }
