@@ -246,7 +246,7 @@ pub struct AuditEvent {
     pub token: Option<String>,
 }
 
-/// The URL parameters of the audit page.
+/// The filter of the audit log, as typed. The store parses it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AuditQuery {

@@ -37,22 +37,6 @@ impl Resource {
         self.into_str()
     }
 
-    /// Parses a count, or a Kubernetes quantity such as `1500m` or `20Gi`.
-    pub fn parse(self, input: &str) -> Result<u64, FieldError> {
-        let input = input.trim();
-        let not_a_quantity = || FieldError::NotAQuantity { value: input.to_owned() };
-        let milli = || Quantity::parse(input).map(Quantity::milli).ok_or_else(not_a_quantity);
-        match self {
-            Resource::Ensembles | Resource::Members => input.parse().map_err(|_| FieldError::NotANumber { value: input.to_owned() }),
-            Resource::Cpu => Some(milli()?).filter(|milli| *milli <= MAX_AMOUNT).map(|milli| milli as u64).ok_or_else(not_a_quantity),
-            // `512m` is half a byte, and a common slip for `512Mi`.
-            Resource::Memory | Resource::Storage if input.ends_with('m') => Err(not_a_quantity()),
-            Resource::Memory | Resource::Storage => {
-                Some(milli()?.div_ceil(1000)).filter(|bytes| *bytes <= MAX_AMOUNT).map(|bytes| bytes as u64).ok_or_else(not_a_quantity)
-            }
-        }
-    }
-
     /// Formats an amount exactly, in the shortest form that [`Resource::parse`] reads back.
     pub fn format(self, amount: u64) -> String {
         match self {
@@ -62,6 +46,22 @@ impl Resource {
                 let exact = BYTE_UNITS.iter().filter(|(_, size)| amount > 0 && amount.is_multiple_of(*size));
                 exact.max_by_key(|(_, size)| *size).map_or_else(|| amount.to_string(), |(unit, size)| format!("{}{unit}", amount / size))
             }
+        }
+    }
+}
+
+/// Parses a count, or a Kubernetes quantity such as `1500m` or `20Gi`.
+pub fn parse_amount(resource: Resource, input: &str) -> Result<u64, FieldError> {
+    let input = input.trim();
+    let not_a_quantity = || FieldError::NotAQuantity { value: input.to_owned() };
+    let milli = || Quantity::parse(input).map(Quantity::milli).ok_or_else(not_a_quantity);
+    match resource {
+        Resource::Ensembles | Resource::Members => input.parse().map_err(|_| FieldError::NotANumber { value: input.to_owned() }),
+        Resource::Cpu => Some(milli()?).filter(|milli| *milli <= MAX_AMOUNT).map(|milli| milli as u64).ok_or_else(not_a_quantity),
+        // `512m` is half a byte, and a common slip for `512Mi`.
+        Resource::Memory | Resource::Storage if input.ends_with('m') => Err(not_a_quantity()),
+        Resource::Memory | Resource::Storage => {
+            Some(milli()?.div_ceil(1000)).filter(|bytes| *bytes <= MAX_AMOUNT).map(|bytes| bytes as u64).ok_or_else(not_a_quantity)
         }
     }
 }

@@ -101,38 +101,6 @@ pub enum PlanVerdict {
 }
 
 impl Plan {
-    /// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives the verdict.
-    fn new(cx: &PlanContext<'_>, intent: Intent, mut guards: Vec<Guard>, simulated: simulation::SimulatedPlan) -> Self {
-        guards.extend(guards::reverted_by_parent(cx, intent.action()));
-        guards.extend(guards::undone_by_deployer(cx, intent.action()));
-        guards.extend(adopt::check_unfinished(cx, intent.action()));
-        guards.extend(guards::pods_shared(cx, &simulated.steps));
-        guards.extend(guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)));
-        guards.sort_by_key(|guard| guard.outcome);
-        let status = cx.status;
-        Self {
-            ensemble: status.name.clone(),
-            intent,
-            verdict: verdict(&guards),
-            guards,
-            now: status.quorum_bar.clone(),
-            after: simulated.after,
-            steps: simulated.steps,
-            writes: simulated.writes,
-            uid: status.uid.clone(),
-            observed_version: status.resource_version.clone(),
-            fingerprint: String::new(),
-            planned_at: cx.now,
-            last: None,
-            policy: None,
-        }
-    }
-
-    /// Returns a blocker if a parent object would revert the action's writes, whatever its parameters.
-    pub fn parent_blocker(cx: &PlanContext<'_>, action: ActionKind) -> Option<GuardFact> {
-        guards::reverted_by_parent(cx, action).map(|guard| guard.fact)
-    }
-
     /// Adds a guard that needed I/O, such as a dry run, and updates the verdict.
     pub fn add_guard(&mut self, guard: Guard) {
         self.guards.push(guard);
@@ -216,6 +184,38 @@ impl Plan {
         let began_at_two = self.now.voters.len() == 2;
         self.steps.get(step).is_none_or(|planned| began_at_two || planned.during.voters.len() != 2)
     }
+}
+
+/// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives the verdict.
+fn assemble(cx: &PlanContext<'_>, intent: Intent, mut guards: Vec<Guard>, simulated: simulation::SimulatedPlan) -> Plan {
+    guards.extend(guards::reverted_by_parent(cx, intent.action()));
+    guards.extend(guards::undone_by_deployer(cx, intent.action()));
+    guards.extend(adopt::check_unfinished(cx, intent.action()));
+    guards.extend(guards::pods_shared(cx, &simulated.steps));
+    guards.extend(guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)));
+    guards.sort_by_key(|guard| guard.outcome);
+    let status = cx.status;
+    Plan {
+        ensemble: status.name.clone(),
+        intent,
+        verdict: verdict(&guards),
+        guards,
+        now: status.quorum_bar.clone(),
+        after: simulated.after,
+        steps: simulated.steps,
+        writes: simulated.writes,
+        uid: status.uid.clone(),
+        observed_version: status.resource_version.clone(),
+        fingerprint: String::new(),
+        planned_at: cx.now,
+        last: None,
+        policy: None,
+    }
+}
+
+/// Returns a blocker if a parent object would revert the action's writes, whatever its parameters.
+pub fn parent_blocker(cx: &PlanContext<'_>, action: ActionKind) -> Option<GuardFact> {
+    guards::reverted_by_parent(cx, action).map(|guard| guard.fact)
 }
 
 /// Returns the verdict for the worst outcome among the guards.

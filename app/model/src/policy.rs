@@ -28,7 +28,7 @@ pub use evaluate::check_granted;
 pub use freeze::Freeze;
 pub use preview::{AffectedRequest, FieldChange, OverCeiling, PolicyPreview, RuleChange, Sample};
 use serde::{Deserialize, Serialize};
-pub use validate::{MAX_ENTRIES, PolicyError, PolicyField};
+pub use validate::{MAX_ENTRIES, PolicyError, PolicyField, policy_errors};
 pub use window::Window;
 
 use crate::{Timestamp, access::Scope, action::create::Preset, capacity::Ceilings};

@@ -8,6 +8,7 @@ mod page;
 #[cfg(test)]
 mod tests;
 
+use crate::capacity::parse_amount;
 use std::collections::BTreeMap;
 
 pub use page::{FormState, PoliciesPage, PoliciesQuery, PolicyEditorPage, PolicyPage, PolicyQuery};
@@ -177,7 +178,7 @@ pub const fn ceiling_field(resource: Resource) -> PolicyField {
 }
 
 pub fn parse_ceiling(resource: Resource, input: Option<&str>) -> Result<Option<u64>, InvalidField> {
-    input.map(|input| resource.parse(input)).transpose().map_err(|error| ceiling_field(resource).invalid(error))
+    input.map(|input| parse_amount(resource, input)).transpose().map_err(|error| ceiling_field(resource).invalid(error))
 }
 
 /// Parses windows or freezes, and fails with the first malformed one.

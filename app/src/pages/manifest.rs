@@ -1,6 +1,7 @@
 //! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only, because changes go through a plan.
 
 use leptos::prelude::*;
+use menagerie_model::kubernetes::manifest::query_of;
 use menagerie_model::kubernetes::manifest::{Manifest as ManifestPage, ManifestQuery, ObjectRef, Presence};
 use menagerie_routes as routes;
 
@@ -46,7 +47,7 @@ fn Body(page: ManifestPage) -> impl IntoView {
 fn monitoring(page: &ManifestPage) -> impl IntoView + use<> {
     let text = &messages().manifest;
     let row = |(object, presence): &(ObjectRef, Presence)| {
-        let href = routes::manifest(&page.ensemble, &object.query()).to_string();
+        let href = routes::manifest(&page.ensemble, &query_of(object)).to_string();
         let label = (text.open_label)(&object.kind, &object.name);
         let link = (*presence == Presence::Present).then(|| view! { <a href=href aria-label=label>{text.open}</a> });
         view! { <p><strong>{object.kind.clone()}</strong> " " <span class="soft">{(text.presence)(*presence)}</span> " " {link}</p> }
@@ -57,6 +58,6 @@ fn monitoring(page: &ManifestPage) -> impl IntoView + use<> {
 
 fn tab(page: &ManifestPage, object: &ObjectRef) -> impl IntoView + use<> {
     let current = (*object == page.object).then_some("page");
-    let href = routes::manifest(&page.ensemble, &object.query()).to_string();
+    let href = routes::manifest(&page.ensemble, &query_of(object)).to_string();
     view! { <a href=href aria-current=current>{object.kind.clone()} " " <span class="mono dim">{object.name.clone()}</span></a> }
 }

@@ -8,8 +8,8 @@ use menagerie_model::{
     access::Scope,
     audit::{AuditEvent, AuditPage, AuditQuery, ChainStatus, VERIFY_CHAIN},
 };
-use menagerie_store::ChainState;
 pub use menagerie_store::invalid_audit_field;
+use menagerie_store::{AuditList, ChainState};
 use tokio::{sync::Semaphore, time::timeout};
 
 use super::Services;
@@ -25,7 +25,9 @@ impl Services {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
         let chain = if query.check == VERIFY_CHAIN { Some(self.verify_audit(cx).await?) } else { None };
         let can_check = cx.rights().may_within(Verb::AuditRead, &Scope::Everything);
-        Ok(AuditPage { chain, can_check, ..self.store.list_audit(query, &scopes, self.clock.now()).await? })
+        let now = self.clock.now();
+        let AuditList { events, next_before, matched, invalid_field } = self.store.list_audit(query, &scopes).await?;
+        Ok(AuditPage { events, next_before, matched, invalid_field, chain, can_check, now })
     }
 
     /// Returns the next batch of an export, and the event number below which to continue. Each batch is authorised again.

@@ -27,6 +27,7 @@ use menagerie_model::{
     plan::Intent,
     request::Submitted,
 };
+use menagerie_store::OperationList;
 use menagerie_store::{AuditIntent, ControlOutcome};
 
 pub(super) use self::confirm::{invalid, validate_reason, validate_reason_in};
@@ -180,7 +181,9 @@ impl Services {
     /// Lists one page of operations.
     pub async fn list_operations(&self, cx: &RequestContext, query: &OperationQuery) -> Result<OperationsPage> {
         let scopes = cx.rights().scopes(Verb::View);
-        Ok(self.store.list_operations(query, &scopes, self.clock.now()).await?)
+        let now = self.clock.now();
+        let OperationList { rows, matched, page } = self.store.list_operations(query, &scopes).await?;
+        Ok(OperationsPage { rows, matched, page, now })
     }
 
     /// Returns an operation. Reports it as not found if the caller cannot view its ensemble.

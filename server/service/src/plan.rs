@@ -67,7 +67,7 @@ impl Services {
     pub async fn get_restart(&self, cx: &RequestContext, name: &EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage> {
         let plan = self.plan(cx, name, &Intent::restart(by, member)).await?;
         let (status, observed) = self.ensemble_state(name)?;
-        let methods = if member.is_some() { Vec::new() } else { RestartMethod::all(&self.plan_context(&status, &observed, None, &[])) };
+        let methods = if member.is_some() { Vec::new() } else { restart::methods(&self.plan_context(&status, &observed, None, &[])) };
         Ok(RestartPage { driver: status.driver, plan, methods })
     }
 

@@ -6,6 +6,7 @@
 mod decide;
 mod preview;
 
+use menagerie_model::policy::policy_errors;
 use std::slice;
 
 use menagerie_core::{
@@ -97,7 +98,7 @@ impl Services {
 /// Returns the normalised policy and its errors.
 fn validate(policy: Policy) -> (Policy, Vec<InvalidField>) {
     let mut policy = policy.normalized();
-    let mut errors = policy.errors();
+    let mut errors = policy_errors(&policy);
     if let Some(name) = calendar::time_zone_name(&policy.time_zone) {
         policy.time_zone = name;
     } else {

@@ -13,6 +13,7 @@ mod records;
 mod verify;
 
 pub(super) use ledger::{append_done, append_intent, append_operation_outcome, lock};
+pub use list::AuditList;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,

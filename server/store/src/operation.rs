@@ -8,6 +8,7 @@ mod lease;
 mod list;
 mod record;
 
+pub use list::OperationList;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     capacity::{CapacityClaim, CeilingExceeded},

@@ -20,7 +20,7 @@ use crate::support::{
 const CLIENT_IP: &str = "203.0.113.9";
 
 async fn audit_events(db: &TestDatabase) -> Vec<(AuditAction, AuditResult, String, String)> {
-    let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything], Timestamp::from_ms(0)).await.unwrap();
+    let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything]).await.unwrap();
     page.events.into_iter().map(|e| (e.action, e.result, e.actor, e.origin)).collect()
 }
 

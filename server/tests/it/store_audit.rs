@@ -46,13 +46,13 @@ async fn seeded_database() -> TestDatabase {
 }
 
 async fn matching_numbers(store: &Store, query: AuditQuery) -> Vec<i64> {
-    store.list_audit(&query, &[Scope::Everything], at(9)).await.unwrap().events.into_iter().map(|event| event.number).collect()
+    store.list_audit(&query, &[Scope::Everything]).await.unwrap().events.into_iter().map(|event| event.number).collect()
 }
 
 #[tokio::test]
 async fn intent_and_outcome_are_listed_as_one_event() {
     let db = seeded_database().await;
-    let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(9)).await.unwrap();
+    let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything]).await.unwrap();
     let events: Vec<_> = page.events.iter().map(|e| (e.number, e.actor.as_str(), e.result, e.refusal.as_deref())).collect();
     assert_eq!(
         events,
@@ -97,10 +97,10 @@ async fn pagination_continues_after_previous_page() {
     for i in 0..60 {
         db.store.begin_audit(&sign_in_intent("mei", i)).await.unwrap();
     }
-    let first = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(9)).await.unwrap();
+    let first = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything]).await.unwrap();
     assert_eq!((first.events.len(), first.next_before, first.matched), (50, Some(11), 60));
     let next_page = AuditQuery { before: "11".into(), ..AuditQuery::default() };
-    let second = db.store.list_audit(&next_page, &[Scope::Everything], at(9)).await.unwrap();
+    let second = db.store.list_audit(&next_page, &[Scope::Everything]).await.unwrap();
     assert_eq!((second.events[0].number, second.events.len(), second.next_before), (10, 10, None));
 }
 

@@ -88,7 +88,7 @@ pub(crate) async fn begin(store: &Store, ensemble: &EnsembleName, intent: Intent
 }
 
 async fn audit_events(store: &Store) -> Vec<AuditEvent> {
-    store.list_audit(&AuditQuery::default(), &[Scope::Everything], at(0)).await.unwrap().events
+    store.list_audit(&AuditQuery::default(), &[Scope::Everything]).await.unwrap().events
 }
 
 fn progress(operation: &Operation, done: usize) -> Progress {
@@ -293,7 +293,7 @@ async fn operation_list_paginates_and_filters() {
     }
     let list = async |state: &str, ensemble: &str, page: &str| {
         let query = OperationQuery { state: state.into(), ensemble: ensemble.into(), page: page.into() };
-        let page = db.store.list_operations(&query, &[Scope::Everything], at(0)).await.unwrap();
+        let page = db.store.list_operations(&query, &[Scope::Everything]).await.unwrap();
         (page.rows.len(), page.matched, page.page)
     };
     assert_eq!(list("", "", "").await, (50, 53, 1));

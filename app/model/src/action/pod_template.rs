@@ -24,6 +24,7 @@ pub use pairs::{is_reserved, pairs};
 pub use probe::PROBE_TIMINGS;
 use serde::{Deserialize, Serialize};
 pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
+pub use value::check_value;
 
 pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, NodeRule, PodKey, PodValueFormat, Toleration, TolerationEffect};
 

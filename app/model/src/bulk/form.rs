@@ -80,8 +80,10 @@ impl BulkField {
     pub const fn key(self) -> &'static str {
         self.into_str()
     }
+}
 
-    const fn invalid(self, error: FieldError) -> InvalidField {
+impl BulkField {
+    pub const fn invalid(self, error: FieldError) -> InvalidField {
         InvalidField { field: Field::Bulk(self), error }
     }
 }

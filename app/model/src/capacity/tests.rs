@@ -83,7 +83,7 @@ fn wider_ceiling_counts_other_teams() {
 #[test]
 fn parse_rejects_invalid_amounts() {
     for (resource, input) in [(Resource::Members, "1.5"), (Resource::Cpu, "-1"), (Resource::Memory, "512m"), (Resource::Storage, "99Ei")] {
-        assert!(resource.parse(input).is_err(), "{input}");
+        assert!(parse_amount(resource, input).is_err(), "{input}");
     }
 }
 
@@ -93,8 +93,8 @@ proptest! {
     #[test]
     fn accepted_amount_survives_formatting(input in "[0-9]{1,18}(\\.[0-9]{1,3})?(m|k|Ki|Mi|G|Gi|Ti|Ei|e3)?|.{0,8}") {
         for resource in Resource::ALL {
-            if let Ok(amount) = resource.parse(&input) {
-                prop_assert_eq!(resource.parse(&resource.format(amount)), Ok(amount));
+            if let Ok(amount) = parse_amount(resource, &input) {
+                prop_assert_eq!(parse_amount(resource, &resource.format(amount)), Ok(amount));
             }
         }
     }

@@ -67,9 +67,9 @@ impl ObjectRef {
         let top = status.chain.iter().find(|layer| layer.is_watched)?;
         Some(Self { api_version: top.api_version.clone(), kind: top.kind.clone(), name: top.name.clone() })
     }
+}
 
-    /// Returns the URL parameters that select this object.
-    pub fn query(&self) -> ManifestQuery {
-        ManifestQuery { kind: self.kind.clone(), object: self.name.clone() }
-    }
+/// Returns the URL parameters that select this object.
+pub fn query_of(object: &ObjectRef) -> ManifestQuery {
+    ManifestQuery { kind: object.kind.clone(), object: object.name.clone() }
 }

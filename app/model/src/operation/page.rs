@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{EnsemblePage, EnsembleStatus, Operation, Timestamp, action::ActionKind, operation::OperationRow};
 
-/// The URL parameters of the operation list.
+/// The filter of the operation list, as typed. The store parses it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OperationQuery {

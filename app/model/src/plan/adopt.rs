@@ -13,6 +13,7 @@ use super::{
     rollback,
     simulation::QuorumSimulation,
 };
+use crate::plan::assemble;
 use crate::{
     EnsembleStatus, Member, MemberState,
     action::{
@@ -87,7 +88,7 @@ pub fn plan(cx: &PlanContext<'_>, inputs: &AdoptionInputs) -> Plan {
     } else if Guard::first_blocker(guards.clone()).is_none() {
         guards.push(Guard::blocks(GuardFact::StateUnknown));
     }
-    Plan::new(cx, Intent::Adopt, guards, sim.finish())
+    assemble(cx, Intent::Adopt, guards, sim.finish())
 }
 
 /// Returns what blocks the adoption at any step.
@@ -171,7 +172,7 @@ pub fn plan_undo(cx: &PlanContext<'_>, inputs: &AdoptionInputs) -> Plan {
         simulate_recreation(&mut sim, cx, inputs);
         sim.push(Step::Adoption(AdoptionStep::CleanUp), WRITE_S);
     }
-    Plan::new(cx, Intent::UndoAdoption, guards, sim.finish())
+    assemble(cx, Intent::UndoAdoption, guards, sim.finish())
 }
 
 /// Returns what blocks the way back at any step. Before it restarts a serving member, the engine also requires all others to be in sync.

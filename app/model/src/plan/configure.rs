@@ -7,6 +7,7 @@ pub mod deployed;
 mod risk;
 mod timing;
 
+use crate::plan::assemble;
 pub use risk::{SettingRisk, check as check_risk};
 pub use timing::check_timing;
 
@@ -29,7 +30,7 @@ const OPERATOR_WRITE_S: u16 = 10;
 /// Plans a settings change. With `later`, no member is restarted.
 pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Plan {
     let simulated = simulate(cx, changes, later).finish();
-    Plan::new(cx, Intent::Configure { changes: changes.to_vec(), later }, guards_for(cx, changes, later), simulated)
+    assemble(cx, Intent::Configure { changes: changes.to_vec(), later }, guards_for(cx, changes, later), simulated)
 }
 
 fn guards_for(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> Vec<Guard> {

@@ -14,6 +14,7 @@ use super::{
     guards,
     simulation::QuorumSimulation,
 };
+use crate::plan::assemble;
 use crate::{
     EnsembleStatus, Member,
     ensemble::{
@@ -38,7 +39,7 @@ pub fn plan(cx: &PlanContext<'_>, volumes: bool) -> Plan {
     guards.extend(guards::clients(cx));
     guards.extend(check_data(cx, volumes, &claims));
     let simulated = simulate(cx, volumes, &claims).finish();
-    Plan::new(cx, Intent::Delete { volumes }, guards, simulated)
+    assemble(cx, Intent::Delete { volumes }, guards, simulated)
 }
 
 /// Returns the reason why the ensemble can't be deleted, if there is one.

@@ -6,6 +6,7 @@
 #[cfg(test)]
 mod tests;
 
+use crate::plan::assemble;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -134,7 +135,7 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: 
         // Last, so that the template never gets a size that the provider has rejected.
         TemplateState::Smaller(size) => simulate_recreation(&mut sim, cx, size, storage),
     }
-    Plan::new(cx, intent, guards, sim.finish())
+    assemble(cx, intent, guards, sim.finish())
 }
 
 /// Returns the reason why no volume can grow, whatever the size.

@@ -7,6 +7,7 @@
 //! - No other member gets the change before one has loaded its data with it, not even by a restart of its container.
 //! - No pod that the quorum needs is deleted, even if the quorum comes back meanwhile.
 
+use crate::plan::assemble;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -70,7 +71,7 @@ pub fn plan(cx: &PlanContext<'_>, ordinary: Plan, nodes: Option<&[Node]>) -> Pla
         _ => return ordinary,
     }
     guards.push(Guard::warns(GuardFact::Outage(if cx.is_stopped() { OutageFact::Stopped } else { OutageFact::NoQuorum })));
-    Plan::new(cx, ordinary.intent, guards, sim.finish())
+    assemble(cx, ordinary.intent, guards, sim.finish())
 }
 
 /// Returns what keeps the operation from acting in this step.

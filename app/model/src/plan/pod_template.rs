@@ -16,6 +16,7 @@ use super::{
     simulation::QuorumSimulation,
     upgrade::operator_pause,
 };
+use crate::plan::assemble;
 use crate::{
     Member, MyId,
     action::pod_template::{PodChange, PodKey, PodObject, PodTemplateSource},
@@ -33,7 +34,7 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>)
     let mut guards = preconditions(cx);
     guards.extend(change_guards(cx, changes, nodes));
     let simulated = simulate(cx, changes).finish();
-    Plan::new(cx, Intent::PodTemplate { changes: changes.to_vec() }, guards, simulated)
+    assemble(cx, Intent::PodTemplate { changes: changes.to_vec() }, guards, simulated)
 }
 
 /// Checks the new values, whatever state the members are in.

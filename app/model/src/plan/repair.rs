@@ -11,6 +11,7 @@
 
 mod native;
 
+use crate::plan::assemble;
 use std::collections::BTreeSet;
 
 pub use native::{RollbackTarget, needs_settings_rollback, needs_template_rollback};
@@ -48,7 +49,7 @@ pub fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     if let (Some(image), Some(size), true) = (target_image(cx), cx.size, is_needed(cx)) {
         simulate(&mut sim, cx, &size.object, image);
     }
-    Plan::new(cx, Intent::Repair, guards, sim.finish())
+    assemble(cx, Intent::Repair, guards, sim.finish())
 }
 
 /// Returns the blocker for a repair in progress. Doesn't check that it is needed, because the symptoms may be gone by then.

@@ -4,6 +4,7 @@
 
 mod agreement;
 
+use crate::plan::assemble;
 pub use agreement::{AgreementFact, Safeguard, VolumeFate};
 use serde::{Deserialize, Serialize};
 
@@ -41,21 +42,21 @@ pub struct LostMember {
 }
 
 impl LostMember {
-    pub(super) fn new(member: &Member, resources: &MemberResources) -> Self {
-        let claim = member.volume.as_ref().zip(resources.claim_uid.clone());
-        Self {
-            myid: member.myid,
-            pod: member.pod.clone(),
-            uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
-            claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
-            log_claim: resources.log_claim.clone(),
-            node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| resources.node_is_lost),
-        }
-    }
-
     /// Returns the claims that are deleted.
     pub fn claims(&self) -> impl Iterator<Item = &PlannedClaim> {
         self.claim.iter().chain(&self.log_claim)
+    }
+}
+
+pub(super) fn lost_member(member: &Member, resources: &MemberResources) -> LostMember {
+    let claim = member.volume.as_ref().zip(resources.claim_uid.clone());
+    LostMember {
+        myid: member.myid,
+        pod: member.pod.clone(),
+        uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
+        claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
+        log_claim: resources.log_claim.clone(),
+        node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| resources.node_is_lost),
     }
 }
 
@@ -99,7 +100,7 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Pl
     let mut guards = preconditions(cx, myid);
     let mut sim = QuorumSimulation::new(cx);
     if let Some(member) = find_member(cx, myid) {
-        let lost = LostMember::new(member, resources);
+        let lost = lost_member(member, resources);
         guards.extend(lost.node.clone().map(|node| Guard::warns(GuardFact::NodeLost { node })));
         let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
         guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: claims }));
@@ -107,7 +108,7 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Pl
         guards.extend(safeguard.guard(myid, resources));
         simulate(&mut sim, cx, lost, safeguard);
     }
-    Plan::new(cx, Intent::Replace { myid }, guards, sim.finish())
+    assemble(cx, Intent::Replace { myid }, guards, sim.finish())
 }
 
 /// Returns the reason why the member can't be replaced, if there is one.

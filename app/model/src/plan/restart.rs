@@ -6,6 +6,7 @@
 mod by_owner;
 pub mod member;
 
+use crate::plan::assemble;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -84,7 +85,7 @@ fn plan_direct(cx: &PlanContext<'_>) -> Plan {
         simulated.after = cx.status.quorum_bar.clone();
     }
     guards.extend(faults);
-    Plan::new(cx, Intent::RESTART, guards, simulated)
+    assemble(cx, Intent::RESTART, guards, simulated)
 }
 
 /// Warns of faults that a restart alone doesn't fix. They don't block, because the cause may already have been removed.
@@ -239,17 +240,15 @@ pub struct RestartMethod {
     pub blocker: Option<TriggerBlocker>,
 }
 
-impl RestartMethod {
-    /// Returns the methods for this kind of ensemble, leaving out those that its owner doesn't support.
-    pub fn all(cx: &PlanContext<'_>) -> Vec<Self> {
-        let method = |by| match (by, triggers(cx, by)) {
-            (RestartBy::Menagerie, _) => Some(Self { by, trigger: None, blocker: None }),
-            (_, Ok(triggers)) => Some(Self { by, trigger: triggers.into_iter().next(), blocker: None }),
-            (_, Err(TriggerBlocker::Unsupported)) => None,
-            (_, Err(reason)) => Some(Self { by, trigger: None, blocker: Some(reason) }),
-        };
-        RestartBy::ALL.into_iter().filter_map(method).collect()
-    }
+/// Returns the methods for this kind of ensemble, leaving out those that its owner doesn't support.
+pub fn methods(cx: &PlanContext<'_>) -> Vec<RestartMethod> {
+    let method = |by| match (by, triggers(cx, by)) {
+        (RestartBy::Menagerie, _) => Some(RestartMethod { by, trigger: None, blocker: None }),
+        (_, Ok(triggers)) => Some(RestartMethod { by, trigger: triggers.into_iter().next(), blocker: None }),
+        (_, Err(TriggerBlocker::Unsupported)) => None,
+        (_, Err(reason)) => Some(RestartMethod { by, trigger: None, blocker: Some(reason) }),
+    };
+    RestartBy::ALL.into_iter().filter_map(method).collect()
 }
 
 #[cfg(test)]

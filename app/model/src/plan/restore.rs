@@ -9,6 +9,7 @@ use super::{
     DiffLine, Guard, GuardFact, Intent, LostMember, Plan, PlanContext, Step, guards, replace::MemberResources, rollback,
     simulation::QuorumSimulation,
 };
+use crate::plan::assemble;
 use crate::{
     EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, Permission, Timestamp, VoterState, Zxid,
     action::{
@@ -95,7 +96,7 @@ pub fn plan(
         guards.extend(effects_on_clients(inputs));
         simulate(&mut sim, cx, Vec::new(), inputs);
     }
-    Plan::new(cx, Intent::Restore { source: source.clone(), at, zxid }, guards, sim.finish())
+    assemble(cx, Intent::Restore { source: source.clone(), at, zxid }, guards, sim.finish())
 }
 
 /// Plans a recovery from the most recent volume or backup, which gives up the volumes of `lost`.
@@ -116,13 +117,13 @@ pub fn plan_recovery(cx: &PlanContext<'_>, lost: &[MyId], has_store: bool, input
         guards.extend(cx.status.desired_members().any(is_unknown).then(|| Guard::blocks(GuardFact::StateUnknown)));
         guards.extend(effects_on_clients(inputs));
         let given_up = cx.status.desired_members().filter(|member| lost.contains(&member.myid));
-        let given_up: Vec<LostMember> = given_up.map(|member| LostMember::new(member, &resources_of(member, inputs))).collect();
+        let given_up: Vec<LostMember> = given_up.map(|member| replace::lost_member(member, &resources_of(member, inputs))).collect();
         let claims: Vec<String> = given_up.iter().flat_map(LostMember::claims).map(|claim| claim.name.clone()).collect();
         guards.extend((!claims.is_empty()).then(|| warns(RestoreFact::ClaimsDeleted { claims })));
         guards.extend(given_up.iter().filter_map(|member| member.node.clone()).map(|node| Guard::warns(GuardFact::NodeLost { node })));
         simulate(&mut sim, cx, given_up, inputs);
     }
-    Plan::new(cx, Intent::Recover { lost }, guards, sim.finish())
+    assemble(cx, Intent::Recover { lost }, guards, sim.finish())
 }
 
 /// Returns what blocks a restore, whatever its backup.

@@ -16,6 +16,7 @@ mod observers;
 mod recovery;
 mod steps;
 
+use crate::plan::assemble;
 pub use by_owner::StaticListRisk;
 pub use recovery::fixed_by_scaling;
 
@@ -76,7 +77,7 @@ pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Pla
     guards.extend(check_losses(cx, &simulated.steps, to));
     // Policies and ceilings read the size from the intent.
     let intent = Intent::scale(to, (observers > 0 || cx.observer_target.is_some() || !cx.observers.is_empty()).then_some(observers));
-    Plan::new(cx, intent, guards, simulated)
+    assemble(cx, intent, guards, simulated)
 }
 
 /// Returns whether scaling to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which

@@ -4,6 +4,7 @@
 
 pub mod platform;
 
+use crate::plan::assemble;
 use std::collections::BTreeSet;
 
 use super::{
@@ -67,7 +68,7 @@ pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInpu
             }
         }
     }
-    Plan::new(cx, Intent::Security(Box::new(change.clone())), guards, sim.finish())
+    assemble(cx, Intent::Security(Box::new(change.clone())), guards, sim.finish())
 }
 
 /// Returns what blocks a change at any step.

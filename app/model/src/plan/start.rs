@@ -8,6 +8,7 @@ use super::{
     DiffLine, Guard, GuardFact, GuardOutcome, Intent, Plan, PlanContext, Step, configure, guards, outage::OutageFact,
     simulation::QuorumSimulation, stop,
 };
+use crate::plan::assemble;
 use crate::{
     Member, MyId, Quorum, VoterState,
     action::setting::{SettingChange, SettingsObject},
@@ -44,7 +45,7 @@ pub fn plan(cx: &PlanContext<'_>, reverts: &[SettingChange]) -> Plan {
         sim.serve_all(Step::AwaitServing { voters: voter_count(cx, stopped) }, SERVE_S + cx.pace.steady_s);
         sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     }
-    Plan::new(cx, Intent::Start, guards, sim.finish())
+    assemble(cx, Intent::Start, guards, sim.finish())
 }
 
 /// Returns the reason why the ensemble can't be started, if there is one.

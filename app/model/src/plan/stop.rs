@@ -12,6 +12,7 @@ use super::{
     guards, rollback,
     simulation::QuorumSimulation,
 };
+use crate::plan::assemble;
 use crate::{
     MyId, VoterState,
     ensemble::{
@@ -35,7 +36,7 @@ pub fn plan(cx: &PlanContext<'_>) -> Plan {
         sim.set_all(Step::StopAll { object: object_title(cx), members }, VoterState::Stopped, TERMINATE_S);
         sim.record_write(qualified_title(cx), diff_lines(cx, true, members));
     }
-    Plan::new(cx, Intent::Stop, guards, sim.finish())
+    assemble(cx, Intent::Stop, guards, sim.finish())
 }
 
 /// Returns the reason why the ensemble can't be stopped, if there is one.

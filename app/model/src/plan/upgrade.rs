@@ -11,6 +11,7 @@
 pub mod deployed;
 mod version;
 
+use crate::plan::assemble;
 use serde::{Deserialize, Serialize};
 pub use version::VersionChange;
 
@@ -79,7 +80,7 @@ pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
         }
     }
     let image = target.image.clone().unwrap_or_default();
-    Plan::new(cx, Intent::Upgrade { version, image }, guards, sim.finish())
+    assemble(cx, Intent::Upgrade { version, image }, guards, sim.finish())
 }
 
 /// Returns the reason why the version can't be changed, if there is one.
@@ -149,15 +150,13 @@ pub struct UpgradeChoice {
     pub change: VersionChange,
 }
 
-impl UpgradeChoice {
-    /// Classifies an offer for an ensemble that runs version `from`.
-    pub fn new(status: &EnsembleStatus, from: Option<&str>, offer: &VersionOffer) -> Self {
-        let change = classify_change(status, from, &offer.version, &offer.image);
-        Self {
-            version: offer.version.clone(),
-            image: deployed::image_for(status, &offer.version).unwrap_or_else(|| offer.image.clone()),
-            change,
-        }
+/// Classifies an offer for an ensemble that runs version `from`.
+pub fn choice(status: &EnsembleStatus, from: Option<&str>, offer: &VersionOffer) -> UpgradeChoice {
+    let change = classify_change(status, from, &offer.version, &offer.image);
+    UpgradeChoice {
+        version: offer.version.clone(),
+        image: deployed::image_for(status, &offer.version).unwrap_or_else(|| offer.image.clone()),
+        change,
     }
 }
 

@@ -47,20 +47,6 @@ impl<'a> ProposedChange<'a> {
         Self { actions: actions.to_vec(), version, restarts_members, ..Self::default() }
     }
 
-    /// Describes the direct change of a request.
-    pub fn from_effect(effect: &Effect) -> Self {
-        let action = |verb: Verb| if verb == Verb::ZnodeDelete { PolicyAction::ZnodeDelete } else { PolicyAction::ZnodeWrite };
-        let actions = match effect {
-            Effect::Znodes(znodes) => {
-                znodes.verbs.iter().map(|(verb, _)| *verb).filter(|verb| *verb != Verb::ZnodeRead).map(action).collect()
-            }
-            Effect::Restore { .. } => vec![PolicyAction::Restore],
-            Effect::RemoveVolumes { .. } | Effect::Hide { .. } => vec![PolicyAction::Delete],
-            Effect::UpdatePackage { .. } => vec![PolicyAction::Upgrade],
-        };
-        Self::new(&actions, None)
-    }
-
     /// Describes an intent for an ensemble of the `current` size.
     pub fn from_intent(intent: &'a Intent, current: EnsembleSize) -> Self {
         let change = Self::new(&intent.requirements().rules, None);
@@ -101,6 +87,28 @@ impl<'a> ProposedChange<'a> {
         }
     }
 
+    pub fn time_limits(&self) -> TimeLimits {
+        self.time_limits.or_else(|| self.actions.iter().map(|action| action.time_limits()).max()).unwrap_or(TimeLimits::None)
+    }
+}
+
+impl<'a> ProposedChange<'a> {
+    /// Describes the direct change of a request.
+    pub fn from_effect(effect: &Effect) -> Self {
+        let action = |verb: Verb| if verb == Verb::ZnodeDelete { PolicyAction::ZnodeDelete } else { PolicyAction::ZnodeWrite };
+        let actions = match effect {
+            Effect::Znodes(znodes) => {
+                znodes.verbs.iter().map(|(verb, _)| *verb).filter(|verb| *verb != Verb::ZnodeRead).map(action).collect()
+            }
+            Effect::Restore { .. } => vec![PolicyAction::Restore],
+            Effect::RemoveVolumes { .. } | Effect::Hide { .. } => vec![PolicyAction::Delete],
+            Effect::UpdatePackage { .. } => vec![PolicyAction::Upgrade],
+        };
+        Self::new(&actions, None)
+    }
+}
+
+impl<'a> ProposedChange<'a> {
     /// Like [`Self::from_intent`], with what only the steps tell.
     pub fn from_plan(plan: &'a Plan, current: EnsembleSize) -> Self {
         let mut change = Self::from_intent(&plan.intent, current);
@@ -123,10 +131,6 @@ impl<'a> ProposedChange<'a> {
             change.time_limits = Some(TimeLimits::None);
         }
         change
-    }
-
-    pub fn time_limits(&self) -> TimeLimits {
-        self.time_limits.or_else(|| self.actions.iter().map(|action| action.time_limits()).max()).unwrap_or(TimeLimits::None)
     }
 }
 

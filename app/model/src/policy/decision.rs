@@ -49,7 +49,9 @@ impl PolicyDecision {
     pub const fn timing(&self) -> Timing {
         self.timing
     }
+}
 
+impl PolicyDecision {
     /// Fails if neither an approval nor waiting would let the change start.
     pub fn ensure_allowed(&self) -> Result<(), AppError> {
         self.blocker().map_or(Ok(()), |check| Err(check.clone().into_error()))
@@ -83,7 +85,9 @@ impl PolicyCheck {
     pub const fn refusal(scope: Scope, fact: PolicyFact) -> Self {
         Self { scope, contact: String::new(), fact, result: CheckResult::Refuses }
     }
+}
 
+impl PolicyCheck {
     /// Returns the error of a change that this check refuses.
     pub fn into_error(self) -> AppError {
         match self.fact {

@@ -1,6 +1,7 @@
 //! The values that policies give the pod template of a new ensemble.
 
 use super::{Policy, PolicyError, validate::excerpt};
+use crate::action::pod_template::check_value;
 use crate::{
     action::{create::CreateForm, pod_template::PodTemplateSource},
     ensemble::driver::DriverKind,
@@ -12,13 +13,13 @@ impl Policy {
     pub fn pod_default(&self, key: PodKey) -> Option<&str> {
         self.pod_defaults.iter().filter_map(|line| parse(line)).find_map(|(field, value)| (field == key).then_some(value))
     }
+}
 
-    /// Returns why this line of `pod_defaults` is invalid, if it is.
-    pub(super) fn default_error(&self, line: &str) -> Option<FieldError> {
-        match parse(line) {
-            Some((key, value)) if self.pod_default(key) == Some(value) => key.check(PodTemplateSource::StatefulSet, value).err(),
-            _ => Some(PolicyError::NotADefault { value: excerpt(line) }.into()),
-        }
+/// Returns why this line of `pod_defaults` is invalid, if it is.
+pub(super) fn default_error(policy: &Policy, line: &str) -> Option<FieldError> {
+    match parse(line) {
+        Some((key, value)) if policy.pod_default(key) == Some(value) => check_value(key, PodTemplateSource::StatefulSet, value).err(),
+        _ => Some(PolicyError::NotADefault { value: excerpt(line) }.into()),
     }
 }
 
@@ -66,7 +67,7 @@ impl CreateForm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::PolicyField;
+    use crate::policy::{PolicyField, policy_errors};
 
     fn policy(scope: &str, lines: &[&str]) -> Policy {
         Policy { pod_defaults: lines.iter().map(|&line| line.into()).collect(), ..Policy::new(scope.parse().unwrap()) }.normalized()
@@ -84,7 +85,7 @@ mod tests {
     #[test]
     fn invalid_default_is_reported() {
         for lines in [&["heapMb=100"][..], &["cpuLimit"], &["cpuLimit=1", "cpuLimit=2"], &["cpuLimit=much"], &["serviceAccount=A B"]] {
-            let fields: Vec<_> = policy("*", lines).errors().into_iter().map(|invalid| invalid.field).collect();
+            let fields: Vec<_> = policy_errors(&policy("*", lines)).into_iter().map(|invalid| invalid.field).collect();
             assert_eq!(fields, [crate::form_field::Field::Policy(PolicyField::PodDefaults)], "{lines:?}");
         }
     }

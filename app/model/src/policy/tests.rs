@@ -153,7 +153,7 @@ fn allow_lists_bind_added_entries() {
         ..PodAllowLists::default()
     };
     let policy = Policy { pods: lists, ..policy(&[]) };
-    assert_eq!(policy.errors(), []);
+    assert_eq!(policy_errors(&policy), []);
     for (key, before, after, expected) in [
         (PodKey::Tolerations, "", "pool=orders:NoSchedule\nspot:NoExecute for 30s", Passes),
         (PodKey::Tolerations, "", "pool=gpu", Refuses),
@@ -217,7 +217,7 @@ fn errors_name_each_invalid_field() {
         windows: vec!["Mon 09:00-10:00".parse().unwrap(); 51],
         ..Policy::new("alpha:/config".parse().unwrap())
     };
-    let errors = invalid.normalized().errors();
+    let errors = policy_errors(&invalid.normalized());
     assert_eq!(errors[0].field, Field::Scope);
     let expected = [
         PolicyField::Team.invalid(FieldError::TooLong { limit: 80 }),

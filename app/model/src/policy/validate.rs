@@ -1,5 +1,6 @@
 //! Normalises and validates a policy. The server also checks its time zone.
 
+use crate::action::pod_template::check_value;
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
@@ -55,10 +56,6 @@ impl PolicyField {
         self.into_str()
     }
 
-    pub fn invalid(self, error: impl Into<FieldError>) -> InvalidField {
-        InvalidField { field: Field::Policy(self), error: error.into() }
-    }
-
     /// Returns the pod template field that this field restricts.
     pub const fn pod_key(self) -> Option<PodKey> {
         match self {
@@ -70,6 +67,12 @@ impl PolicyField {
             Self::PriorityClasses => Some(PodKey::PriorityClass),
             _ => None,
         }
+    }
+}
+
+impl PolicyField {
+    pub fn invalid(self, error: impl Into<FieldError>) -> InvalidField {
+        InvalidField { field: Field::Policy(self), error: error.into() }
     }
 }
 
@@ -136,21 +139,25 @@ impl Policy {
             ..self
         }
     }
+}
 
-    /// Returns the first error of each field of a normalised policy.
-    pub fn errors(&self) -> Vec<InvalidField> {
-        let scope = self.scope.path().map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
-        let fields = PolicyField::ALL.into_iter().filter_map(|field| Some(field.invalid(self.field_error(field)?)));
-        scope.into_iter().chain(fields).collect()
+/// Returns the first error of each field of a normalised policy.
+pub fn policy_errors(policy: &Policy) -> Vec<InvalidField> {
+    let scope = policy.scope.path().map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
+    let fields = PolicyField::ALL.into_iter().filter_map(|field| Some(field.invalid(field_error(policy, field)?)));
+    scope.into_iter().chain(fields).collect()
+}
+
+fn field_error(policy: &Policy, field: PolicyField) -> Option<FieldError> {
+    let entries = policy.entries(field)?;
+    if entries.len() > usize::from(MAX_ENTRIES) {
+        return Some(PolicyError::TooManyEntries.into());
     }
-
-    fn field_error(&self, field: PolicyField) -> Option<FieldError> {
-        let entries = self.entries(field)?;
-        if entries.len() > usize::from(MAX_ENTRIES) {
-            return Some(PolicyError::TooManyEntries.into());
-        }
-        let error = entries.iter().find_map(|entry| entry_error(field, entry));
-        if field == PolicyField::PodDefaults { error.or_else(|| entries.iter().find_map(|line| self.default_error(line))) } else { error }
+    let error = entries.iter().find_map(|entry| entry_error(field, entry));
+    if field == PolicyField::PodDefaults {
+        error.or_else(|| entries.iter().find_map(|line| defaults::default_error(policy, line)))
+    } else {
+        error
     }
 }
 
@@ -163,7 +170,7 @@ fn entry_error(field: PolicyField, entry: &str) -> Option<FieldError> {
     } else if field == PolicyField::Versions && !is_version(entry) {
         Some(PolicyError::NotAVersion { value: excerpt(entry) }.into())
     } else if let Some(key) = field.pod_key().filter(|key| key.grants_rights()) {
-        key.check(PodTemplateSource::StatefulSet, entry).err()
+        check_value(key, PodTemplateSource::StatefulSet, entry).err()
     } else if field.pod_key().is_some_and(|key| !is_pattern(key, entry)) {
         Some(PolicyError::NotAPattern { value: excerpt(entry) }.into())
     } else {

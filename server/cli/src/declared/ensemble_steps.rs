@@ -1,5 +1,6 @@
 //! Derives the actions that take an ensemble to its declared state.
 
+use menagerie_model::action::pod_template::check_value;
 use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
@@ -156,7 +157,7 @@ fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
             (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe | PodKey::ProbeType) => {
                 pod_text(pods, key)
                     .filter(|text| !text.is_empty() || source.never_removes_keys())
-                    .and_then(|text| key.check(source, &text).err())
+                    .and_then(|text| check_value(key, source, &text).err())
             }
             _ => None,
         };

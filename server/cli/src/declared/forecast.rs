@@ -2,6 +2,7 @@
 //!
 //! What the token can't see counts as absent. The server still decides on each write.
 
+use menagerie_model::capacity::parse_amount;
 use std::collections::BTreeMap;
 
 use menagerie_model::{
@@ -151,7 +152,8 @@ fn resize(mut used: Footprint, intent: &Intent) -> Footprint {
                     PodKey::Memory => (Resource::Memory, &mut used.memory_bytes),
                     _ => continue,
                 };
-                *total = change.after.as_deref().and_then(|text| resource.parse(text).ok()).unwrap_or(0).saturating_mul(used.members);
+                *total =
+                    change.after.as_deref().and_then(|text| parse_amount(resource, text).ok()).unwrap_or(0).saturating_mul(used.members);
             }
             used
         }

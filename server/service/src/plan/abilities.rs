@@ -1,5 +1,6 @@
 //! Lists the actions on an ensemble, each with its first blocker.
 
+use menagerie_model::plan::parent_blocker;
 use menagerie_model::{
     EnsembleName, EnsembleStatus,
     action::{ActionKind, AppliesTo},
@@ -48,7 +49,7 @@ impl Services {
             }
             let missing = self.missing_permissions(&status.name, action, status.driver);
             let context = self.plan_context(status, &observed, running.as_ref(), &missing);
-            let blocked_by = Plan::parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
+            let blocked_by = parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
             ActionAvailability { action, blocked_by }
         };
         actions.iter().copied().filter(is_listed).map(ability).collect()

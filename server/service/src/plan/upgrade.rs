@@ -24,7 +24,7 @@ impl Services {
         Ok(UpgradePage {
             name: name.clone(),
             version: status.version.clone(),
-            choices: self.offered_versions(&status).map(|offer| UpgradeChoice::new(&status, from.as_deref(), offer)).collect(),
+            choices: self.offered_versions(&status).map(|offer| upgrade::choice(&status, from.as_deref(), offer)).collect(),
             blocked_by: self.upgrade_blocker(&status, &cx.rights(), name),
             command: remedy::manual_upgrade(&self.plan_context(&status, &observed, running.as_ref(), &[]), &self.config.versions),
             now: self.clock.now(),

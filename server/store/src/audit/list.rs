@@ -3,7 +3,7 @@
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     access::Scope,
-    audit::{AuditAction, AuditEvent, AuditPage, AuditQuery, AuditResult},
+    audit::{AuditAction, AuditEvent, AuditQuery, AuditResult},
 };
 use sqlx::types::{Uuid, time::OffsetDateTime};
 
@@ -35,14 +35,25 @@ struct EventRow {
     token: Option<String>,
 }
 
+/// One page of the events that match a query.
+#[derive(Debug)]
+pub struct AuditList {
+    pub events: Vec<AuditEvent>,
+    /// The cursor of the next page.
+    pub next_before: Option<i64>,
+    pub matched: u32,
+    /// The name of the query's first invalid field, which was ignored.
+    pub invalid_field: Option<String>,
+}
+
 impl Store {
     /// Returns one page of audit events within `scopes`, newest first.
-    pub async fn list_audit(&self, query: &AuditQuery, scopes: &[Scope], now: Timestamp) -> Result<AuditPage> {
+    pub async fn list_audit(&self, query: &AuditQuery, scopes: &[Scope]) -> Result<AuditList> {
         let filter = filter::parse(query);
         let scopes = ScopeColumns::new(scopes);
         let (events, next_before) = self.audit_events(&filter, &scopes, PAGE_SIZE).await?;
         let matched = self.count_audit(&filter, &scopes).await?;
-        Ok(AuditPage { events, next_before, matched, invalid_field: filter.invalid_field, chain: None, can_check: false, now })
+        Ok(AuditList { events, next_before, matched, invalid_field: filter.invalid_field })
     }
 
     /// Returns up to `limit` events, newest first, and the `before` cursor of the next batch. Doesn't count the matches.

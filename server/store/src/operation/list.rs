@@ -5,10 +5,7 @@ use menagerie_model::{
     access::Scope,
     action::ActionKind,
     ensemble::timeline::{Entry, Event},
-    operation::{
-        OperationRow, OperationState,
-        page::{OperationQuery, OperationsPage},
-    },
+    operation::{OperationRow, OperationState, page::OperationQuery},
     plan::LastRun,
 };
 use sqlx::types::Uuid;
@@ -17,6 +14,15 @@ use super::record::ListedRow;
 use crate::{Result, Store, error::run_query, sanitize_text, scopes::ScopeColumns};
 
 const PAGE_SIZE: i64 = 50;
+
+/// One page of the operations that match a query.
+#[derive(Debug)]
+pub struct OperationList {
+    pub rows: Vec<OperationRow>,
+    pub matched: u32,
+    /// The page's number, from 1.
+    pub page: u32,
+}
 
 impl Store {
     /// Lists the open operations of the whole fleet in one query.
@@ -67,7 +73,7 @@ impl Store {
 
     /// Returns one page of the operations within `scopes`, newest first. An invalid state filter is ignored, and the page number is clamped
     /// to the last page.
-    pub async fn list_operations(&self, query: &OperationQuery, scopes: &[Scope], now: Timestamp) -> Result<OperationsPage> {
+    pub async fn list_operations(&self, query: &OperationQuery, scopes: &[Scope]) -> Result<OperationList> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
         let ensemble = Some(query.ensemble.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300));
         let scopes = ScopeColumns::new(scopes);
@@ -95,7 +101,7 @@ impl Store {
             &scopes.ensembles as _,
         );
         let rows = self.readable_operations(run_query("read a page of operations", rows.fetch_all(&self.pool)).await?);
-        Ok(OperationsPage { rows, matched: matched as u32, page: page as u32, now })
+        Ok(OperationList { rows, matched: matched as u32, page: page as u32 })
     }
 
     /// Lists the operations before an ID, newest first. IDs sort by request time, so pages neither skip nor repeat an operation.

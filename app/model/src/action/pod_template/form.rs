@@ -2,6 +2,7 @@
 //!
 //! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed.
 
+use crate::action::pod_template::check_value;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -116,7 +117,7 @@ fn new_value(
     if is_unset && !key.is_multiline() {
         return Err(FieldError::Pod(PodFieldError::Required));
     }
-    let after = key.check(source, input)?;
+    let after = check_value(key, source, input)?;
     let removed = old_value.lines().find(|line| !keeps_key(key, line, &after));
     match removed {
         Some(line) if source.never_removes_keys() && key.format() == PodValueFormat::Pairs => {

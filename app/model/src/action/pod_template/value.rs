@@ -42,35 +42,35 @@ impl PodKey {
             (left, _) => left.is_some(),
         }
     }
+}
 
-    /// Validates and normalises the input.
-    pub fn check(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
-        match self.format() {
-            PodValueFormat::Quantity => self.check_quantity(source, input.trim()),
-            PodValueFormat::Mebibytes => check_heap(input.trim()),
-            PodValueFormat::Pairs => pairs::check(source, self, input).map_err(FieldError::Pod),
-            PodValueFormat::Taints => check_tolerations(input).map_err(FieldError::Pod),
-            PodValueFormat::NodeRules => check_node_rules(input).map_err(FieldError::Pod),
-            PodValueFormat::JvmOptions => jvm_options::check(input).map_err(FieldError::Pod),
-            PodValueFormat::Probe => probe::check(self, input).map_err(FieldError::Pod),
-            PodValueFormat::Name => check_name(input.trim()).map_err(FieldError::Pod),
-            PodValueFormat::Names => check_names(input).map_err(FieldError::Pod),
-            PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
-                Some(choice) => Ok((*choice).to_owned()),
-                None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
-            },
-        }
+/// Validates and normalises the input.
+pub fn check_value(key: PodKey, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
+    match key.format() {
+        PodValueFormat::Quantity => check_quantity(key, source, input.trim()),
+        PodValueFormat::Mebibytes => check_heap(input.trim()),
+        PodValueFormat::Pairs => pairs::check(source, key, input).map_err(FieldError::Pod),
+        PodValueFormat::Taints => check_tolerations(input).map_err(FieldError::Pod),
+        PodValueFormat::NodeRules => check_node_rules(input).map_err(FieldError::Pod),
+        PodValueFormat::JvmOptions => jvm_options::check(input).map_err(FieldError::Pod),
+        PodValueFormat::Probe => probe::check(key, input).map_err(FieldError::Pod),
+        PodValueFormat::Name => check_name(input.trim()).map_err(FieldError::Pod),
+        PodValueFormat::Names => check_names(input).map_err(FieldError::Pod),
+        PodValueFormat::OneOf(choices) => match choices.iter().find(|choice| **choice == input.trim()) {
+            Some(choice) => Ok((*choice).to_owned()),
+            None => Err(FieldError::NotOffered { value: input.trim().to_owned() }),
+        },
     }
+}
 
-    fn check_quantity(self, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
-        let (min_text, min) = if self == PodKey::Memory { MIN_MEMORY } else { MIN_CPU };
-        match Quantity::parse(input) {
-            None => Err(FieldError::NotAQuantity { value: input.to_owned() }),
-            Some(quantity) if quantity < min => Err(FieldError::TooSmall { min: min_text.to_owned() }),
-            // The Stackable operator only parses memory with a binary unit.
-            Some(_) if (source, self) == (PodTemplateSource::Stackable, PodKey::Memory) => Ok(stackable::format_memory(input)),
-            Some(_) => Ok(normalize_quantity(input)),
-        }
+fn check_quantity(key: PodKey, source: PodTemplateSource, input: &str) -> Result<String, FieldError> {
+    let (min_text, min) = if key == PodKey::Memory { MIN_MEMORY } else { MIN_CPU };
+    match Quantity::parse(input) {
+        None => Err(FieldError::NotAQuantity { value: input.to_owned() }),
+        Some(quantity) if quantity < min => Err(FieldError::TooSmall { min: min_text.to_owned() }),
+        // The Stackable operator only parses memory with a binary unit.
+        Some(_) if (source, key) == (PodTemplateSource::Stackable, PodKey::Memory) => Ok(stackable::format_memory(input)),
+        Some(_) => Ok(normalize_quantity(input)),
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! The plan hands out the values to commit, waits until new pods would start with them, and then restarts the members.
 
+use crate::plan::assemble;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -98,7 +99,7 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool, inputs
             }
         }
     }
-    Plan::new(cx, Intent::Configure { changes: changes.to_vec(), later }, guards, sim.finish())
+    assemble(cx, Intent::Configure { changes: changes.to_vec(), later }, guards, sim.finish())
 }
 
 /// Adds the wait, and returns the reminder to deploy the values if that is still to do.

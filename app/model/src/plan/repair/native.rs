@@ -10,6 +10,7 @@ use super::{
     },
     STUCK_REASONS, WRITE_S,
 };
+use crate::plan::assemble;
 use crate::{
     Member, MemberState,
     action::setting::{SettingChange, SettingsObject},
@@ -45,7 +46,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     let mut guards = preconditions(cx);
     if !is_needed(cx) {
         guards.push(Guard::blocks(GuardFact::NothingToRepair));
-        return Plan::new(cx, Intent::Repair, guards, QuorumSimulation::new(cx).finish());
+        return assemble(cx, Intent::Repair, guards, QuorumSimulation::new(cx).finish());
     }
     if needs_template_rollback(cx) {
         let fact = GuardFact::PreviousTemplate { revision: target.revision.clone() };
@@ -58,7 +59,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     );
     let mut sim = QuorumSimulation::new(cx);
     simulate(&mut sim, cx, target);
-    Plan::new(cx, Intent::Repair, guards, sim.finish())
+    assemble(cx, Intent::Repair, guards, sim.finish())
 }
 
 /// Returns the guards for a repair. No serving member is touched, so no minimum number of them is required.

@@ -8,6 +8,7 @@
 //! - No restart is requested that would do nothing, or stop several members at once.
 
 use super::{quorum_stops, rejoin_s, writes_pause};
+use crate::plan::assemble;
 use crate::{
     ensemble::{driver::ScalingMethod, member::Member, operator_problem::OperatorProblem},
     plan::{
@@ -41,7 +42,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
         }
         Ok(_) => {}
     }
-    Plan::new(cx, Intent::Restart { by }, guards, sim.finish())
+    assemble(cx, Intent::Restart { by }, guards, sim.finish())
 }
 
 /// Warns of the drawbacks compared with a restart by Menagerie.

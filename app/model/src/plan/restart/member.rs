@@ -1,6 +1,7 @@
 //! Plans the restart of one member. All other voters must serve, as at each step of a rolling restart.
 
 use super::{ELECTION_S, check_persistent_faults, preconditions, simulate_matching};
+use crate::plan::assemble;
 use crate::{
     Member, MyId,
     plan::{Guard, GuardFact, Intent, Plan, PlanContext, Step, simulation::QuorumSimulation},
@@ -11,7 +12,7 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId) -> Plan {
     let mut sim = QuorumSimulation::new(cx);
     // A voter without a pod is reported as down. Any other member exists only through its pod.
     let Some(member) = cx.status.members.iter().find(|member| member.myid == myid && (member.votes() || member.facts.is_some())) else {
-        return Plan::new(cx, intent, vec![Guard::blocks(GuardFact::NoSuchMember { myid })], sim.finish());
+        return assemble(cx, intent, vec![Guard::blocks(GuardFact::NoSuchMember { myid })], sim.finish());
     };
     let has_pod = member.facts.as_ref().is_some_and(|facts| !facts.terminating);
     let mut guards = preconditions(cx, has_pod.then_some(myid).as_slice());
@@ -28,7 +29,7 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId) -> Plan {
             watch.during = cx.status.quorum_bar.clone();
         }
     }
-    Plan::new(cx, intent, guards, simulated)
+    assemble(cx, intent, guards, simulated)
 }
 
 /// Warns if clients of other members notice the restart.

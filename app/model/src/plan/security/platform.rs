@@ -3,6 +3,7 @@
 //! The operator that applies it is closed source. It may replace the pods itself or leave that to Menagerie, so logins judge each member.
 
 use super::{SecurityInputs, WRITE_S, guard};
+use crate::plan::assemble;
 use crate::{
     EnsembleStatus,
     action::security::{SecurityChange, SecurityFact, SecurityStep},
@@ -62,7 +63,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &Secur
         simulate(&mut sim, cx, fact == SecurityFact::RestoresPassword);
     }
     guards.extend(inputs.dry_run.clone().into_iter().chain([guard(fact)]));
-    Plan::new(cx, Intent::Security(Box::new(change.clone())), guards, sim.finish())
+    assemble(cx, Intent::Security(Box::new(change.clone())), guards, sim.finish())
 }
 
 /// Returns the guards of every step. During a rotation one voter may be down, because the new password may have broken it.

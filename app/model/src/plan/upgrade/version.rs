@@ -62,7 +62,9 @@ impl VersionChange {
             _ => Self::Skips,
         }
     }
+}
 
+impl VersionChange {
     /// Returns the guard outcome for this kind of change.
     pub const fn outcome(self) -> GuardOutcome {
         match self {

@@ -119,7 +119,7 @@ fn each_blocker_is_reported() {
 #[test]
 fn only_supported_methods_are_offered() {
     let methods = |example: &Example| {
-        let methods = RestartMethod::all(&example.context());
+        let methods = crate::plan::restart::methods(&example.context());
         methods.into_iter().map(|method| (method.by, method.trigger.map(|trigger| trigger.object()), method.blocker)).collect::<Vec<_>>()
     };
     let triggered = |by, object: &str| (by, Some(object.to_owned()), None);
@@ -137,7 +137,7 @@ fn only_supported_methods_are_offered() {
 #[test]
 fn operator_ensembles_never_use_template_trigger() {
     for example in [pravega(), opensaola()] {
-        let methods = RestartMethod::all(&example.context());
+        let methods = crate::plan::restart::methods(&example.context());
         let uses_template =
             |method: &RestartMethod| method.trigger.as_ref().is_some_and(|trigger| matches!(trigger, RestartTrigger::Template { .. }));
         assert!(!methods.iter().any(uses_template), "the operator would revert the template and leave one pod restarted");
