@@ -17,13 +17,13 @@
 //! different threads.
 
 pub mod codec;
-mod erased;
+pub(crate) mod erased;
 pub mod error;
 #[cfg(feature = "hydrate")]
 mod hydration;
 pub mod json;
-mod on_demand;
-mod reactive;
+pub(crate) mod on_demand;
+pub(crate) mod reactive;
 mod render_cache;
 mod resource;
 pub mod route_matchers;

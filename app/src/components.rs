@@ -1,14 +1,14 @@
 //! Domain components shared by several pages. They render the model's types and don't depend on any page.
 
 mod binding;
-mod blocked_action;
+pub(crate) mod blocked_action;
 pub mod chart_geometry;
-mod counters_behind;
+pub(crate) mod counters_behind;
 mod differences;
 mod direct_change;
 mod ensemble_title;
 mod explanation;
-mod finding_shape;
+pub(crate) mod finding_shape;
 mod forbidden;
 mod known_names;
 mod list;

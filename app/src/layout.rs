@@ -14,13 +14,12 @@ use futures::TryFutureExt;
 use leptos::{either::EitherOf3, ev::MouseEvent, prelude::*};
 use leptos_router::components::Outlet;
 use menagerie_i18n::time::Span;
-use menagerie_model::{
-    Viewer,
+use menagerie_routes as routes;
+use menagerie_view::{
+    access::viewer::Viewer,
     fleet::{FleetQuery, what_if::WhatIfQuery},
 };
-use menagerie_routes as routes;
 
-pub use self::language_switch::LanguageSwitch;
 use self::{
     breadcrumbs::Breadcrumbs,
     nav::Nav,
@@ -35,6 +34,8 @@ use crate::{
     state::{self, Connection, use_announcer, use_clock, use_live, use_path},
     ui::{Icon, IconName, Note, Shape},
 };
+
+pub use self::language_switch::LanguageSwitch;
 
 /// Several parts of the layout read the viewer, and each read clones the value.
 type ViewerResource = PageResource<Arc<Viewer>, RawError>;

@@ -3,41 +3,52 @@
 mod declare;
 
 use menagerie_model::{
-    EnsembleName, EnsemblePage, MyId, OperationId, Shared, Viewer,
+    EnsembleName, MyId, OperationId,
+    actions::{ActionKind, restart::RestartBy},
+    audit::AuditQuery,
+    error::AppError,
+    opensaola::{PackagePlan, PackageUpdate, operator::OperatorPlan},
+    operations::query::OperationQuery,
+    plan::Plan,
+    requests::RequestId,
+    timeline::series::Series,
+};
+use menagerie_view::{
     access::{
-        AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, RolesPage, SessionsPage, TokensPage, UsersPage, UsersQuery,
+        account::{SessionsPage, UsersPage, UsersQuery},
+        credential::CredentialsPage,
+        explain::{AccessExplanation, AccessQuery},
+        oidc::{OidcPage, OidcQuery},
+        temporary::RolesPage,
+        token::TokensPage,
+        viewer::Viewer,
     },
-    action::{
-        ActionKind,
+    actions::{
         create::CreateForm,
         expand_volumes::{ExpandForm, ExpandPage},
-        forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
-        pod_template::PodForm,
+        pages::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
+        pod_template::form::PodForm,
         restore::{RecoverQuery, RestorePage, RestorePointForm},
-        security::{SecurityForm, SecurityPage},
-        setting::ConfigureForm,
+        security::{SecurityPage, form::SecurityForm},
+        settings::form::ConfigureForm,
     },
-    alert::{
+    alerts::{
         list::AlertQuery,
         page::{AlertsPage, ReceiversPage, RulesPage},
     },
-    audit::{AuditPage, AuditQuery},
-    backup::{
+    audit::AuditPage,
+    backups::{
         page::BackupsPage,
         past::{PastPage, PastQuery},
     },
-    bulk::BulkProgress,
-    bulk_page::BulkPage,
-    cluster_connection::ConnectionsPage,
+    clusters::ConnectionsPage,
     ensemble::{
         client::Clients,
-        log_page::{LogPage, LogQuery, LogsInRange},
-        page::EnsembleSummary,
-        series::Series,
+        logs::{LogPage, LogQuery, LogsInRange},
+        manifest::{Manifest, ManifestQuery},
+        page::{EnsemblePage, EnsembleSummary},
         status_link::StatusLinksPage,
-        timeline::{TimelinePage, TimelineQuery},
     },
-    error::AppError,
     fleet::{
         FleetPage, FleetQuery,
         findings::FindingsPage,
@@ -45,34 +56,36 @@ use menagerie_model::{
         search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
-    kubernetes::manifest::{Manifest, ManifestQuery},
-    onboarding::OnboardingPage,
-    operation::page::{OperationPage, OperationQuery, OperationsPage},
-    package::{
-        PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
-        operator::{OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
+    opensaola::{
+        PackageQuery, PackagesPage, PublishPage,
+        operator::{OperatorPage, OperatorQuery, check::OperatorForm},
     },
-    plan::{Plan, RestartBy},
-    policy_form::{PoliciesPage, PolicyEditorPage, PolicyPage},
-    request::{
-        RequestId,
+    operations::{OperationPage, OperationsPage},
+    requests::{
+        bulk::page::{BulkPage, BulkProgress},
         page::{RequestPage, RequestQuery, RequestsPage},
     },
-    team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
-    time_range::TimeQuery,
-    znode::{
+    self_service::{
+        onboarding::OnboardingPage,
+        policy_form::{PoliciesPage, PolicyEditorPage, PolicyPage},
+        team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
+    },
+    shared::Shared,
+    timeline::{TimelinePage, TimelineQuery, range::TimeQuery},
+    znodes::{
         ChildrenPage, ZnodeQuery,
-        change::{ZnodeAction, ZnodeForm},
+        change::{action::ZnodeAction, form::ZnodeForm},
         compare::{ComparePage, CompareQuery},
         explorer::{ExplorerOptions, ExplorerPage, WindowQuery},
         import::ImportPage,
         page::ZnodeChangePage,
         search::{FindPage, FindQuery},
-        usage_page::UsagePage,
+        usage::UsagePage,
     },
 };
 
 use self::declare::reads;
+
 pub use crate::adaptations::error::RawError;
 pub(crate) use crate::adaptations::{PageResource, page_resource};
 

@@ -3,13 +3,13 @@
 
 mod announce;
 mod clock;
-mod debounce;
+pub(crate) mod debounce;
 mod frame;
 mod interval;
 mod keys;
 mod live;
 mod oidc;
-mod recent;
+pub(crate) mod recent;
 mod theme;
 mod url;
 

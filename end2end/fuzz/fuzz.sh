@@ -28,7 +28,7 @@ seed_decoders() {
 seed() {
   case $1 in
     paths) seed_from_literals "$2" app/model/src/znode/{path,pasted}.rs ;;
-    acls) seed_from_literals "$2" app/model/src/znode/acl.rs app/model/src/znode/change/acl_text.rs ;;
+    acls) seed_from_literals "$2" app/model/src/znodes/acl.rs app/view/src/znodes/change/acl_text.rs ;;
     import_files)
       cp -r server/tests/samples/import/. "$2"
       gzip -dc "$2/zoonavigator-export.gz" >"$2/zoonavigator-export.json"

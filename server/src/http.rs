@@ -30,7 +30,7 @@ use menagerie_api::{
     handler::{get, post},
 };
 use menagerie_middleware::Middleware;
-use menagerie_model::action::SimpleAction;
+use menagerie_model::actions::SimpleAction;
 use menagerie_routes as routes;
 pub use state::AppState;
 

@@ -9,7 +9,7 @@ use clap::{Arg, ArgAction, Command, CommandFactory};
 use menagerie_core::config::Config;
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
-    alert::{Rule, RuleSettings},
+    alerts::{Rule, RuleSettings},
     error::AppError,
 };
 use menagerie_routes::Runbook;
@@ -79,7 +79,7 @@ const CONFIG_SOURCES: [&str; 6] = [
     include_str!("../core/src/config/backup.rs"),
     include_str!("../core/src/config/oidc.rs"),
     include_str!("../core/src/config/prometheus.rs"),
-    include_str!("../../app/model/src/action/create.rs"),
+    include_str!("../../app/model/src/actions/create.rs"),
 ];
 
 /// Returns a configuration that has every table, and only the keys that these require.

@@ -3,7 +3,7 @@
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    alert::{Alert, AlertEvent, DeliveryError, Evidence, Rule, RuleSettings, Severity},
+    alerts::{Alert, AlertEvent, DeliveryError, Evidence, Rule, RuleSettings, Severity},
     ensemble::gauge::Unit,
 };
 

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     Timestamp,
-    backup::{BackupState, Restore},
+    backups::{BackupState, Restore},
 };
 
 pub struct BackupMessages {

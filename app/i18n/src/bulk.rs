@@ -1,10 +1,10 @@
 //! Messages of bulk changes: the form, the plan and the progress.
 
 use menagerie_model::{
-    bulk::{BulkChange, ItemState},
-    operation::ControlRequest,
+    operations::ControlRequest,
     plan::PlanVerdict,
-    request::RequestState,
+    requests::bulk::{BulkChange, ItemState},
+    self_service::request_state::RequestState,
 };
 
 pub struct BulkMessages {

@@ -1,6 +1,6 @@
 //! Messages of the page that manages Kubernetes clusters.
 
-use menagerie_model::cluster_connection::ConnectionError;
+use menagerie_model::clusters::ConnectionError;
 
 pub struct ClusterMessages {
     pub title: &'static str,

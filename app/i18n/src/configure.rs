@@ -1,6 +1,7 @@
 //! Messages of the page that changes an ensemble's settings.
 
-use menagerie_model::action::setting::{CurrentSetting, SettingError, SettingKey};
+use menagerie_model::actions::settings::{SettingError, SettingKey};
+use menagerie_view::actions::settings::CurrentSetting;
 
 /// Supplements the messages that all plan pages share.
 pub struct ConfigureMessages {

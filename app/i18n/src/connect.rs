@@ -1,6 +1,6 @@
 //! Messages of the Connect panel.
 
-use menagerie_model::ensemble::connect::Authentication;
+use menagerie_view::ensemble::connect::Authentication;
 
 pub struct ConnectMessages {
     pub title: &'static str,

@@ -1,9 +1,10 @@
 //! Messages of the form that creates an ensemble, and of its review page.
 
 use menagerie_model::{
-    action::create::{CreateForm, Preset, StorageClass, VolumePolicy, platform::MissingPrerequisite},
+    actions::create::{Preset, StorageClass, VolumePolicy, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
 };
+use menagerie_view::actions::create::CreateForm;
 
 pub struct CreateMessages {
     pub title: &'static str,

@@ -1,6 +1,6 @@
 //! The names under which the search finds pages.
 
-use menagerie_model::fleet::search::{GlobalPage, Subpage};
+use menagerie_view::fleet::search::{GlobalPage, Subpage};
 
 pub struct DestinationMessages {
     /// The title, and other words that find the page.

@@ -1,6 +1,7 @@
 //! Messages about requested changes that aren't operations.
 
-use menagerie_model::direct_change::{DirectChange, WriteKind, ZnodeEffect};
+use menagerie_model::requests::direct_change::{DirectChange, ZnodeEffect};
+use menagerie_view::requests::direct_change::WriteKind;
 
 pub struct DirectChangeMessages {
     /// Names neither a restore's source nor any data, so it can be shown to all who see the request.

@@ -2,8 +2,8 @@
 
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
-    action::ActionKind,
-    backup::Backup,
+    actions::ActionKind,
+    backups::Backup,
     ensemble::{
         driver::{Layer, ScalingMethod},
         finding::Finding,

@@ -2,12 +2,13 @@
 
 use menagerie_model::{
     Timestamp, Zxid,
-    action::restore::LastWrite,
-    backup::{
+    actions::restore::LastWrite,
+    backups::{
         exact::{BackupCause, ExactBackup},
-        past::{ChangeSeries, PastComparison, PastData, PastWrite},
+        past::ChangeSeries,
     },
 };
+use menagerie_view::backups::past::{PastComparison, PastData, PastWrite};
 
 pub struct ExactBackupMessages {
     pub title: &'static str,

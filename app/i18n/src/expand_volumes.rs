@@ -1,6 +1,6 @@
 //! Messages of the page that expands volumes.
 
-use menagerie_model::action::expand_volumes::VolumePurpose;
+use menagerie_model::actions::expand_volumes::VolumePurpose;
 
 /// Supplements the messages that all plan pages share.
 pub struct ExpandVolumesMessages {

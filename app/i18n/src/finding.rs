@@ -2,10 +2,11 @@
 
 use menagerie_model::{
     ServerFault, Timestamp,
-    action::ActionKind,
-    ensemble::finding::Finding,
-    fleet::findings::Acceptance,
-    plan::remedy::{Purpose, Remedy, lacks_cure},
+    actions::{
+        ActionKind,
+        remedy::{Purpose, Remedy, lacks_cure},
+    },
+    ensemble::finding::{Finding, acceptance::Acceptance},
 };
 
 use crate::{explanation::ExplanationMessages, punctuation::Punctuation};

@@ -1,10 +1,7 @@
 //! Messages of the fleet page.
 
-use menagerie_model::{
-    EnsembleName, Health, Timestamp,
-    fleet::{ClusterState, Sort, Tally},
-    operation::OperationRow,
-};
+use menagerie_model::{EnsembleName, Health, Timestamp, clusters::ClusterState, operations::OperationRow};
+use menagerie_view::fleet::{Sort, Tally};
 
 pub struct SavedViewMessages {
     pub title: &'static str,

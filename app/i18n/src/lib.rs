@@ -83,8 +83,8 @@ use std::sync::OnceLock;
 
 use menagerie_model::{
     EnsembleStatus, Language, Timestamp,
-    action::ActionKind,
-    operation::{OperationRow, OperationState},
+    actions::ActionKind,
+    operations::{OperationRow, OperationState},
 };
 
 pub use self::{

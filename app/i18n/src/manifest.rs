@@ -1,6 +1,6 @@
 //! Messages of the page that shows a Kubernetes object as YAML.
 
-use menagerie_model::{Timestamp, kubernetes::manifest::Presence};
+use menagerie_model::{Timestamp, kubernetes::object::Presence};
 
 pub struct ManifestMessages {
     pub objects: &'static str,

@@ -1,6 +1,7 @@
 //! Messages of the page for objects outside the listed ensembles: retained volumes and hidden StatefulSets.
 
-use menagerie_model::{action::create::RetainedVolumes, fleet::object_action::ObjectAction};
+use menagerie_model::actions::create::RetainedVolumes;
+use menagerie_view::fleet::object_action::ObjectAction;
 
 pub struct ObjectMessages {
     pub title: &'static str,

@@ -1,6 +1,7 @@
 //! Messages of the form that onboards a team.
 
-use menagerie_model::{access::Role, onboarding::TeamWarning};
+use menagerie_model::access::Role;
+use menagerie_view::self_service::onboarding::TeamWarning;
 
 pub struct OnboardingMessages {
     pub title: &'static str,

@@ -3,7 +3,7 @@
 use menagerie_model::{
     EnsembleStatus, MyId, Timestamp,
     ensemble::operator_problem::OperatorProblem,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord, StepState},
+    operations::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord, StepState},
     plan::Step,
 };
 

@@ -1,6 +1,6 @@
 //! Messages of the OpenSaola packages page.
 
-use menagerie_model::package::{ActionRow, PackageState};
+use menagerie_model::opensaola::{ActionRow, PackageState};
 
 pub struct PackageMessages {
     pub title: &'static str,

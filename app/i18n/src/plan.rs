@@ -2,12 +2,10 @@
 
 use menagerie_model::{
     EnsembleName, MyId, Permission, QuorumBar,
-    action::ActionKind,
+    actions::{ActionKind, intent::Intent, restart::RestartBy},
+    ensemble::storage::{DataAtRisk, Termination, VolatileStorage},
     kubernetes::node::{NodeFit, Unschedulable},
-    plan::{
-        Guard, GuardFact, GuardOutcome, Intent, LastRun, Plan, RestartBy, Step,
-        data_loss::{DataAtRisk, Termination, VolatileStorage},
-    },
+    plan::{Guard, GuardFact, GuardOutcome, LastRun, Plan, Step},
 };
 
 pub struct PlanMessages {

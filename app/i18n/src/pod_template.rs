@@ -1,6 +1,7 @@
 //! Messages of the page that changes the pod template.
 
-use menagerie_model::action::pod_template::{CurrentPodField, CurrentVolume, PodFieldError, PodKey, PodObject, PodTemplateSource};
+use menagerie_model::actions::pod_template::{PodFieldError, PodKey, PodObject, PodTemplateSource};
+use menagerie_view::actions::pod_template::{CurrentPodField, CurrentVolume};
 
 /// Supplements the messages that all plan pages share.
 pub struct PodTemplateMessages {

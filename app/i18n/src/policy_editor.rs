@@ -1,6 +1,6 @@
 //! Messages of the pages that list, show and edit policies.
 
-use menagerie_model::policy::PolicyField;
+use menagerie_model::self_service::policy::PolicyField;
 
 pub struct PolicyEditorMessages {
     pub title: &'static str,

@@ -4,7 +4,7 @@ use menagerie_model::{
     Role,
     error::AppError,
     form_field::{Field, FieldError},
-    policy::PolicyCheck,
+    self_service::policy::PolicyCheck,
 };
 use menagerie_routes::FormError;
 
@@ -68,7 +68,7 @@ impl Rejection {
             "wrong_request_state" => form.parse_details().map_or(AppError::BadRequest, |state| AppError::WrongRequestState { state }),
             "approval_refused" => form.parse_details().map_or(AppError::BadRequest, |refusal| AppError::ApprovalRefused { refusal }),
             "not_requester" => AppError::NotRequester,
-            "too_many_requests" => AppError::TooManyRequests { max: menagerie_model::request::MAX_OPEN_PER_ACCOUNT },
+            "too_many_requests" => AppError::TooManyRequests { max: menagerie_model::requests::MAX_OPEN_PER_ACCOUNT },
             "not_now" => AppError::InvalidState,
             "cannot_record" => AppError::CannotRecord,
             "internal" => AppError::Internal { request_id: form.request.clone() },

@@ -1,6 +1,6 @@
 //! Messages of the pages that publish and change OpenSaola packages.
 
-use menagerie_model::package::{PackageAction, PackageBlocker, PackageCheck, PackageErrorKind, PackageWrite};
+use menagerie_model::opensaola::{PackageAction, PackageBlocker, PackageCheck, PackageErrorKind, PackageWrite};
 
 pub struct PublishMessages {
     /// The link on the packages page.

@@ -1,9 +1,11 @@
 //! Messages for managing receivers, and the texts of events.
 
 use menagerie_model::{
+    alerts::{
+        notice::NoticeKind,
+        receiver::{ReceiverError, ReceiverKind, Topic},
+    },
     audit::AuditResult,
-    notice::NoticeKind,
-    receiver::{ReceiverError, ReceiverKind, Topic},
 };
 
 pub struct ReceiverMessages {

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     Timestamp,
-    backup::rehearsal::{RehearsalSchedule, RehearsalStage},
+    rehearsal::{RehearsalSchedule, RehearsalStage},
 };
 
 pub struct RehearsalMessages {

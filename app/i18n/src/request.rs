@@ -2,8 +2,10 @@
 
 use menagerie_model::{
     Timestamp,
-    request::{Cause, ChangeRequest, RequestAction, RequestState, StartTime, Subject, page::RequestView},
+    requests::{Cause, ChangeRequest, StartTime, Subject},
+    self_service::request_state::RequestState,
 };
+use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 
 pub struct RequestMessages {
     pub title: &'static str,

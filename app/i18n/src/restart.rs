@@ -1,6 +1,6 @@
 //! Messages of the restart page.
 
-use menagerie_model::{ensemble::driver::DriverKind, plan::TriggerBlocker};
+use menagerie_model::{actions::restart::TriggerBlocker, ensemble::driver::DriverKind};
 
 /// Supplements the messages that all plan pages share.
 pub struct RestartMessages {

@@ -1,6 +1,6 @@
 //! Messages of the global search.
 
-use menagerie_model::fleet::search::SearchHit;
+use menagerie_view::fleet::search::SearchHit;
 
 pub struct SearchMessages {
     pub title: &'static str,

@@ -1,6 +1,6 @@
 //! Messages of the page that changes TLS and SASL.
 
-use menagerie_model::{action::security::SecurityField, ensemble::security::CertificateSource};
+use menagerie_model::{actions::security::SecurityField, ensemble::security::CertificateSource};
 
 /// Supplements the messages that all plan pages share.
 pub struct SecurityMessages {

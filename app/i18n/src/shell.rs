@@ -1,6 +1,6 @@
 //! Messages of the frame around every page: navigation, breadcrumbs, live indicator, keyboard shortcuts and theme.
 
-use menagerie_model::{Permission, Timestamp, access::Role, fleet::ClusterState, kubernetes::no_access::NoAccess};
+use menagerie_model::{Permission, Timestamp, access::Role, clusters::ClusterState, kubernetes::no_access::NoAccess};
 use menagerie_routes::PageKind;
 
 use super::{punctuation::Punctuation, time::Span};

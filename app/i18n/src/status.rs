@@ -1,6 +1,6 @@
 //! Messages of the public status page and its links.
 
-use menagerie_model::ensemble::status_link::Availability;
+use menagerie_view::ensemble::status_link::Availability;
 
 pub struct StatusMessages {
     pub title: &'static str,

@@ -1,6 +1,7 @@
 //! Messages about the backups of deleted ensembles, scans of the store, and uploads.
 
-use menagerie_model::backup::stored::{EarlierBackups, StoreScan};
+use menagerie_model::backups::stored::StoreScan;
+use menagerie_view::backups::stored::EarlierBackups;
 
 pub struct StoredBackupMessages {
     pub title: &'static str,

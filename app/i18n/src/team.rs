@@ -1,6 +1,6 @@
 //! Messages of the use by team and of a team's home page.
 
-use menagerie_model::capacity::Resource;
+use menagerie_model::self_service::capacity::Resource;
 
 use crate::number::thousands;
 

@@ -2,10 +2,10 @@ mod languages;
 
 use menagerie_model::{
     Health, Language, QuorumBar, Timestamp, VoterState,
-    fleet::Tally,
-    package::operator::OperatorOverlap,
+    opensaola::operator::OperatorOverlap,
     plan::{GuardFact, Step},
 };
+use menagerie_view::fleet::Tally;
 
 use super::{
     ENGLISH, Messages,
@@ -103,7 +103,7 @@ fn chinese_counts_use_measure_words() {
 
 #[test]
 fn package_states_explain_their_effect() {
-    use menagerie_model::package::PackageState;
+    use menagerie_model::opensaola::PackageState;
     for language in [Language::English, Language::Chinese] {
         let detail = Messages::for_language(language).package.state_detail;
         for state in [PackageState::Disabled, PackageState::Installing, PackageState::Failed, PackageState::Gone] {

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     MyId, Timestamp,
-    ensemble::{series::Metric, timeline::Event},
+    timeline::{Event, series::Metric},
 };
 
 use super::{

@@ -1,6 +1,6 @@
 //! Messages of the upgrade page, and about the kinds of version change.
 
-use menagerie_model::{ensemble::driver::DriverKind, operation::FailureReason, plan::upgrade::VersionChange};
+use menagerie_model::{actions::upgrade::VersionChange, ensemble::driver::DriverKind, operations::FailureReason};
 
 pub struct UpgradeMessages {
     /// The heading of the choice of version.

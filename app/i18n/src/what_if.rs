@@ -1,6 +1,6 @@
 //! Messages of the page that simulates the loss of nodes, zones or pods.
 
-use menagerie_model::fleet::what_if::Loss;
+use menagerie_view::fleet::what_if::Loss;
 
 pub struct WhatIfMessages {
     pub title: &'static str,

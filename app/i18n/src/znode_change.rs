@@ -2,8 +2,9 @@
 
 use menagerie_model::{
     audit::{AuditAction, AuditResult},
-    znode::change::{InputFormat, NoUndo, QuotaLimit, SubtreeSummary, ZnodeAction, ZnodeMode, ZnodeOwner},
+    znodes::change::{NoUndo, QuotaLimit, ZnodeMode, ZnodeOwner},
 };
+use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat, summary::SubtreeSummary};
 
 /// The English phrases of `frontend/editor` and CodeMirror, which look up translations by them.
 pub const EDITOR_PHRASES: [&str; 31] = [

@@ -1,6 +1,6 @@
 //! Messages of the page that searches a subtree of znodes.
 
-use menagerie_model::znode::search::FindPage;
+use menagerie_view::znodes::search::FindPage;
 
 pub struct ZnodeSearchMessages {
     pub open: &'static str,

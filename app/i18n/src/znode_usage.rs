@@ -1,6 +1,6 @@
 //! Messages of the page that shows the size of each branch of a znode tree.
 
-use menagerie_model::znode::usage::Measure;
+use menagerie_model::znodes::usage::Measure;
 
 pub struct ZnodeUsageMessages {
     pub open: &'static str,

@@ -1,6 +1,7 @@
 //! Messages of the znode browser.
 
-use menagerie_model::znode::{DataFormat, DisplayMode, Stat, explorer::ChildColumn, page::QueueKind};
+use menagerie_model::znodes::{DataFormat, Stat};
+use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind};
 
 pub struct ZnodeMessages {
     pub title: &'static str,

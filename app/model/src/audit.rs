@@ -1,6 +1,7 @@
 //! The audit log: actor, action, target, time, origin and result. It is append-only, and each row is chained to the previous one by a hash.
 
 mod target;
+pub mod znode_change;
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -270,9 +271,6 @@ pub struct AuditQuery {
     pub check: String,
 }
 
-/// The value of the `check` parameter that requests verification of the hash chain.
-pub const VERIFY_CHAIN: &str = "chain";
-
 /// The result of verifying the entire hash chain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -287,24 +285,4 @@ pub enum ChainStatus {
     },
     /// The chain is too long to verify within a page request.
     TooLong,
-}
-
-/// One page of the audit log, newest first.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct AuditPage {
-    /// At most 50.
-    pub events: Vec<AuditEvent>,
-    /// The `before` cursor for the next page.
-    pub next_before: Option<i64>,
-    /// Number of matching events.
-    pub matched: u32,
-    /// The query parameter that is invalid, if any.
-    #[serde(rename = "fault")]
-    pub invalid_field: Option<String>,
-    /// The result of verification, if requested.
-    pub chain: Option<ChainStatus>,
-    /// Whether the viewer can verify the chain, which requires access to the entire log.
-    pub can_check: bool,
-    /// Server time when the page was built.
-    pub now: Timestamp,
 }

@@ -6,12 +6,15 @@ use strum::IntoStaticStr;
 use crate::{
     EnsembleName, OperationId, Permission, Timestamp,
     access::{TlsError, Verb},
-    backup::BackupBlocker,
+    backups::BackupBlocker,
     form_field::{Field, FieldError},
-    package::{PackageBlocker, PackageError, operator::OperatorBlocker},
+    opensaola::{PackageBlocker, PackageError, operator::OperatorBlocker},
     plan::GuardFact,
-    request::{ApprovalRefusal, RequestState},
-    znode::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
+    self_service::{
+        policy::{PolicyCheck, PolicyDecision, PolicyFact},
+        request_state::{ApprovalRefusal, RequestState},
+    },
+    znodes::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
 };
 
 /// A user-facing error. The messages are in the catalogue.
@@ -412,5 +415,22 @@ impl AppError {
     /// Returns the stable key used in URLs, audit rows and logs.
     pub const fn key(&self) -> &'static str {
         self.into_str()
+    }
+}
+
+impl PolicyDecision {
+    /// Fails if neither an approval nor waiting would let the change start.
+    pub fn ensure_allowed(&self) -> Result<(), AppError> {
+        self.blocker().map_or(Ok(()), |check| Err(check.clone().into_error()))
+    }
+}
+
+impl PolicyCheck {
+    /// Returns the error of a change that this check refuses.
+    pub fn into_error(self) -> AppError {
+        match self.fact {
+            PolicyFact::Unavailable => AppError::CannotRecord,
+            _ => AppError::Blocked { fact: Box::new(GuardFact::Policy(Box::new(self))) },
+        }
     }
 }

@@ -4,22 +4,24 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     access::{PemError, Role},
-    action::{
+    actions::{
+        bulk::{BulkError, BulkField},
         create::platform::MissingPrerequisite,
         pod_template::{PodFieldError, PodKey},
         security::{SecurityFact, SecurityField},
-        setting::{SettingError, SettingKey},
+        settings::{SettingError, SettingKey},
         size::SizeError,
     },
-    bulk::{BulkError, BulkField},
-    cluster_connection::ConnectionError,
+    alerts::receiver::ReceiverError,
+    clusters::ConnectionError,
     ensemble::driver::DriverKind,
     kubernetes::node::NodeFit,
     name::LabelError,
-    onboarding::OnboardingError,
-    policy::{PolicyError, PolicyField},
-    receiver::ReceiverError,
-    znode::change::{QuotaLimit, ZnodeInputError},
+    self_service::{
+        onboarding::OnboardingError,
+        policy::{PolicyError, PolicyField},
+    },
+    znodes::change::{QuotaLimit, ZnodeInputError},
 };
 
 /// A field of a form.
@@ -398,4 +400,34 @@ pub enum FieldError {
     },
     /// The other fields contradict this one.
     Security(SecurityFact),
+}
+
+impl BulkField {
+    pub const fn invalid(self, error: FieldError) -> InvalidField {
+        InvalidField { field: Field::Bulk(self), error }
+    }
+}
+
+impl From<BulkError> for InvalidField {
+    fn from(error: BulkError) -> Self {
+        BulkField::Ensembles.invalid(FieldError::Bulk(error))
+    }
+}
+
+impl From<OnboardingError> for FieldError {
+    fn from(error: OnboardingError) -> Self {
+        Self::Onboarding(error)
+    }
+}
+
+impl PolicyField {
+    pub fn invalid(self, error: impl Into<FieldError>) -> InvalidField {
+        InvalidField { field: Field::Policy(self), error: error.into() }
+    }
+}
+
+impl From<PolicyError> for FieldError {
+    fn from(error: PolicyError) -> Self {
+        Self::Policy(error)
+    }
 }

@@ -7,59 +7,44 @@
 //! names must not change (`server/tests/golden`).
 
 pub mod access;
-pub mod action;
-pub mod alert;
+pub mod actions;
+pub mod alerts;
 pub mod audit;
-pub mod backup;
-pub mod bulk;
-pub mod bulk_page;
-pub mod capacity;
-pub mod cluster_connection;
-pub mod direct_change;
+pub mod backups;
+pub mod clusters;
 pub mod ensemble;
 pub mod error;
-pub mod fleet;
 pub mod form_field;
 pub mod kubernetes;
 pub mod language;
-pub mod live;
 pub mod name;
-pub mod notice;
-pub mod onboarding;
-pub mod operation;
-pub mod package;
+pub mod opensaola;
+pub mod operations;
 pub mod plan;
-pub mod policy;
-pub mod policy_form;
-pub mod receiver;
-pub mod request;
-pub mod shared;
-pub mod team;
-pub mod time_range;
+pub mod rehearsal;
+pub mod requests;
+pub mod self_service;
+pub mod timeline;
 pub mod timestamp;
-mod variants;
-pub mod znode;
+pub mod variants;
+pub mod znodes;
+pub mod zxid;
 
 pub use self::{
-    access::{
-        Role, Verb,
-        viewer::{SavedView, Viewer},
-    },
+    access::{Role, Verb},
     ensemble::{
         health::Health,
         maintenance::Maintenance,
         member::{Member, MemberState, MyId},
-        page::EnsemblePage,
         quorum::{Quorum, QuorumBar, VoterState},
         server_fault::ServerFault,
         status::EnsembleStatus,
         votes::Votes,
-        zxid::Zxid,
     },
     kubernetes::permission::Permission,
     language::Language,
     name::{ClusterName, EnsembleName, OperationId},
-    operation::Operation,
-    shared::Shared,
+    operations::Operation,
     timestamp::Timestamp,
+    zxid::Zxid,
 };

@@ -91,6 +91,18 @@ pub fn check_label(text: &str, limit: u8) -> Result<(), LabelError> {
     Ok(())
 }
 
+const NAME_PREFIX: &str = "menagerie-rehearsal-";
+
+/// Returns the name of a temporary ensemble.
+pub fn temporary_name(random: u32) -> String {
+    format!("{NAME_PREFIX}{random:08x}")
+}
+
+/// Returns whether this is a rehearsal's ensemble. It is known by its name, so that no replica can mistake it for a moment.
+pub fn is_temporary(ensemble: &EnsembleName) -> bool {
+    ensemble.name.strip_prefix(NAME_PREFIX).is_some_and(|rest| rest.len() == 8 && rest.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,60 +1,27 @@
 //! Plans, which preview an operation: its guards, its steps with the quorum at each, and its writes.
 
 pub mod admission;
-pub mod adopt;
-pub mod configure;
-mod context;
-pub mod create;
-pub mod data_loss;
-pub mod delete;
-pub mod deployment;
-#[cfg(test)]
-mod example;
-pub mod expand_volumes;
+pub mod deployed_settings;
 mod fingerprint;
 mod guard;
-mod guards;
-mod intent;
-pub mod last_good;
-#[cfg(test)]
-mod model_check;
-pub mod outage;
-pub mod pod_template;
 pub mod preflight;
-pub mod remedy;
-pub mod repair;
-pub mod replace;
-mod requirements;
-pub mod restart;
-pub mod restore;
-mod rollback;
-pub mod scale;
-mod scheduling;
-pub mod security;
-mod simulation;
-pub mod start;
-mod step;
-pub mod stop;
-mod trigger;
-pub mod upgrade;
+pub mod proposed_change;
+pub mod setting_risk;
+pub mod setting_timing;
+pub mod step;
 
-pub use context::{Pace, PlanContext, claim_ordinal};
 pub use fingerprint::FingerprintInput;
 pub use guard::{Guard, GuardFact, GuardOutcome};
-pub use intent::Intent;
-pub use last_good::{LastKnownGood, Unverified};
-pub use replace::{LostMember, PlannedClaim};
-pub use requirements::{Growth, Requirements};
-pub use scale::StaticListRisk;
+
 use serde::{Deserialize, Serialize};
-pub use step::{DiffLine, PlannedStep, Step, Write};
-pub use trigger::{PlannedPod, RestartBy, RestartTrigger, TriggerBlocker, is_shell_safe};
 
 use crate::{
-    EnsembleName, Member, QuorumBar, Timestamp,
-    action::{ActionKind, adoption::AdoptionStep},
-    policy::{CheckResult, PolicyDecision},
+    EnsembleName, EnsembleStatus, Member, QuorumBar, Timestamp,
+    actions::{adoption::AdoptionStep, intent::Intent},
+    ensemble::storage::StorageLocation,
+    self_service::policy::{CheckResult, PolicyDecision},
 };
+pub use step::{DiffLine, PlannedStep, Step, Write};
 
 /// A checked intent. The same value is displayed, returned by the API, confirmed by its fingerprint and stored with the operation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -186,38 +153,6 @@ impl Plan {
     }
 }
 
-/// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives the verdict.
-fn assemble(cx: &PlanContext<'_>, intent: Intent, mut guards: Vec<Guard>, simulated: simulation::SimulatedPlan) -> Plan {
-    guards.extend(guards::reverted_by_parent(cx, intent.action()));
-    guards.extend(guards::undone_by_deployer(cx, intent.action()));
-    guards.extend(adopt::check_unfinished(cx, intent.action()));
-    guards.extend(guards::pods_shared(cx, &simulated.steps));
-    guards.extend(guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)));
-    guards.sort_by_key(|guard| guard.outcome);
-    let status = cx.status;
-    Plan {
-        ensemble: status.name.clone(),
-        intent,
-        verdict: verdict(&guards),
-        guards,
-        now: status.quorum_bar.clone(),
-        after: simulated.after,
-        steps: simulated.steps,
-        writes: simulated.writes,
-        uid: status.uid.clone(),
-        observed_version: status.resource_version.clone(),
-        fingerprint: String::new(),
-        planned_at: cx.now,
-        last: None,
-        policy: None,
-    }
-}
-
-/// Returns a blocker if a parent object would revert the action's writes, whatever its parameters.
-pub fn parent_blocker(cx: &PlanContext<'_>, action: ActionKind) -> Option<GuardFact> {
-    guards::reverted_by_parent(cx, action).map(|guard| guard.fact)
-}
-
 /// Returns the verdict for the worst outcome among the guards.
 pub fn verdict(guards: &[Guard]) -> PlanVerdict {
     match guards.iter().map(|g| g.outcome).min() {
@@ -234,4 +169,19 @@ pub struct LastRun {
     pub took_s: u32,
     /// The longest period without a leader during the run, if measured.
     pub longest_leaderless_ms: Option<u64>,
+}
+
+/// Returns whether deleting the volumes removes only data that goes with the ensemble anyway. `keeping` is the plan that would keep them.
+///
+/// Spare volumes may outlive the ensemble whatever its policy.
+pub fn loses_volumes_anyway(keeping: &Plan, status: &EnsembleStatus) -> bool {
+    let is_only_in_pod = |Member { volume, storage, .. }: &Member| {
+        volume.is_none() && storage.other_claims.is_empty() && storage.data == StorageLocation::Pod && storage.log == StorageLocation::Pod
+    };
+    let loses_all = |guard: &Guard| match &guard.fact {
+        GuardFact::VolumesNotRetained { .. } => true,
+        GuardFact::DataAtRisk(_) => status.members.iter().all(is_only_in_pod),
+        _ => false,
+    };
+    status.spare_volumes.is_empty() && keeping.guards.iter().any(loses_all)
 }

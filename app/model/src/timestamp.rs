@@ -72,6 +72,45 @@ impl From<OffsetDateTime> for Timestamp {
     }
 }
 
+/// A time zone's offsets during some period. The default is UTC.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ZoneOffsets(
+    /// Seconds east of UTC, each with the time from which it applies. Oldest first.
+    pub Vec<(Timestamp, i32)>,
+);
+
+impl ZoneOffsets {
+    pub fn seconds(&self, at: Timestamp) -> i32 {
+        self.0.iter().rfind(|(since, _)| *since <= at).or(self.0.first()).map_or(0, |(_, seconds)| *seconds)
+    }
+
+    /// Returns the timestamp that reads in UTC as `at` reads in this zone.
+    pub fn wall_time(&self, at: Timestamp) -> Timestamp {
+        at.plus_ms(i64::from(self.seconds(at)) * 1_000)
+    }
+
+    /// Formats as `2026-11-23T15:02:17`, for form fields.
+    pub fn format_input(&self, at: Timestamp) -> String {
+        self.wall_time(at).rfc3339().replace('Z', "")
+    }
+
+    /// Formats as `2026-11-23 15:02:17 UTC+1`.
+    pub fn format(&self, at: Timestamp) -> String {
+        self.wall_time(at).format_utc() + &self.format_offset(at)
+    }
+
+    /// Formats as `+1` or `-3:30`. Empty for no offset.
+    pub fn format_offset(&self, at: Timestamp) -> String {
+        let minutes = self.seconds(at) / 60;
+        let sign = if minutes < 0 { '-' } else { '+' };
+        match (minutes.abs() / 60, minutes.abs() % 60) {
+            (0, 0) => String::new(),
+            (hours, 0) => format!("{sign}{hours}"),
+            (hours, minutes) => format!("{sign}{hours}:{minutes:02}"),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

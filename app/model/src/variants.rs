@@ -3,6 +3,6 @@
 use strum::VariantArray;
 
 /// Returns the first `N` variants, in the order of their declaration.
-pub(crate) const fn variants<T: VariantArray + Copy, const N: usize>() -> [T; N] {
+pub const fn variants<T: VariantArray + Copy, const N: usize>() -> [T; N] {
     const { *T::VARIANTS.first_chunk().expect("the enum has fewer variants") }
 }

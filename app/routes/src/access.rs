@@ -1,8 +1,13 @@
 //! URLs for users, roles, tokens and sessions.
 
-use menagerie_model::access::{
-    AccessQuery, AccountForm, AccountId, BindingId, CredentialForm, CredentialId, GroupRuleForm, GroupRuleId, OidcQuery, RoleForm,
-    TokenForm, TokenId, UsersQuery, Verb,
+use menagerie_model::access::{AccountId, BindingId, CredentialId, GroupRuleId, TokenId, Verb};
+use menagerie_view::access::{
+    account::{AccountForm, UsersQuery},
+    credential::CredentialForm,
+    explain::AccessQuery,
+    oidc::{GroupRuleForm, OidcQuery},
+    temporary::RoleForm,
+    token::TokenForm,
 };
 
 use super::{Href, encode_segment, query};

@@ -1,12 +1,15 @@
 //! URLs for alerts, the what-if analysis and status pages.
 
-use menagerie_model::{
-    EnsembleName,
-    alert::{MuteForm, ThresholdForm, list::AlertQuery},
+use menagerie_model::EnsembleName;
+use menagerie_view::{
+    alerts::{
+        forms::{MuteForm, ThresholdForm},
+        list::AlertQuery,
+        receiver::{HostForm, ReceiverForm},
+    },
     ensemble::status_link::StatusLinkForm,
     fleet::what_if::WhatIfQuery,
-    receiver::{HostForm, ReceiverForm},
-    time_range::TimeQuery,
+    timeline::range::TimeQuery,
 };
 
 use super::{Href, encode_segment, ensemble_path, query};

@@ -1,12 +1,9 @@
 //! URLs for an ensemble's backups.
 
-use menagerie_model::{
-    EnsembleName, Timestamp, Zxid,
-    action::{
-        ActionKind,
-        restore::{RecoverQuery, RestorePointForm},
-    },
-    backup::{past::PastQuery, rehearsal::RehearsalForm, schedule::ScheduleForm},
+use menagerie_model::{EnsembleName, Timestamp, Zxid, actions::ActionKind};
+use menagerie_view::{
+    actions::restore::{RecoverQuery, RestorePointForm},
+    backups::{past::PastQuery, rehearsal::RehearsalForm, schedule::ScheduleForm},
 };
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! URLs for managing Kubernetes clusters.
 
-use menagerie_model::cluster_connection::ConnectionsQuery;
+use menagerie_view::clusters::ConnectionsQuery;
 
 use super::{Href, query};
 

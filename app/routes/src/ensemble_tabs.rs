@@ -1,6 +1,7 @@
 //! The URLs of an ensemble's own lists, and of its Connect panel.
 
-use menagerie_model::{EnsembleName, audit::AuditQuery, ensemble::connect::ConnectQuery, operation::page::OperationQuery};
+use menagerie_model::{EnsembleName, audit::AuditQuery, operations::query::OperationQuery};
+use menagerie_view::ensemble::connect::ConnectQuery;
 
 use super::{Href, ensemble_path, query};
 

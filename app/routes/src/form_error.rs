@@ -2,9 +2,9 @@
 
 use menagerie_model::{
     OperationId,
-    backup::BackupBlocker,
+    backups::BackupBlocker,
     form_field::{Field, FieldError},
-    znode::{ZnodePath, change::ZnodeBlocker},
+    znodes::{ZnodePath, change::ZnodeBlocker},
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 

@@ -1,9 +1,9 @@
 //! URLs for an ensemble's logs and timeline.
 
-use menagerie_model::{
-    EnsembleName,
-    ensemble::{log_page::LogQuery, timeline::TimelineQuery},
-    time_range::TimeQuery,
+use menagerie_model::EnsembleName;
+use menagerie_view::{
+    ensemble::logs::LogQuery,
+    timeline::{TimelineQuery, range::TimeQuery},
 };
 
 use super::{Href, ensemble_path, query};

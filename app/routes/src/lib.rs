@@ -6,26 +6,45 @@
 //! This crate runs on the server and in the browser. It must not depend on any workspace crate other than the model.
 
 mod access;
-mod alerts;
-mod backups;
-mod base;
-mod clusters;
+pub mod alerts;
+pub mod backups;
+pub mod base;
+pub mod clusters;
 mod ensemble_tabs;
 mod form_error;
-mod help;
+pub mod help;
 mod history;
 mod list;
-mod packages;
-mod page_kind;
-mod policies;
+pub mod packages;
+pub mod page_kind;
+pub mod policies;
 mod query;
-mod requests;
+pub mod requests;
 mod runbook;
 mod search_results;
-mod teams;
-mod znodes;
+pub mod teams;
+pub mod znodes;
 
 use std::fmt;
+
+use menagerie_model::{
+    EnsembleName, MyId, OperationId,
+    actions::{ActionKind, restart::RestartBy},
+    audit::AuditQuery,
+    error::AppError,
+    operations::{ControlRequest, query::OperationQuery},
+    plan::GuardFact,
+    self_service::policy::PolicyFact,
+};
+use menagerie_view::{
+    actions::{
+        create::CreateForm, expand_volumes::ExpandForm, pod_template::form::PodForm, security::form::SecurityForm,
+        settings::form::ConfigureForm,
+    },
+    ensemble::manifest::ManifestQuery,
+    fleet::{FleetQuery, object_action::ObjectAction},
+};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use access::{
     account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
@@ -48,22 +67,8 @@ pub use form_error::FormError;
 pub use help::{help, help_file, help_page};
 pub use history::{diagnosis_file, logs, logs_file, logs_in, timeline, timeline_in};
 pub use list::ListQuery;
-use menagerie_model::{
-    EnsembleName, MyId, OperationId,
-    action::{
-        ActionKind, create::CreateForm, expand_volumes::ExpandForm, pod_template::PodForm, security::SecurityForm, setting::ConfigureForm,
-    },
-    audit::AuditQuery,
-    error::AppError,
-    fleet::{FleetQuery, object_action::ObjectAction},
-    kubernetes::manifest::ManifestQuery,
-    operation::{ControlRequest, page::OperationQuery},
-    plan::{GuardFact, RestartBy},
-    policy::PolicyFact,
-};
 pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
 pub use page_kind::{PageKind, page_kind};
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 pub use policies::{delete_policy, edit_policy, new_team, policies, policy};
 pub use query::{clear_field, parse_query};
 pub use requests::{SubmitForm, bulk, bulk_of, control_bulk, decide_request, request, requests};

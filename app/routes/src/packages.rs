@@ -2,11 +2,9 @@
 
 use menagerie_model::{
     EnsembleName,
-    package::{
-        PackageAction,
-        operator::{OperatorAction, OperatorForm},
-    },
+    opensaola::{PackageAction, operator::OperatorAction},
 };
+use menagerie_view::opensaola::operator::check::OperatorForm;
 
 use super::{Href, encode_segment, ensemble_path, query};
 

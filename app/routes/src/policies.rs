@@ -1,6 +1,7 @@
 //! URLs for policies and for onboarding a team.
 
-use menagerie_model::{access::Scope, policy_form::PoliciesQuery};
+use menagerie_model::access::Scope;
+use menagerie_view::self_service::policy_form::PoliciesQuery;
 
 use super::{Href, query};
 

@@ -1,9 +1,10 @@
 //! URLs of change requests, and the form fields that schedule a change.
 
-use menagerie_model::{
-    bulk_page::{BulkQuery, ENSEMBLES_PARAM},
-    operation::ControlRequest,
-    request::{RequestAction, RequestId, page::RequestQuery},
+use menagerie_model::{operations::ControlRequest, requests::RequestId};
+use menagerie_view::requests::{
+    bulk::page::{BulkQuery, ENSEMBLES_PARAM},
+    page::RequestQuery,
+    permissions::RequestAction,
 };
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     ServerFault,
-    alert::{Alert, Evidence, Rule},
+    alerts::{Alert, Evidence, Rule},
     ensemble::{finding::Finding, server_fault::Cure},
 };
 use strum::VariantArray;

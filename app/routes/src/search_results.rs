@@ -1,13 +1,13 @@
 //! URLs of search results.
 
-use menagerie_model::{
-    EnsembleName,
-    access::UsersQuery,
+use menagerie_model::EnsembleName;
+use menagerie_view::{
+    access::account::UsersQuery,
     fleet::{
         FleetQuery,
         search::{GlobalPage, SearchHit, Subpage},
     },
-    package::operator::OperatorForm,
+    opensaola::operator::check::OperatorForm,
 };
 
 use crate::Href;

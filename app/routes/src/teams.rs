@@ -1,9 +1,7 @@
 //! URLs of the team pages.
 
-use menagerie_model::{
-    access::Scope,
-    team::{TeamQuery, TeamsQuery},
-};
+use menagerie_model::access::Scope;
+use menagerie_view::self_service::team::{TeamQuery, TeamsQuery};
 
 use super::{Href, query};
 

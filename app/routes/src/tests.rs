@@ -1,4 +1,4 @@
-use menagerie_model::znode::ZnodeQuery;
+use menagerie_view::znodes::ZnodeQuery;
 
 use super::*;
 

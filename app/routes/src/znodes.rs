@@ -1,14 +1,12 @@
 //! URLs of the znode pages and their forms.
 
-use menagerie_model::{
-    EnsembleName,
-    znode::{
-        ZnodeQuery,
-        change::{ZnodeAction, ZnodeForm},
-        compare::CompareQuery,
-        search::FindQuery,
-        usage_page::UsageQuery,
-    },
+use menagerie_model::EnsembleName;
+use menagerie_view::znodes::{
+    ZnodeQuery,
+    change::{action::ZnodeAction, form::ZnodeForm},
+    compare::CompareQuery,
+    search::FindQuery,
+    usage::UsageQuery,
 };
 
 use super::{Href, ensemble_path, query};

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use menagerie_model::action::SimpleAction;
+use menagerie_model::actions::SimpleAction;
 
 use crate::pages::Page;
 

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    action::ActionKind,
-    plan::{GuardFact, remedy::Remedy},
+    actions::{ActionKind, remedy::Remedy},
+    plan::GuardFact,
 };
 use menagerie_routes as routes;
 

@@ -1,6 +1,6 @@
 //! SVG paths for charts, in a view box that is one unit wide per point and 100 units high.
 
-use menagerie_model::ensemble::series::{Metric, Series};
+use menagerie_model::timeline::series::{Metric, Series};
 
 use super::member_class;
 

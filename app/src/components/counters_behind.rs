@@ -1,7 +1,7 @@
 //! The warning about sequence counters that aren't carried over.
 
 use leptos::prelude::*;
-use menagerie_model::znode::{ZnodePath, escape_invisible};
+use menagerie_model::znodes::{ZnodePath, escape_invisible};
 
 use crate::{
     i18n::messages,

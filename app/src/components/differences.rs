@@ -1,7 +1,8 @@
 //! A table of the znodes that differ between two trees, with a checkbox for each one that can be copied.
 
 use leptos::prelude::*;
-use menagerie_model::znode::{compare::Difference, escape_invisible};
+use menagerie_model::znodes::escape_invisible;
+use menagerie_view::znodes::compare::Difference;
 
 use crate::i18n::messages;
 

@@ -2,10 +2,13 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    direct_change::{DataPreview, DirectPreview, Effect, WritePreview},
-    fleet::object_action::ObjectAction,
     plan::DiffLine,
-    znode::{change::ZnodeMode, escape_invisible},
+    requests::direct_change::Effect,
+    znodes::{change::ZnodeMode, escape_invisible},
+};
+use menagerie_view::{
+    fleet::object_action::ObjectAction,
+    requests::direct_change::{DataPreview, DirectPreview, WritePreview},
 };
 
 use super::diff_line;

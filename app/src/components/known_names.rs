@@ -1,7 +1,7 @@
 //! Pickers for names that aren't part of a page's data. They fill after hydration; without scripts, the user types the name.
 
 use leptos::{html, prelude::*, task::spawn_local, wasm_bindgen::JsCast, web_sys::HtmlTextAreaElement};
-use menagerie_model::fleet::search::NameKind;
+use menagerie_view::fleet::search::NameKind;
 
 use crate::{adaptations::reactive, i18n::messages, server_fns};
 

@@ -1,7 +1,7 @@
 //! A short summary of an open operation that links to its page.
 
 use leptos::prelude::*;
-use menagerie_model::operation::{OperationRow, OperationState};
+use menagerie_model::operations::{OperationRow, OperationState};
 use menagerie_routes as routes;
 
 use crate::{

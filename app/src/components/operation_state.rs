@@ -1,7 +1,7 @@
 //! An operation's state as an icon and a label.
 
 use leptos::prelude::*;
-use menagerie_model::operation::OperationState;
+use menagerie_model::operations::OperationState;
 
 use crate::{
     i18n::messages,

@@ -6,13 +6,10 @@ use leptos::{prelude::*, task::spawn_local};
 use menagerie_i18n::timeline::quantity;
 use menagerie_model::{
     EnsembleName,
-    ensemble::{
-        series::{Metric, Series},
-        timeline::OVERVIEW_METRICS,
-    },
-    time_range::TimeQuery,
+    timeline::series::{Metric, Series},
 };
 use menagerie_routes as routes;
+use menagerie_view::timeline::{OVERVIEW_METRICS, range::TimeQuery};
 
 use super::chart_geometry::{axis_max, member_paths};
 use crate::{

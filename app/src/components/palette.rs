@@ -2,8 +2,9 @@
 
 use leptos::{prelude::*, task::spawn_local, wasm_bindgen::JsCast, web_sys::HtmlElement};
 use leptos_router::{hooks::use_location, location::Url};
-use menagerie_model::{fleet::search::SearchOrigin, znode::ZnodePath};
+use menagerie_model::znodes::ZnodePath;
 use menagerie_routes as routes;
+use menagerie_view::fleet::search::SearchOrigin;
 
 use super::SearchRow;
 use crate::{

@@ -1,7 +1,7 @@
 //! The checks that policies add to a change. Each names its rule and whom to ask.
 
 use leptos::prelude::*;
-use menagerie_model::policy::{CheckResult, PolicyCheck, PolicyDecision};
+use menagerie_model::self_service::policy::{CheckResult, PolicyCheck, PolicyDecision};
 
 use crate::{
     i18n::{messages, punctuation},

@@ -3,10 +3,10 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    ensemble::log_page::LogQuery,
-    plan::remedy::{Purpose, Remedy},
+    actions::remedy::{Purpose, Remedy},
 };
 use menagerie_routes as routes;
+use menagerie_view::ensemble::logs::LogQuery;
 
 use crate::{
     adaptations::erased,

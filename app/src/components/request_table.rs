@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    bulk::ItemState,
-    request::{ChangeRequest, RequestState},
+    requests::{ChangeRequest, bulk::ItemState},
+    self_service::request_state::RequestState,
 };
 use menagerie_routes as routes;
 

@@ -1,7 +1,8 @@
 //! The text and link of a search result, for the search page and the command palette.
 
-use menagerie_model::{EnsembleName, fleet::search::SearchHit, znode::escape_invisible};
+use menagerie_model::{EnsembleName, znodes::escape_invisible};
 use menagerie_routes as routes;
+use menagerie_view::fleet::search::SearchHit;
 
 use crate::i18n::messages;
 
@@ -76,7 +77,7 @@ fn result_detail(result: &SearchHit) -> String {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::{Health, action::ActionKind};
+    use menagerie_model::{Health, actions::ActionKind};
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! The part of a confirmation form that says whether the change will wait, and offers a start time and the emergency override.
 
 use leptos::prelude::*;
-use menagerie_model::policy::{PolicyDecision, PolicyFact, Timing};
+use menagerie_model::self_service::policy::{PolicyDecision, PolicyFact, Timing};
 use menagerie_routes::SubmitForm;
 
 use crate::{

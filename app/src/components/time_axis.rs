@@ -8,11 +8,9 @@ use leptos::{
     web_sys::Element,
 };
 use leptos_router::{NavigateOptions, hooks::use_navigate};
-use menagerie_model::{
-    Timestamp,
-    time_range::{TimeQuery, TimeWindow},
-};
+use menagerie_model::Timestamp;
 use menagerie_routes::Href;
+use menagerie_view::timeline::range::{TimeQuery, TimeWindow};
 
 use crate::i18n::messages;
 

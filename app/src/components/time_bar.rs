@@ -4,11 +4,9 @@ use leptos::{
     prelude::*,
     web_sys::js_sys::{Intl, Reflect},
 };
-use menagerie_model::{
-    Timestamp,
-    time_range::{RANGES, TimeError, TimeQuery},
-};
+use menagerie_model::Timestamp;
 use menagerie_routes::Href;
+use menagerie_view::timeline::range::{RANGES, TimeError, TimeQuery};
 
 use super::TimeAxis;
 use crate::{

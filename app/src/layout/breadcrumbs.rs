@@ -3,15 +3,17 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     EnsembleName,
-    action::ActionKind,
-    fleet::{FleetQuery, object_action::ObjectAction},
-    operation::page::OperationQuery,
-    package::{PackageAction, operator::OperatorAction},
-    policy_form::PoliciesQuery,
-    request::page::RequestQuery,
-    znode::{ZnodeQuery, change::ZnodeAction},
+    actions::ActionKind,
+    opensaola::{PackageAction, operator::OperatorAction},
+    operations::query::OperationQuery,
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    fleet::{FleetQuery, object_action::ObjectAction},
+    requests::page::RequestQuery,
+    self_service::policy_form::PoliciesQuery,
+    znodes::{ZnodeQuery, change::action::ZnodeAction},
+};
 
 use crate::{
     adaptations::reactive,

@@ -5,15 +5,13 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::{
-    Timestamp, Verb, Viewer,
-    access::UsersQuery,
-    audit::AuditQuery,
-    fleet::{ClusterState, FleetQuery},
-    operation::page::OperationQuery,
-    request::page::RequestQuery,
-};
+use menagerie_model::{Timestamp, Verb, audit::AuditQuery, clusters::ClusterState, operations::query::OperationQuery};
 use menagerie_routes as routes;
+use menagerie_view::{
+    access::{account::UsersQuery, viewer::Viewer},
+    fleet::FleetQuery,
+    requests::page::RequestQuery,
+};
 
 use super::{ViewerResource, language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
 use crate::{

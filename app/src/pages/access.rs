@@ -8,11 +8,11 @@ mod tabs;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::components::Form;
-use menagerie_model::access::{UsersPage, UsersQuery, Verb, role_table};
+use menagerie_model::access::{Verb, role_table};
 use menagerie_routes as routes;
+use menagerie_view::access::account::{UsersPage, UsersQuery};
 
 use self::{add::AddAccount, details::AccountDetails, row::Row};
-pub(super) use self::{add::role_choices, details::BindingItem, secret::SecretNote, tabs::Tabs};
 use crate::{
     components::PageTitle,
     i18n::messages,
@@ -20,6 +20,8 @@ use crate::{
     state::{subscribe_layout, use_form_error, use_query},
     ui::{Empty, FormErrorNote, Icon, IconName, Loaded, Pager},
 };
+
+pub(super) use self::{add::role_choices, details::BindingItem, secret::SecretNote, tabs::Tabs};
 
 #[component]
 pub fn Access() -> impl IntoView {

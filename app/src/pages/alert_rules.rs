@@ -2,15 +2,18 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    alert::{
-        Rule, Severity, Threshold, ThresholdForm,
-        page::{RuleRow, RulesPage},
-    },
-    fleet::search::NameKind,
+    alerts::{Rule, Severity, Threshold},
     form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
 use menagerie_routes::{ListQuery, Runbook};
+use menagerie_view::{
+    alerts::{
+        forms::ThresholdForm,
+        page::{RuleRow, RulesPage},
+    },
+    fleet::search::NameKind,
+};
 
 use super::alerts::AlertsHeader;
 use crate::{

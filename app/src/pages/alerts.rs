@@ -10,13 +10,19 @@ use std::{sync::Arc, time::Duration};
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    alert::{Alert, Mute, MuteForm, Severity, ThresholdForm, list::AlertQuery, page::AlertsPage},
+    alerts::{Alert, Mute, Severity},
     form_field::Field as FieldName,
-    time_range::TimeQuery,
 };
 use menagerie_routes::{self as routes, Href};
+use menagerie_view::{
+    alerts::{
+        forms::{MuteForm, ThresholdForm},
+        list::AlertQuery,
+        page::AlertsPage,
+    },
+    timeline::range::TimeQuery,
+};
 
-pub(super) use self::header::{AlertsHeader, rule_choices};
 use self::{filters::filters, groups::alert_list, header::delivery_warning};
 use crate::{
     adaptations::{erased, reactive},
@@ -26,6 +32,8 @@ use crate::{
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_interval, use_query},
     ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel},
 };
+
+pub(super) use self::header::{AlertsHeader, rule_choices};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 

@@ -7,9 +7,10 @@ mod row;
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     Timestamp,
-    audit::{AuditPage, AuditQuery, ChainStatus, VERIFY_CHAIN},
+    audit::{AuditQuery, ChainStatus},
 };
 use menagerie_routes as routes;
+use menagerie_view::audit::{AuditPage, VERIFY_CHAIN};
 
 use self::{filters::Filters, row::Row};
 use crate::{

@@ -11,9 +11,10 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use menagerie_i18n::{number::thousands, time::Span};
-use menagerie_model::backup::{BackupState, page::BackupsPage, rehearsal::Rehearsal, schedule::ScheduleSettings};
+use menagerie_model::{backups::BackupState, rehearsal::Rehearsal};
 use menagerie_routes as routes;
 use menagerie_routes::{RestoreQuery, RestoreTargetsQuery};
+use menagerie_view::backups::{page::BackupsPage, schedule::ScheduleSettings};
 
 use self::{
     exact::{exact_panels, restore_destination_form},

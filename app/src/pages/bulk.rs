@@ -5,14 +5,13 @@ mod form;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use menagerie_model::{
-    bulk::BulkPlan,
-    bulk_page::{BulkPage, BulkQuery},
     form_field::InvalidField,
     plan::PlanVerdict,
-    request::Subject,
+    requests::{Subject, bulk::BulkPlan},
 };
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::requests::bulk::page::{BulkPage, BulkQuery};
 
 use self::form::ChangeForm;
 use crate::{

@@ -4,13 +4,10 @@ use std::collections::BTreeMap;
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::{
-    EnsembleName,
-    ensemble::client::{ClientSession, Clients as ClientList},
-    znode::escape_invisible,
-};
+use menagerie_model::{EnsembleName, znodes::escape_invisible};
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
+use menagerie_view::ensemble::client::{ClientSession, Clients as ClientList};
 
 use crate::{
     adaptations::{erased, reactive},

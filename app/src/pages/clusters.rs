@@ -3,11 +3,9 @@
 mod form;
 
 use leptos::prelude::*;
-use menagerie_model::{
-    Timestamp,
-    cluster_connection::{ClusterConnection, ConnectionRow, ConnectionsPage, ConnectionsQuery},
-};
+use menagerie_model::{Timestamp, clusters::ClusterConnection};
 use menagerie_routes as routes;
+use menagerie_view::clusters::{ConnectionRow, ConnectionsPage, ConnectionsQuery};
 
 use self::form::{AddCluster, EditCluster};
 use crate::{

@@ -4,13 +4,10 @@
 mod fields;
 
 use leptos::prelude::*;
-use menagerie_model::action::{
-    ActionKind,
-    forms::ConfigurePage,
-    setting::{ConfigureForm, SettingEffect},
-};
+use menagerie_model::actions::{ActionKind, settings::SettingEffect};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::actions::{pages::ConfigurePage, settings::form::ConfigureForm};
 
 use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;

@@ -9,19 +9,20 @@ mod sizes;
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{
-        create::{CUSTOM_SIZE, CreateForm, Preset},
-        forms::CreatePage,
-        size::SizeError,
-    },
+    actions::{create::Preset, size::SizeError},
     ensemble::driver::DriverKind,
-    fleet::FleetQuery,
     form_field::Field,
 };
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::{
+    actions::{
+        create::{CreateForm, preset::CUSTOM_SIZE},
+        pages::CreatePage,
+    },
+    fleet::FleetQuery,
+};
 
-pub(super) use self::{errors::ErrorSummary, form::field_error};
 use self::{form::FormFields, sizes::healthy_bar};
 use crate::{
     components::{LargeQuorumBar, PageTitle, PlanForm, PlanView, provide_submit_input},
@@ -30,6 +31,8 @@ use crate::{
     state::{subscribe_layout, use_form_error, use_query},
     ui::{Empty, FormErrorNote, IconName, Loaded, Panel},
 };
+
+pub(super) use self::{errors::ErrorSummary, form::field_error};
 
 #[component]
 pub fn Create() -> impl IntoView {

@@ -1,8 +1,9 @@
 //! Credentials for ensembles whose ACLs require authentication, and the form that adds one. A stored password is never shown.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::access::{Credential, CredentialForm, CredentialRow, CredentialsPage, Scheme, Verb};
+use menagerie_model::access::{Credential, Scheme, Verb};
 use menagerie_routes as routes;
+use menagerie_view::access::credential::{CredentialForm, CredentialRow, CredentialsPage};
 
 use super::access::Tabs;
 use crate::{

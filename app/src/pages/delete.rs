@@ -4,8 +4,9 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
+    actions::intent::Intent,
     error::AppError,
-    plan::{Intent, Plan, delete::loses_volumes_anyway},
+    plan::{Plan, loses_volumes_anyway},
 };
 use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};

@@ -14,21 +14,18 @@ mod verdict;
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
-    EnsembleName, EnsemblePage, EnsembleStatus, Member, Timestamp,
-    ensemble::{
-        log_page::{LogPage, LogQuery},
-        status::KubeEvent,
-    },
-    operation::{OperationRow, page::OperationQuery},
-    package::ActionRow,
+    EnsembleName, EnsembleStatus, Member, Timestamp,
+    ensemble::status::KubeEvent,
+    opensaola::ActionRow,
+    operations::{OperationRow, query::OperationQuery},
 };
 use menagerie_routes as routes;
+use menagerie_view::ensemble::{
+    logs::{LogPage, LogQuery},
+    page::EnsemblePage,
+};
 
 use self::{about::About, chain::OwnerChain, findings::Findings, members::Members, spare_volumes::SpareVolumes, verdict::Verdict};
-pub use self::{
-    connect::Connect,
-    frame::{EnsembleFrame, OperationFrame},
-};
 use crate::{
     adaptations::reactive,
     components::{Forbidden, LogLine, OperationBadge, OverviewCharts, PageTitle},
@@ -36,6 +33,11 @@ use crate::{
     server_fns,
     state::{Frame, use_ensemble_name, use_frame},
     ui::{Ago, Icon, IconName, Loaded, Mark, Panel, Shape},
+};
+
+pub use self::{
+    connect::Connect,
+    frame::{EnsembleFrame, OperationFrame},
 };
 
 /// The state that this page's components show: the latest update, marked as unknown while the stream is lost.

@@ -1,11 +1,12 @@
 //! The page that expands an ensemble's volumes: their sizes and the form, then the plan.
 
 use leptos::prelude::*;
-use menagerie_model::action::{
+use menagerie_model::actions::{
     ActionKind,
-    expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumePurpose, proposed_size},
+    expand_volumes::{ClaimState, VolumePurpose, proposed_size},
 };
 use menagerie_routes as routes;
+use menagerie_view::actions::expand_volumes::{ExpandForm, ExpandPage};
 
 use crate::{
     adaptations::erased,

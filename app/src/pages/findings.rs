@@ -2,12 +2,10 @@
 //! until a given date.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::{
-    EnsembleName, Timestamp,
-    fleet::findings::{Acceptance, FindingGroup, FindingRow, FindingsPage},
-};
+use menagerie_model::{EnsembleName, Timestamp, ensemble::finding::acceptance::Acceptance};
 use menagerie_routes as routes;
 use menagerie_routes::Runbook;
+use menagerie_view::fleet::findings::{FindingGroup, FindingRow, FindingsPage};
 
 use crate::{
     adaptations::reactive,

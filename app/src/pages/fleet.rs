@@ -8,12 +8,13 @@ mod table;
 mod tiles;
 
 use leptos::prelude::*;
-use menagerie_model::{
-    Language, Shared, Timestamp,
-    action::create::CreateForm,
-    fleet::{FleetPage, FleetQuery, what_if::WhatIfQuery},
-};
+use menagerie_model::{Language, Timestamp};
 use menagerie_routes as routes;
+use menagerie_view::{
+    actions::create::CreateForm,
+    fleet::{FleetPage, FleetQuery, what_if::WhatIfQuery},
+    shared::Shared,
+};
 
 use self::{
     empty::EmptyFleet,

@@ -5,13 +5,13 @@ use std::{sync::Arc, time::Duration};
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_model::{
     EnsembleName, MyId,
-    ensemble::{
-        log::{LogEntry, LogLevel},
-        log_page::{LogPage, LogQuery, LogsInRange},
-    },
-    time_range::{MAX_SPAN_MS, TimeQuery, TimeWindow},
+    ensemble::log::{LogEntry, LogLevel},
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    ensemble::logs::{LogPage, LogQuery, LogsInRange},
+    timeline::range::{MAX_SPAN_MS, TimeQuery, TimeWindow},
+};
 
 use crate::{
     adaptations::reactive,

@@ -1,9 +1,9 @@
 //! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only, because changes go through a plan.
 
 use leptos::prelude::*;
-use menagerie_model::kubernetes::manifest::query_of;
-use menagerie_model::kubernetes::manifest::{Manifest as ManifestPage, ManifestQuery, ObjectRef, Presence};
+use menagerie_model::kubernetes::object::{ObjectRef, Presence};
 use menagerie_routes as routes;
+use menagerie_view::ensemble::manifest::{Manifest as ManifestPage, ManifestQuery, query_of};
 
 use crate::{
     components::PageTitle,

@@ -4,9 +4,10 @@ use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
     form_field::Field as FieldName,
-    package::operator::{OperatorForm, OperatorPage, OperatorPlan, Topology, parse_watch_namespaces},
+    opensaola::operator::{OperatorPlan, Topology, parse_watch_namespaces},
 };
 use menagerie_routes as routes;
+use menagerie_view::opensaola::operator::{OperatorPage, check::OperatorForm};
 
 use super::{
     create::{ErrorSummary, field_error},

@@ -1,8 +1,8 @@
 //! The 404 page.
 
 use leptos::prelude::*;
-use menagerie_model::fleet::FleetQuery;
 use menagerie_routes as routes;
+use menagerie_view::fleet::FleetQuery;
 
 use crate::{components::PageTitle, i18n::messages, layout::Brand};
 

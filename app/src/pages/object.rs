@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
-use menagerie_model::fleet::{
+use menagerie_routes as routes;
+use menagerie_view::fleet::{
     object_action::ObjectAction,
     objects::{ObjectPlan, ObjectQuery},
 };
-use menagerie_routes as routes;
 
 use crate::{
     adaptations::reactive,

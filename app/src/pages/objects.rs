@@ -5,17 +5,15 @@ mod store;
 use std::time::Duration;
 
 use leptos::prelude::*;
-use menagerie_model::{
-    Timestamp,
-    action::create::CreateForm,
-    backup::BackupState,
-    ensemble::driver::DriverKind,
+use menagerie_model::{Timestamp, backups::BackupState, ensemble::driver::DriverKind};
+use menagerie_routes as routes;
+use menagerie_view::{
+    actions::create::CreateForm,
     fleet::{
         object_action::ObjectAction,
         objects::{HiddenRow, ObjectsPage, RetainedRow},
     },
 };
-use menagerie_routes as routes;
 
 use crate::{
     adaptations::reactive,

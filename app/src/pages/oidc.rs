@@ -5,7 +5,7 @@ mod rules;
 mod users;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::access::{OidcPage, OidcQuery, Provider};
+use menagerie_view::access::oidc::{OidcPage, OidcQuery, Provider};
 
 use self::{rules::Rules, users::Users};
 use super::access::Tabs;

@@ -5,20 +5,19 @@ mod details;
 mod header;
 mod steps;
 
-use super::ensemble::{Connect, OperationFrame};
-use crate::adaptations::memo;
 use leptos::prelude::*;
-use menagerie_model::action::ActionKind;
 use menagerie_model::{
+    actions::ActionKind,
     ensemble::{finding::Finding, operator_problem::OperatorProblem},
-    live::LiveUpdate,
-    operation::{OperationState, StepState, page::OperationPage},
+    operations::{OperationState, StepState},
 };
 use menagerie_routes as routes;
+use menagerie_view::{live::LiveUpdate, operations::OperationPage};
 
 use self::{details::Details, header::Header, steps::Steps};
+use super::ensemble::{Connect, OperationFrame};
 use crate::{
-    adaptations::reactive,
+    adaptations::{memo, reactive},
     components::{MemberCards, PageTitle, VerdictPanel, values_to_deploy},
     i18n::{messages, punctuation},
     server_fns,

@@ -5,13 +5,10 @@ use std::sync::Arc;
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
     Timestamp,
-    live::LiveUpdate,
-    operation::{
-        OperationRow, OperationState,
-        page::{OperationQuery, OperationsPage},
-    },
+    operations::{OperationRow, OperationState, query::OperationQuery},
 };
 use menagerie_routes as routes;
+use menagerie_view::{live::LiveUpdate, operations::OperationsPage};
 
 use crate::{
     components::{OperationBadge, PageTitle},

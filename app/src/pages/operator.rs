@@ -4,10 +4,10 @@ mod plan;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
-use menagerie_model::package::operator::{OperatorAction, OperatorPlan, OperatorQuery};
+use menagerie_model::opensaola::operator::{OperatorAction, OperatorPlan};
 use menagerie_routes as routes;
+use menagerie_view::opensaola::operator::OperatorQuery;
 
-pub(super) use self::plan::OperatorPlanView;
 use crate::{
     adaptations::reactive,
     components::{PageTitle, ReasonField},
@@ -16,6 +16,8 @@ use crate::{
     state::use_form_error,
     ui::{FormErrorNote, Loaded},
 };
+
+pub(super) use self::plan::OperatorPlanView;
 
 #[component]
 pub fn Operator() -> impl IntoView {

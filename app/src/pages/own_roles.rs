@@ -1,11 +1,9 @@
 //! The user's own roles, and the form that requests another for a time.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    access::{RoleForm, RolesPage},
-    form_field::Field as FormField,
-};
+use menagerie_model::form_field::Field as FormField;
 use menagerie_routes as routes;
+use menagerie_view::access::temporary::{RoleForm, RolesPage};
 
 use super::access::{BindingItem, Tabs, role_choices};
 use crate::{

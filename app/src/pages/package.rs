@@ -2,8 +2,9 @@
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
-use menagerie_model::package::{PackageAction, PackagePlan, PackageQuery};
+use menagerie_model::opensaola::{PackageAction, PackagePlan};
 use menagerie_routes as routes;
+use menagerie_view::opensaola::PackageQuery;
 
 use crate::{
     adaptations::reactive,

@@ -1,7 +1,7 @@
 //! An ensemble's current package and the enabled one, with a form that updates it or reverts a stuck update.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::package::PackageUpdate as UpdatePlan;
+use menagerie_model::opensaola::PackageUpdate as UpdatePlan;
 use menagerie_routes as routes;
 
 use crate::{

@@ -4,7 +4,8 @@ mod cluster;
 mod operators;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::{action::create::platform::MissingPrerequisite, package::PackagesPage};
+use menagerie_model::actions::create::platform::MissingPrerequisite;
+use menagerie_view::opensaola::PackagesPage;
 use serde::{Deserialize, Serialize};
 
 use self::cluster::Cluster;

@@ -3,10 +3,11 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    backup::past::{ChangeSeries, PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite},
-    znode::{ZnodePath, escape_invisible},
+    backups::past::ChangeSeries,
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::backups::past::{PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite};
 
 use crate::{
     adaptations::{erased, reactive},

@@ -4,13 +4,13 @@
 mod fields;
 
 use leptos::prelude::*;
-use menagerie_model::action::{
-    ActionKind,
-    forms::PodTemplatePage,
-    pod_template::{CurrentVolume, PodForm, PodObject},
-};
+use menagerie_model::actions::{ActionKind, pod_template::PodObject};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::actions::{
+    pages::PodTemplatePage,
+    pod_template::{CurrentVolume, form::PodForm},
+};
 
 use self::fields::Fields;
 use super::create::ErrorSummary;

@@ -7,14 +7,10 @@ mod onboarding;
 mod review;
 
 use leptos::prelude::*;
-use menagerie_model::{
-    Timestamp,
-    policy::{PolicyList, StoredPolicy},
-    policy_form::{PoliciesPage, PoliciesQuery},
-};
+use menagerie_model::{Timestamp, self_service::policy::StoredPolicy};
 use menagerie_routes as routes;
+use menagerie_view::self_service::policy_form::{PoliciesPage, PoliciesQuery, page::PolicyList};
 
-pub use self::{details::PolicyDetails, editor::PolicyEditor, onboarding::Onboarding};
 use crate::{
     adaptations::{erased, reactive},
     components::PageTitle,
@@ -23,6 +19,8 @@ use crate::{
     state::{subscribe_layout, use_form_error, use_query},
     ui::{Ago, Empty, FormErrorNote, IconName, Loaded, Note, Pager, Shape},
 };
+
+pub use self::{details::PolicyDetails, editor::PolicyEditor, onboarding::Onboarding};
 
 #[component]
 pub fn Policies() -> impl IntoView {

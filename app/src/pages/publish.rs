@@ -5,11 +5,9 @@ mod report;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
-use menagerie_model::{
-    form_field::Field as FieldName,
-    package::{CheckedUpload, PublishPage},
-};
+use menagerie_model::form_field::Field as FieldName;
 use menagerie_routes as routes;
+use menagerie_view::opensaola::{CheckedUpload, PublishPage};
 
 use self::report::Report;
 use crate::{

@@ -4,16 +4,18 @@ mod form;
 mod hosts;
 
 use leptos::prelude::*;
-use menagerie_model::fleet::search::NameKind;
 use menagerie_model::{
     Timestamp,
-    alert::{
-        Delivery, Severity,
-        page::{Receiver, ReceiversPage},
-    },
-    receiver::{HostForm, ReceiverForm, Topic},
+    alerts::{Delivery, Severity, receiver::Topic},
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    alerts::{
+        page::{Receiver, ReceiversPage},
+        receiver::{HostForm, ReceiverForm},
+    },
+    fleet::search::NameKind,
+};
 
 use super::alerts::AlertsHeader;
 use crate::{

@@ -3,13 +3,11 @@
 use leptos::prelude::*;
 use menagerie_model::{
     MyId,
-    action::{
-        ActionKind,
-        restore::{RecoverQuery, RestoreFact},
-    },
-    plan::{GuardFact, Intent, Plan},
+    actions::{ActionKind, intent::Intent, restore::RestoreFact},
+    plan::{GuardFact, Plan},
 };
 use menagerie_routes as routes;
+use menagerie_view::actions::restore::RecoverQuery;
 
 use crate::{
     adaptations::erased,

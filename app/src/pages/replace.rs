@@ -4,11 +4,11 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     Member, MyId,
-    action::ActionKind,
-    ensemble::page::EnsembleSummary,
+    actions::ActionKind,
     plan::{GuardFact, Plan, Step},
 };
 use menagerie_routes as routes;
+use menagerie_view::ensemble::page::EnsembleSummary;
 use serde::{Deserialize, Serialize};
 
 use crate::{

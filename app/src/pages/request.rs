@@ -15,15 +15,18 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
     EnsembleName,
-    bulk::BulkProgress,
-    plan::{GuardFact, Intent},
-    request::{
-        ChangeRequest, RequestAction, RequestId, RequestState, Subject,
-        page::{Preview, RequestPage},
-    },
+    actions::intent::Intent,
+    plan::GuardFact,
+    requests::{ChangeRequest, RequestId, Subject},
+    self_service::request_state::RequestState,
 };
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::requests::{
+    bulk::page::BulkProgress,
+    page::{Preview, RequestPage},
+    permissions::RequestAction,
+};
 
 use self::{
     decide::Decide,

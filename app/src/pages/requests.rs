@@ -3,11 +3,9 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
-use menagerie_model::request::{
-    RequestState,
-    page::{RequestQuery, RequestView, RequestsPage},
-};
+use menagerie_model::self_service::request_state::RequestState;
 use menagerie_routes as routes;
+use menagerie_view::requests::page::{RequestQuery, RequestView, RequestsPage};
 
 use crate::{
     adaptations::erased,

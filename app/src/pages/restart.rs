@@ -3,11 +3,12 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName, MyId,
-    action::forms::RestartPage,
+    actions::restart::{RestartBy, RestartMethod},
     ensemble::driver::DriverKind,
-    plan::{GuardFact, RestartBy, restart::RestartMethod},
+    plan::GuardFact,
 };
 use menagerie_routes as routes;
+use menagerie_view::actions::pages::RestartPage;
 use serde::{Deserialize, Serialize};
 
 use crate::{

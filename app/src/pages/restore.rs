@@ -1,11 +1,9 @@
 //! The page that restores an ensemble from an exact backup: the choice of a time, then the plan.
 
 use leptos::prelude::*;
-use menagerie_model::action::{
-    ActionKind,
-    restore::{RestorePage, RestorePointForm},
-};
+use menagerie_model::actions::ActionKind;
 use menagerie_routes as routes;
+use menagerie_view::actions::restore::{RestorePage, RestorePointForm};
 
 use crate::{
     adaptations::erased,

@@ -3,11 +3,9 @@
 mod choice;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::{
-    action::size::parse_observers,
-    plan::{Plan, scale::needs_typed_name},
-};
+use menagerie_model::{actions::size::needs_typed_name, plan::Plan};
 use menagerie_routes as routes;
+use menagerie_view::actions::pages::parse_observers;
 use serde::{Deserialize, Serialize};
 
 use self::choice::SizeChoice;

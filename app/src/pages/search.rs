@@ -1,11 +1,9 @@
 //! The global search for ensembles, pods, nodes, users, actions and pages. With scripts, results update as the user types.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName,
-    fleet::search::{SearchHit, SearchOrigin, SearchQuery},
-};
+use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
+use menagerie_view::fleet::search::{SearchHit, SearchOrigin, SearchQuery};
 
 use crate::{
     adaptations::reactive,

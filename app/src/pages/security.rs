@@ -7,16 +7,16 @@ mod tables;
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{
+    actions::{
         ActionKind,
-        security::{SecurityFact, SecurityField, SecurityForm, SecurityPage},
+        security::{SecurityFact, SecurityField},
     },
     ensemble::security::{Enforcement, Security as Configuration},
     plan::GuardFact,
 };
 use menagerie_routes::{self as routes, FormError};
+use menagerie_view::actions::security::{SecurityPage, form::SecurityForm};
 
-pub(super) use self::fields::field;
 use super::create::ErrorSummary;
 use crate::{
     adaptations::erased,
@@ -26,6 +26,8 @@ use crate::{
     state::{use_ensemble_name, use_form_error, use_query},
     ui::{FormErrorNote, Loaded, Note, Panel, Shape},
 };
+
+pub(super) use self::fields::field;
 
 const ACTION: ActionKind = ActionKind::Security;
 

@@ -1,11 +1,9 @@
 //! The user's own web sessions and password.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::{
-    Timestamp,
-    access::{AccountId, SessionRow, SessionsPage},
-};
+use menagerie_model::{Timestamp, access::AccountId};
 use menagerie_routes as routes;
+use menagerie_view::access::account::{SessionRow, SessionsPage};
 
 use super::access::Tabs;
 use crate::{

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{ActionKind, SimpleAction},
+    actions::{ActionKind, SimpleAction},
     plan::Plan,
 };
 use menagerie_routes as routes;

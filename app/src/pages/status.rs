@@ -1,10 +1,8 @@
 //! The public status page, which shows an ensemble's availability to anyone who has the link. It is rendered only on the server.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    ensemble::status_link::{Availability, StatusDay, StatusPage},
-    error::AppError,
-};
+use menagerie_model::error::AppError;
+use menagerie_view::ensemble::status_link::{Availability, StatusDay, StatusPage};
 
 use crate::{
     components::{EnsembleTitle, PageTitle},

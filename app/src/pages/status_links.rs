@@ -1,12 +1,9 @@
 //! The links to an ensemble's status page, and the form that creates one.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName,
-    ensemble::status_link::{StatusLink, StatusLinkForm, StatusLinksPage},
-    form_field::Field as FieldName,
-};
+use menagerie_model::{EnsembleName, ensemble::status_link::StatusLink, form_field::Field as FieldName};
 use menagerie_routes as routes;
+use menagerie_view::ensemble::status_link::{StatusLinkForm, StatusLinksPage};
 
 use super::access::SecretNote;
 use crate::{

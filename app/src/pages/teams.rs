@@ -4,14 +4,11 @@ mod gauge;
 mod home;
 
 use leptos::prelude::*;
-use menagerie_model::{
-    capacity::Resource,
-    team::{PAGE_SIZE, Paged, Team, TeamsPage, TeamsQuery},
-};
+use menagerie_model::self_service::capacity::Resource;
 use menagerie_routes as routes;
+use menagerie_view::self_service::team::{PAGE_SIZE, Paged, Team, TeamsPage, TeamsQuery};
 
 use self::gauge::gauge;
-pub use self::home::TeamHome;
 use crate::{
     components::PageTitle,
     i18n::messages,
@@ -19,6 +16,8 @@ use crate::{
     state::{subscribe_layout, use_query},
     ui::{Badge, Empty, IconName, Loaded, Pager, Shape},
 };
+
+pub use self::home::TeamHome;
 
 #[component]
 pub fn Teams() -> impl IntoView {

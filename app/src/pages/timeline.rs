@@ -8,12 +8,9 @@ mod snapshot;
 use std::{sync::Arc, time::Duration};
 
 use leptos::prelude::*;
-use menagerie_model::{
-    Timestamp,
-    ensemble::timeline::{Marker, TimelinePage, TimelineQuery},
-    time_range::TimeQuery,
-};
+use menagerie_model::{Timestamp, timeline::Marker};
 use menagerie_routes as routes;
+use menagerie_view::timeline::{TimelinePage, TimelineQuery, range::TimeQuery};
 
 use self::{
     chart::Charts,

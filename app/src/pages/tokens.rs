@@ -4,9 +4,10 @@ use leptos::{either::Either, prelude::*};
 use menagerie_i18n::time::Span;
 use menagerie_model::{
     Timestamp,
-    access::{AccountId, Binding, TokenForm, TokenRow, TokensPage, minimal_role},
+    access::{AccountId, Binding, TokenRow, minimal_role},
 };
 use menagerie_routes as routes;
+use menagerie_view::access::token::{TokenForm, TokensPage};
 
 use super::access::{SecretNote, Tabs};
 use crate::{

@@ -1,8 +1,11 @@
 //! Saved fleet views, and a form that saves the filters in the URL as a new one.
 
 use leptos::prelude::*;
-use menagerie_model::{SavedView, Viewer, fleet::FleetQuery};
 use menagerie_routes as routes;
+use menagerie_view::{
+    access::viewer::{SavedView, Viewer},
+    fleet::FleetQuery,
+};
 
 use crate::{
     adaptations::reactive,

@@ -1,11 +1,11 @@
 //! The what-if page: which ensembles would lose fault tolerance, quorum or data if a node, a zone or some pods failed.
 
 use leptos::prelude::*;
-use menagerie_model::fleet::what_if::{
-    AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery, split_names, with_names, without_name,
-};
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
+use menagerie_view::fleet::what_if::{
+    AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery, split_names, with_names, without_name,
+};
 use serde::Deserialize;
 
 use crate::{

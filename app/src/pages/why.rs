@@ -1,8 +1,9 @@
 //! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
 
 use leptos::prelude::*;
-use menagerie_model::access::{AccessExplanation, AccessQuery, RoleMatch};
+use menagerie_model::access::RoleMatch;
 use menagerie_routes as routes;
+use menagerie_view::access::explain::{AccessExplanation, AccessQuery};
 
 use crate::{
     components::{PageTitle, describe_binding},

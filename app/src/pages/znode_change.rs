@@ -9,14 +9,18 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     plan::DiffLine,
-    znode::{
-        ZnodePath,
-        change::{Conflict, InputFormat, SubtreeSummary, ZnodeAction, ZnodeForm},
-        escape_invisible,
-        page::ZnodeChangePage,
-    },
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::{
+    change::{
+        action::ZnodeAction,
+        conflict::Conflict,
+        form::{InputFormat, ZnodeForm},
+        summary::SubtreeSummary,
+    },
+    page::ZnodeChangePage,
+};
 
 use self::fields::Fields;
 use crate::{

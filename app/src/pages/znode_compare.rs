@@ -1,11 +1,9 @@
 //! The comparison of two subtrees, with a form that copies differing znodes from the first to the second.
 
 use leptos::prelude::*;
-use menagerie_model::znode::{
-    ZnodePath,
-    compare::{ComparePage, CompareQuery},
-};
+use menagerie_model::znodes::ZnodePath;
 use menagerie_routes as routes;
+use menagerie_view::znodes::compare::{ComparePage, CompareQuery};
 
 use crate::{
     adaptations::reactive,

@@ -14,18 +14,17 @@ mod stale;
 mod toast;
 
 use leptos::{prelude::*, task::spawn_local, wasm_bindgen::JsCast, wasm_split::SplitLoaderError, web_sys::HtmlElement};
-use menagerie_model::{
-    EnsembleName,
-    znode::{ZnodePath, change::ZnodeAction},
-};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
+use menagerie_view::znodes::change::action::ZnodeAction;
 
-pub use self::draft::{Draft, OtherDrafts, UnsavedDraft};
 use crate::{
     adaptations::{erased, on_demand, reactive},
     busy::Busy,
     i18n::messages,
     ui::{Icon, IconName, Note, Shape},
 };
+
+pub use self::draft::{Draft, OtherDrafts, UnsavedDraft};
 
 /// What the explorer has to show after a change.
 #[derive(Clone, Debug)]

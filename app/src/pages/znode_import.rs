@@ -2,8 +2,8 @@
 //! it works without scripts.
 
 use leptos::prelude::*;
-use menagerie_model::znode::import::{ImportPage, ImportPreview};
 use menagerie_routes as routes;
+use menagerie_view::znodes::import::{ImportPage, ImportPreview};
 
 use crate::{
     adaptations::{reactive, textarea_text},

@@ -4,12 +4,10 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName, Timestamp,
-    znode::{
-        ZnodePath, escape_invisible,
-        search::{FindPage, FindQuery, Hit},
-    },
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::search::{FindPage, FindQuery, Hit};
 
 use crate::{
     adaptations::reactive,

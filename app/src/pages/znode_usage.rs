@@ -10,13 +10,13 @@ use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
 use menagerie_model::{
     EnsembleName,
-    znode::{
+    znodes::{
         ZnodePath, escape_invisible,
         usage::{Branch, Measure, PACKET_LIMIT, WideParent},
-        usage_page::{UsagePage, UsageQuery},
     },
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::usage::{UsagePage, UsageQuery};
 
 use self::treemap::treemap;
 use crate::{

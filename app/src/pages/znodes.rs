@@ -17,14 +17,15 @@ use leptos_router::{NavigateOptions, hooks::use_navigate};
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    znode::{
-        ZnodePath, ZnodeQuery, escape_invisible,
-        explorer::{ExplorerOptions, ExplorerPage},
-        extract_path,
-        usage_page::UsageQuery,
-    },
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::{
+    ZnodeQuery,
+    explorer::{ExplorerOptions, ExplorerPage},
+    pasted::extract_path,
+    usage::UsageQuery,
+};
 
 use self::{detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree};
 use super::znode_edit::{Changed, Editing, EditingOverlays};

@@ -1,7 +1,8 @@
 //! The ensemble whose frame surrounds the page. The frame holds the only event stream, so its pages read their updates here.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsembleName, EnsemblePage};
+use menagerie_model::EnsembleName;
+use menagerie_view::ensemble::page::EnsemblePage;
 
 use super::use_live;
 use crate::server_fns::{PageResource, RawError};

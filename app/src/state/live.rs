@@ -7,9 +7,10 @@
 mod stream;
 
 use leptos::prelude::*;
-use menagerie_model::{Timestamp, Viewer, live::LiveUpdate};
+use menagerie_model::Timestamp;
 use menagerie_routes as routes;
 use menagerie_routes::Href;
+use menagerie_view::{access::viewer::Viewer, live::LiveUpdate};
 use serde::de::DeserializeOwned;
 
 /// The stream's connection state.

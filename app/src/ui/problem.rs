@@ -1,13 +1,16 @@
 //! Error pages and notices, with links that help the user to recover.
 
-use crate::state::use_frame;
 use leptos::prelude::*;
-use menagerie_model::{Verb, error::AppError, fleet::FleetQuery};
+use menagerie_model::{Verb, error::AppError};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::fleet::FleetQuery;
 
 use super::{Note, Shape};
-use crate::{i18n::messages, state::use_ensemble_name};
+use crate::{
+    i18n::messages,
+    state::{use_ensemble_name, use_frame},
+};
 
 /// Renders an error in place of a page. Redirects signed-out users to the sign-in page, which sends them back afterwards.
 #[component]

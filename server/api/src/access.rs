@@ -2,7 +2,8 @@
 
 use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
-use menagerie_model::access::{TokenForm, TokenId, Verb};
+use menagerie_model::access::{TokenId, Verb};
+use menagerie_view::access::token::TokenForm;
 use menagerie_wire::{Binding, Me, NewPassword, NewToken, Page, Secret, Token};
 use serde::Deserialize;
 use utoipa::IntoParams;

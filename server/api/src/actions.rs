@@ -11,14 +11,11 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName,
-    action::{
-        expand_volumes::{ExpandForm, VolumePurpose},
-        restore::RestorePointForm,
-    },
+    actions::{expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy},
     error::AppError,
-    plan::{Intent, RestartBy},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::{expand_volumes::ExpandForm, restore::RestorePointForm};
 use menagerie_wire::{
     Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, Recover, ReplaceMember, Restart, RestoreTo, ScaleTo, UpgradeTo,
 };

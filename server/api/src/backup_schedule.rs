@@ -2,11 +2,9 @@
 
 use axum::Json;
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    EnsembleName,
-    backup::schedule::{ScheduleForm, SchedulePlan},
-};
+use menagerie_model::EnsembleName;
 use menagerie_service::Services;
+use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan};
 use menagerie_wire::BackupSchedule;
 use serde::Deserialize;
 use utoipa::IntoParams;

@@ -5,7 +5,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_model::request::Submitted;
+use menagerie_view::requests::page::Submitted;
 use menagerie_wire::{Backup, ChangeRequest, NewRestore, Page, Restore};
 use serde::Deserialize;
 use utoipa::IntoParams;

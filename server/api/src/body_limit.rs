@@ -6,7 +6,7 @@ use axum::{
     middleware::Next,
     response::Response,
 };
-use menagerie_model::{error::AppError, znode::change::MAX_DATA_BYTES};
+use menagerie_model::{error::AppError, znodes::change::MAX_DATA_BYTES};
 use menagerie_service::package::MAX_UPLOAD_BYTES;
 
 use crate::problem::problem;

@@ -5,7 +5,8 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::error::{Error, Result};
-use menagerie_model::{action::ActionKind, bulk::BulkForm, error::AppError, operation::ControlRequest, request::RequestId};
+use menagerie_model::{actions::ActionKind, error::AppError, operations::ControlRequest, requests::RequestId};
+use menagerie_view::requests::bulk::form::BulkForm;
 use menagerie_wire::{
     ChangeRequest,
     bulk::{BulkPlan, NewBulkChange},

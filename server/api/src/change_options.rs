@@ -9,7 +9,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{EnsembleName, error::AppError, request::SubmitOptions};
+use menagerie_model::{EnsembleName, error::AppError, requests::SubmitOptions};
 use menagerie_service::{Services, request::parse_start};
 use serde::Deserialize;
 use utoipa::IntoParams;

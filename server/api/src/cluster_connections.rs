@@ -2,7 +2,7 @@
 
 use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
-use menagerie_model::cluster_connection as model;
+use menagerie_model::clusters as model;
 use menagerie_service::cluster_connection::{ManifestForm, access_manifest};
 use menagerie_wire::{ClusterConnection, Page, SaveClusterConnection};
 use serde::Deserialize;

@@ -1,8 +1,9 @@
 //! Endpoints for the credentials that Menagerie uses to authenticate to ensembles.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::access::{CredentialForm, CredentialId};
+use menagerie_model::access::CredentialId;
 use menagerie_service::access::Secrets;
+use menagerie_view::access::credential::CredentialForm;
 use menagerie_wire::{ConfirmCredential, Created, Credential, NewCredential, Page};
 
 use super::{

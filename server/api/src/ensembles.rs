@@ -10,8 +10,9 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{EnsembleName, Health, ensemble::driver::DriverKind, error::AppError, fleet::FleetQuery};
+use menagerie_model::{EnsembleName, Health, ensemble::driver::DriverKind, error::AppError};
 use menagerie_service::{Services, fleet::PageRequest};
+use menagerie_view::fleet::FleetQuery;
 use menagerie_wire::{Ensemble, EnsembleRow, KubeEvent, Member, Page};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;

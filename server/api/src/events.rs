@@ -18,8 +18,9 @@ use axum::{
 };
 use futures::Stream;
 use menagerie_core::context::RequestContext;
-use menagerie_model::{OperationId, operation::page::OperationPage};
+use menagerie_model::OperationId;
 use menagerie_service::{Services, fleet::VisibleEnsembles};
+use menagerie_view::operations::OperationPage;
 use menagerie_wire::{EnsembleRow, Operation, StreamEvent};
 use serde_json::json;
 use sha2::{Digest, Sha256};

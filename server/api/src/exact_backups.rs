@@ -1,7 +1,7 @@
 //! Endpoints for exact backups, and for reading znodes from them.
 
 use axum::{Json, http::StatusCode, response::Response};
-use menagerie_model::backup::past::PastQuery;
+use menagerie_view::backups::past::PastQuery;
 use menagerie_wire::{ExactBackup, Page, PastComparison, PastZnode, RestoreRange};
 use serde::Deserialize;
 use utoipa::IntoParams;

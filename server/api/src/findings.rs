@@ -1,7 +1,8 @@
 //! Endpoints to list, accept and reopen the fleet's findings.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::{EnsembleName, fleet::findings::AcceptForm};
+use menagerie_model::EnsembleName;
+use menagerie_view::fleet::findings::AcceptForm;
 use menagerie_wire::{FindingKind, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};

@@ -1,7 +1,8 @@
 //! Endpoints for the rules that map OIDC groups to roles.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::access::{GroupRuleForm, GroupRuleId};
+use menagerie_model::access::GroupRuleId;
+use menagerie_view::access::oidc::GroupRuleForm;
 use menagerie_wire::{Created, GroupRule, NewGroupRule, Page};
 
 use super::{

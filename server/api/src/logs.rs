@@ -1,7 +1,7 @@
 //! Endpoints for the logs of an ensemble's members.
 
 use axum::{Json, response::Response};
-use menagerie_model::ensemble::log_page::LogQuery;
+use menagerie_view::ensemble::logs::LogQuery;
 use menagerie_wire::Logs;
 use serde::Deserialize;
 use utoipa::IntoParams;

@@ -1,7 +1,7 @@
 //! The endpoint for the manifests of an ensemble's Kubernetes objects.
 
 use axum::Json;
-use menagerie_model::kubernetes::manifest::ManifestQuery;
+use menagerie_view::ensemble::manifest::ManifestQuery;
 use menagerie_wire::Manifest;
 use serde::Deserialize;
 use utoipa::IntoParams;

@@ -5,7 +5,8 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::error::Error;
-use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction, request::Submitted};
+use menagerie_model::{EnsembleName, error::AppError};
+use menagerie_view::{fleet::object_action::ObjectAction, requests::page::Submitted};
 use menagerie_wire::{ChangeRequest, ObjectChange, OtherObject, Page};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};

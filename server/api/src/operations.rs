@@ -8,7 +8,7 @@ use axum::{
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     OperationId,
-    operation::{ControlRequest, OperationState, page::OperationQuery},
+    operations::{ControlRequest, OperationState, query::OperationQuery},
 };
 use menagerie_service::Services;
 use menagerie_wire::{Operation, OperationRow, Page};

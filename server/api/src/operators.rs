@@ -6,7 +6,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::error::Error;
-use menagerie_model::{error::AppError, package::operator::OperatorAction};
+use menagerie_model::{error::AppError, opensaola::operator::OperatorAction};
 use menagerie_service::package::{ChangeOutcome, Confirmation, OperatorRequest};
 use menagerie_wire::{ConfirmPackage, NewOperator, OperatorChange};
 use serde::Deserialize;

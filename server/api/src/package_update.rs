@@ -5,8 +5,8 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use menagerie_model::request::Submitted;
 use menagerie_service::package::{ChangeOutcome, UpdateConfirmation};
+use menagerie_view::requests::page::Submitted;
 use menagerie_wire::{ChangePackage, PackageUpdate};
 
 use super::{

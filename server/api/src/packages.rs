@@ -7,7 +7,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::error::Error;
-use menagerie_model::{error::AppError, package::PackageAction};
+use menagerie_model::{error::AppError, opensaola::PackageAction};
 use menagerie_service::package::{self, ChangeOutcome, Confirmation, MAX_UPLOAD_BYTES};
 use menagerie_wire::{ConfirmPackage, PackageChange, PackageCheck};
 use serde::Deserialize;

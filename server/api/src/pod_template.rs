@@ -6,10 +6,8 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::error::{Error, Result};
-use menagerie_model::{
-    action::pod_template::{PodFieldInput, PodForm, PodKey},
-    error::AppError,
-};
+use menagerie_model::{actions::pod_template::PodKey, error::AppError};
+use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use menagerie_wire::{ChangePodTemplate, FieldValue, Operation, Plan, PodTemplate};
 
 use super::{

@@ -5,9 +5,9 @@ use menagerie_core::error::Error;
 use menagerie_model::{
     access::Scope,
     error::AppError,
-    policy::{PolicyCheck, PolicyFact},
-    policy_form::parse_scope,
+    self_service::policy::{PolicyCheck, PolicyFact},
 };
+use menagerie_view::self_service::policy_form::parse_scope;
 use menagerie_wire::{NewTeam, OnboardedTeam, Page, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview};
 use serde::Deserialize;
 use utoipa::IntoParams;

@@ -1,8 +1,8 @@
 //! Endpoints for receivers, their allowed hosts and deliveries.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::receiver::{HostForm, ReceiverForm};
 use menagerie_service::receiver::ReceiverSecrets;
+use menagerie_view::alerts::receiver::{HostForm, ReceiverForm};
 use menagerie_wire::{AllowedHost, Delivery, Page, Receiver, ReceiverPreview, ReceiverSettings};
 
 use super::{

@@ -1,7 +1,7 @@
 //! Endpoints for the rehearsals of restores.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::backup::rehearsal::RehearsalForm;
+use menagerie_view::backups::rehearsal::RehearsalForm;
 use menagerie_wire::{Page, Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
 
 use super::{ensembles::single_page, extract::ApiJson};

@@ -6,11 +6,12 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    OperationId,
-    request::{RequestAction, RequestId, Submitted, page::RequestQuery},
-};
+use menagerie_model::{OperationId, requests::RequestId};
 use menagerie_service::Services;
+use menagerie_view::requests::{
+    page::{RequestQuery, Submitted},
+    permissions::RequestAction,
+};
 use menagerie_wire::{ChangeRequest, Page, RequestDecision, RequestPreview};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;

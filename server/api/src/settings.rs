@@ -8,10 +8,8 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_core::error::{Error, Result};
-use menagerie_model::{
-    action::setting::{ConfigureForm, SettingInput, SettingKey},
-    error::AppError,
-};
+use menagerie_model::{actions::settings::SettingKey, error::AppError};
+use menagerie_view::actions::settings::form::{ConfigureForm, SettingInput};
 use menagerie_wire::{Configure, Operation, Plan, SettingValue, Settings};
 
 use super::{

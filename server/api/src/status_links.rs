@@ -1,10 +1,8 @@
 //! Endpoints for links to an ensemble's status page.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::{
-    EnsembleName,
-    ensemble::{status_link, status_link::StatusLinkForm},
-};
+use menagerie_model::{EnsembleName, ensemble::status_link};
+use menagerie_view::ensemble::status_link::StatusLinkForm;
 use menagerie_wire::Page;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -5,8 +5,9 @@ use axum::{
     http::header,
     response::{IntoResponse, Response},
 };
-use menagerie_model::{EnsembleName, capacity::Resource, team::Team};
+use menagerie_model::{EnsembleName, self_service::capacity::Resource};
 use menagerie_service::access::validate;
+use menagerie_view::self_service::team::Team;
 use menagerie_wire::{EnsembleUsage, Page, TeamUsage};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;

@@ -1,7 +1,7 @@
 //! Endpoints for an ensemble's timeline and metric history.
 
 use axum::Json;
-use menagerie_model::ensemble::timeline::TimelineQuery;
+use menagerie_view::timeline::TimelineQuery;
 use menagerie_wire::{Series, Timeline};
 use serde::Deserialize;
 use utoipa::IntoParams;

@@ -1,8 +1,12 @@
 //! Endpoints for users, service accounts and their role bindings.
 
 use axum::{Json, http::StatusCode, response::Response};
-use menagerie_model::access::{AccountForm, AccountId, BindingId, RoleForm, UsersQuery};
+use menagerie_model::access::{AccountId, BindingId};
 use menagerie_service::access::validate;
+use menagerie_view::access::{
+    account::{AccountForm, UsersQuery},
+    temporary::RoleForm,
+};
 use menagerie_wire::{Account, ChangeRequest, NewAccount, NewBinding, NewRoleRequest, Page, Secret};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;

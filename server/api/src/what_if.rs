@@ -1,7 +1,7 @@
 //! The endpoint that simulates the loss of nodes, zones or pods.
 
 use axum::Json;
-use menagerie_model::fleet::{what_if, what_if::WhatIfQuery};
+use menagerie_view::fleet::what_if::{self, WhatIfQuery};
 use menagerie_wire::variant_name;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};

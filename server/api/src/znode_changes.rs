@@ -13,14 +13,14 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{
-    EnsembleName,
-    request::Submitted,
-    znode::change::{ZnodeAction, ZnodeChange, ZnodeForm},
-};
+use menagerie_model::EnsembleName;
 use menagerie_service::{
     Services,
     znode::{AppliedChange, Confirmation},
+};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::change::{ZnodeChange, action::ZnodeAction, form::ZnodeForm},
 };
 use menagerie_wire::{
     ChangeRequest, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode,

@@ -4,12 +4,18 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     form_field::{Field, FieldError},
-    znode::{
+    znodes::{
         Acl, ZnodePath,
-        change::{ClearOutcome, InputFormat, MAX_ZNODES, ZnodeAction, ZnodeChange, ZnodeForm, ZnodeInputError},
+        change::{MAX_ZNODES, ZnodeInputError},
     },
 };
 use menagerie_service::znode::{AppliedChange, Confirmation, Counter, ImportSummary, Record, invalid};
+use menagerie_view::znodes::change::{
+    ZnodeChange,
+    action::ZnodeAction,
+    form::{InputFormat, ZnodeForm},
+    summary::ClearOutcome,
+};
 use menagerie_wire::{
     ChildrenCleared, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, SetZnodeQuota, WriteZnode, ZnodeChangeResult,
     ZnodeCounter, ZnodeRecord, ZnodesImported,

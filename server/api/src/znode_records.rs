@@ -10,10 +10,10 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     error::AppError,
     form_field::Field,
-    request::Submitted,
-    znode::change::{ImportFileError, ZnodeInputError},
+    znodes::change::{ImportFileError, ZnodeInputError},
 };
 use menagerie_service::znode::{Record, parse_substitute_acl, substitute_hidden_digests};
+use menagerie_view::requests::page::Submitted;
 use menagerie_wire::{ChangeRequest, ImportZnodes, ZnodesImported};
 use serde::Deserialize;
 use tracing::error;

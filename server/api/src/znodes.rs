@@ -1,7 +1,7 @@
 //! Endpoints to read, list, search and compare znodes.
 
 use axum::Json;
-use menagerie_model::znode::{CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery, search::FindQuery};
+use menagerie_view::znodes::{CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery, search::FindQuery};
 use menagerie_wire::{Child, Page, Znode, ZnodeDifference, ZnodeHit};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use menagerie_datadir::{Change, Overlay, Retained, SessionId, SnapshotReader, StoredAcl, Znode, parent_of};
-use menagerie_model::{Timestamp, Zxid, backup::past::ChangeSeries};
+use menagerie_model::{Timestamp, Zxid, backups::past::ChangeSeries};
 
 use crate::{
     Error, Point,

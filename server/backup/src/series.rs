@@ -8,7 +8,7 @@ use std::{
 };
 
 use menagerie_datadir::{Change, Lifetime, SessionId, Transaction};
-use menagerie_model::{Timestamp, Zxid, action::restore::LastWrite, backup::past::ChangeSeries};
+use menagerie_model::{Timestamp, Zxid, actions::restore::LastWrite, backups::past::ChangeSeries};
 
 use crate::{Error, Keys, Open, Until, replay::hash, segment::read_transactions};
 

@@ -3,7 +3,7 @@
 use menagerie_datadir::{DataDigest, Lifetime, Retained, SnapshotReader, StoredAcl, TreeDigest, Znode};
 use menagerie_model::{
     Timestamp, Zxid,
-    backup::exact::{Application, Contents},
+    backups::exact::{Application, Contents},
 };
 
 use crate::{

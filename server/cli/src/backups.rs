@@ -8,7 +8,7 @@ mod upload;
 use std::time::Duration;
 
 use clap::Subcommand;
-use menagerie_model::znode::escape_invisible;
+use menagerie_model::znodes::escape_invisible;
 use menagerie_wire::{ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
 use serde_json::json;
 

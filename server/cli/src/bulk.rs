@@ -1,7 +1,7 @@
 //! The `bulk` subcommands, which change many ensembles as one request.
 
 use clap::{Args, Subcommand};
-use menagerie_model::action::ActionKind;
+use menagerie_model::actions::ActionKind;
 use menagerie_wire::{
     SettingValue,
     bulk::{BulkPlan, NewBulkChange},

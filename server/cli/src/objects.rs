@@ -1,7 +1,7 @@
 //! `menagerie objects`: the kept volumes of deleted ensembles, and StatefulSets that aren't listed as ensembles.
 
 use clap::{Args, Subcommand};
-use menagerie_model::fleet::object_action::ObjectAction;
+use menagerie_view::fleet::object_action::ObjectAction;
 use menagerie_wire::{ObjectChange, OtherObject};
 use serde_json::json;
 

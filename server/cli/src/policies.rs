@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
 use menagerie_model::{
-    action::create::Preset,
+    actions::create::Preset,
     form_field::{FieldError, InvalidField},
-    policy::{self, PolicyField},
-    policy_form::{PolicyForm, parse_rule},
+    self_service::policy::{self, PolicyField},
 };
+use menagerie_view::self_service::policy_form::{PolicyForm, parse_rule};
 use menagerie_wire::{NewTeam, OnboardedTeam, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview, language::messages};
 
 use crate::{

@@ -1,20 +1,21 @@
 //! The `requests` subcommands, and the submission of changes that may become requests.
 
-mod submit;
+pub(crate) mod submit;
 mod table;
 
 use clap::{Subcommand, ValueEnum};
-use menagerie_model::request::{RequestAction, page::RequestView};
+use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 use menagerie_wire::{ChangeRequest, Page, RequestDecision, RequestPreview};
 
-pub use self::submit::Schedule;
 use self::submit::follow;
-pub(crate) use self::submit::{report, submit};
 use super::{
     Failure, Output,
     client::{ApiClient, Reply},
     run::{print, show, show_list},
 };
+
+pub use self::submit::Schedule;
+pub(crate) use self::submit::{report, submit};
 
 /// Inspect and decide changes that wait for approval or for their start time.
 #[derive(Subcommand, Debug)]

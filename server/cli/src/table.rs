@@ -1,7 +1,7 @@
 //! Formats API responses for the terminal. Missing values are shown as a dash.
 
 use comfy_table::{Table, presets::NOTHING};
-use menagerie_model::znode::escape_invisible;
+use menagerie_model::znodes::escape_invisible;
 use menagerie_wire::{
     Backup, Child, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult, ZnodeChangeRow,
     ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,

@@ -1,7 +1,7 @@
 //! The `teams` subcommand: use by team and by ensemble.
 
 use clap::Subcommand;
-use menagerie_model::capacity::Resource;
+use menagerie_model::self_service::capacity::Resource;
 use menagerie_wire::{EnsembleUsage, ResourceUsage, TeamUsage};
 
 use super::{

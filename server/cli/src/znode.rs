@@ -5,7 +5,7 @@ mod data_dir;
 mod export;
 mod folder;
 mod import;
-mod run;
+pub(crate) mod run;
 mod schedule;
 mod source;
 mod submit;

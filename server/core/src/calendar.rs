@@ -13,7 +13,7 @@ use std::ops::Range;
 use jiff::tz::{AmbiguousOffset, Offset, TimeZone};
 use menagerie_model::{
     Timestamp,
-    policy::{CheckResult, Policy, PolicyCheck, PolicyFact, TimeLimits, Timing, Window},
+    self_service::policy::{CheckResult, Policy, PolicyCheck, PolicyFact, TimeLimits, Timing, Window},
     timestamp::{DAY, MINUTE},
 };
 

@@ -20,14 +20,15 @@ mod validate;
 
 use std::{net::SocketAddr, path::PathBuf};
 
+use menagerie_model::{actions::create::VersionOffer, znodes::ZnodePath};
+use secrecy::SecretString;
+use serde::{Deserialize, Serialize};
+
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
 pub use backup::{AzureConfig, BackupConfig, ExactBackupConfig, GcsConfig, S3Config};
 pub use cargo_leptos::CargoLeptos;
-use menagerie_model::{action::create::VersionOffer, znode::ZnodePath};
 pub use oidc::OidcConfig;
 pub use prometheus::PrometheusConfig;
-use secrecy::SecretString;
-use serde::{Deserialize, Serialize};
 pub use user_env::{kubeconfigs, path_dirs};
 pub use validate::ConfigError;
 

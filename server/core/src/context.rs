@@ -13,8 +13,8 @@ use menagerie_model::{
     EnsembleName,
     access::{Rights, Scope, Verb},
     error::AppError,
-    request::SubmitOptions,
-    znode::ZnodePath,
+    requests::SubmitOptions,
+    znodes::ZnodePath,
 };
 use uuid::Uuid;
 

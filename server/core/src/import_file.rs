@@ -8,7 +8,7 @@ mod zkui;
 
 use std::{collections::BTreeMap, io::Read, iter};
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     ZnodePath,
     change::{ImportFileError, ZnodeInputError},
 };

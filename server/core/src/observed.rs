@@ -10,10 +10,9 @@ mod reported;
 
 use std::{collections::HashMap, sync::Arc};
 
-pub use inspection::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Zxid,
-    action::adoption::Adoption,
+    actions::{adoption::Adoption, last_good::LastKnownGood},
     ensemble::{
         deployer::Deployer,
         diagnostics::{Diagnostics, RunningSettings},
@@ -26,14 +25,15 @@ use menagerie_model::{
         stopped::Stopped,
     },
     kubernetes::{node::PodRequirements, selector::Labels},
-    plan::last_good::LastKnownGood,
     timestamp::MINUTE,
 };
+use tokio::time::Instant;
+
+pub use inspection::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 pub use mismatches::{DigestMismatches, MismatchTrend, SettledCount};
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::HostNames;
 pub use reported::{CommittedConfig, ReportedConfig, Split, StoredConfig, StoredDifference};
-use tokio::time::Instant;
 
 /// Maximum number of events retained per ensemble.
 pub const MAX_EVENTS: usize = 20;

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use jiff::tz::{Offset, TimeZone};
-use menagerie_model::{Timestamp, time_range::ZoneOffsets};
+use menagerie_model::{Timestamp, timestamp::ZoneOffsets};
 
 /// A zone of the IANA database.
 pub struct Zone(TimeZone);

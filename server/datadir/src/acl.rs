@@ -2,7 +2,7 @@
 
 use std::{fmt, hash::Hash, io::BufRead, iter, sync::Arc};
 
-use menagerie_model::znode::Acl;
+use menagerie_model::znodes::Acl;
 
 use crate::{
     Error,

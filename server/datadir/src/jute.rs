@@ -2,10 +2,8 @@
 
 use std::io::{BufRead, ErrorKind::Interrupted};
 
-use menagerie_model::Zxid;
+use menagerie_model::{Zxid, znodes::join_surrogates};
 use simd_adler32::Adler32;
-
-use menagerie_model::znode::join_surrogates;
 
 use crate::{Error, ErrorKind};
 

@@ -5,6 +5,5 @@
 //! or on the fleet state.
 
 pub mod archive;
-pub mod notify;
 pub mod oidc;
 pub mod prometheus;

@@ -7,17 +7,18 @@ mod manifest;
 
 use std::{error::Error, time::Duration};
 
-pub use input::{normalize_authority, normalize_server, normalize_token};
 use k8s_openapi::api::authorization::v1::SelfSubjectAccessReview;
 use kube::{Api, Client, Config, api::PostParams};
-pub use manifest::{BoundIn, ManifestRoles, access_manifest};
 use menagerie_model::{
     Permission,
-    cluster_connection::{ClusterConnection, ConnectionError},
+    clusters::{ClusterConnection, ConnectionError},
 };
 use secrecy::SecretString;
 
 use crate::{access::apply_client_defaults, permissions::access_review};
+
+pub use input::{normalize_authority, normalize_server, normalize_token};
+pub use manifest::{BoundIn, ManifestRoles, access_manifest};
 
 const CHECK_TIMEOUT: Duration = Duration::from_secs(8);
 /// Without these no ensemble can be shown. Other missing permissions are reported once the cluster is watched.

@@ -21,12 +21,11 @@ use k8s_openapi::api::core::v1::Container;
 use menagerie_core::observed::Directories;
 use menagerie_model::{
     EnsembleName, MyId,
-    action::adoption::{AdoptionFact, PodManagement, Refusal},
-    plan::{DiffLine, adopt::PlannedConversion},
+    actions::adoption::{AdoptionFact, PodManagement, Refusal},
+    plan::{DiffLine, step::PlannedConversion},
 };
 use serde_json::Value;
 use sha2::{Digest, Sha256};
-pub use write::{LiveSet, Transition};
 
 use self::source::Source;
 use crate::{
@@ -38,6 +37,7 @@ use crate::{
     },
     template_diff::diff_lines,
 };
+pub use write::{LiveSet, Transition};
 
 /// The variable with the Service through which members find each other.
 pub(crate) const SERVICE_VAR: &str = "HEADLESS_SERVICE";

@@ -26,7 +26,7 @@ use k8s_openapi::api::{
 use kube::core::{ApiResource, Resource};
 use menagerie_model::{
     EnsembleName, Timestamp,
-    action::{
+    actions::{
         create::{CreateSpec, stackable::ROLE_GROUP},
         pod_template::{PodObject, PodTemplateSource},
     },

@@ -2,7 +2,7 @@
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use menagerie_model::{
-    action::expand_volumes::{ClaimState, VolumePurpose},
+    actions::expand_volumes::{ClaimState, VolumePurpose},
     kubernetes::quantity::Quantity,
 };
 

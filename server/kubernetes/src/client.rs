@@ -11,9 +11,9 @@ use menagerie_core::{
 };
 use menagerie_model::{
     Permission, Timestamp,
-    action::create::{ClusterOffer, StorageClass},
+    actions::create::{ClusterOffer, StorageClass},
+    clusters::ClusterState,
     ensemble::driver::DriverKind,
-    fleet::ClusterState,
 };
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;

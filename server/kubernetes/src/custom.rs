@@ -11,18 +11,19 @@ mod kinds;
 use std::{borrow::Cow, fmt, marker::PhantomData, sync::Arc};
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-pub use kinds::{
-    CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewareOperatorBaseline, MiddlewarePackage,
-    Pravega, Stackable,
-};
 use kube::{Resource, core::NamespaceResourceScope};
-use menagerie_model::action::create::platform::BASELINE;
+use menagerie_model::actions::create::platform::BASELINE;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
     mark::SAVED_DEPLOYMENT,
     prune::{Watched, prune_metadata},
+};
+
+pub use kinds::{
+    CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewareOperatorBaseline, MiddlewarePackage,
+    Pravega, Stackable,
 };
 
 /// An object of the kind `K`.

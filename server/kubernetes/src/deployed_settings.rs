@@ -14,9 +14,9 @@ use k8s_openapi::api::{
 use kube::Api;
 use menagerie_model::{
     EnsembleStatus,
-    action::{adoption::AdoptionFact, setting::SettingChange},
+    actions::{adoption::AdoptionFact, deployment::DeploymentFact, settings::SettingChange},
     ensemble::member::PodFacts,
-    plan::{configure::deployed::DeployedSettings, deployment::DeploymentFact},
+    plan::deployed_settings::DeployedSettings,
 };
 use serde::Deserialize;
 use serde_json::json;

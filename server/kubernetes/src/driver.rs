@@ -12,7 +12,7 @@ mod opensaola;
 mod other_workloads;
 mod pod_facts;
 mod pravega;
-mod recognise;
+pub(crate) mod recognise;
 mod stackable;
 mod stateful_set;
 
@@ -28,14 +28,17 @@ use k8s_openapi::{
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     EnsembleName, Timestamp,
+    actions::last_good::LastKnownGood,
     ensemble::{
         driver::{DriverKind, Layer, OwnerSize, ScalingMethod},
         operator_problem::OperatorProblem,
         status::KubeEvent,
         stopped::Stopped,
     },
-    plan::last_good::LastKnownGood,
 };
+
+use super::{deployer, endpoint_slice::EndpointSlice, mark, owners::OwnerObject, pod::Pod};
+
 pub use other_workloads::{
     Workload, client_port as workload_client_port, is_candidate as is_candidate_pod, is_zookeeper_pod, observe as observe_workload,
     workload_name, workload_uid,
@@ -44,8 +47,6 @@ pub(crate) use recognise::COMMANDS;
 pub use recognise::{Container, candidate_evidence, is_opted_out, recognise};
 pub(crate) use stateful_set::server_container;
 pub use stateful_set::{POD_NAME, client_port, has_client_service, volume_from_claim};
-
-use super::{deployer, endpoint_slice::EndpointSlice, mark, owners::OwnerObject, pod::Pod};
 
 /// Reads one operator's custom resource, and knows which of its fields to change.
 pub trait Driver: Sync {

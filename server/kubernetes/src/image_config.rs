@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
-use menagerie_model::action::adoption::{AdoptionFact, ImageFamily, Refusal};
+use menagerie_model::actions::adoption::{AdoptionFact, ImageFamily, Refusal};
 
 use self::pod::{ConfigMaps, OriginalPod, is_within};
 use crate::{Cluster, WriteError, write::with_timeout};

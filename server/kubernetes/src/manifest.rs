@@ -9,7 +9,7 @@ use kube::{
     Api, Resource, ResourceExt,
     api::{ApiResource, DynamicObject, GroupVersionKind},
 };
-use menagerie_model::kubernetes::manifest::{ObjectRef, Presence};
+use menagerie_model::kubernetes::object::{ObjectRef, Presence};
 use serde_json::Value;
 
 use super::{

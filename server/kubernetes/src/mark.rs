@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
     MyId, Timestamp,
-    action::{adoption::Adoption, setting::SettingChange},
+    actions::{adoption::Adoption, settings::SettingChange},
 };
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 

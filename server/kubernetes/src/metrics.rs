@@ -4,7 +4,7 @@ use k8s_openapi::api::core::v1::Service;
 use kube::api::{ApiResource, GroupVersionKind};
 use menagerie_model::{
     EnsembleName, Permission, Timestamp,
-    action::setting::{PROMETHEUS_PROVIDER, SettingChange, SettingKey},
+    actions::settings::{PROMETHEUS_PROVIDER, SettingChange, SettingKey},
     plan::DiffLine,
 };
 use serde_json::{Value, json};

@@ -9,8 +9,8 @@ use k8s_openapi::{
 };
 use kube::{Resource, core::ClusterResourceScope};
 use menagerie_model::{
-    action::pod_template::TolerationEffect,
-    kubernetes::{node, node::CORDONED},
+    actions::pod_template::TolerationEffect,
+    kubernetes::node::{self, CORDONED},
 };
 use serde::Deserialize;
 

@@ -7,7 +7,7 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
-use menagerie_model::{EnsembleName, Timestamp, action::create::RetainedVolumes};
+use menagerie_model::{EnsembleName, Timestamp, actions::create::RetainedVolumes};
 use serde_json::json;
 
 use super::{Cluster, WriteError, driver, gather::MAX_ORDINALS, leftovers::INSTANCE, mark, pod::Pod, write::with_timeout};

@@ -15,13 +15,18 @@ use std::{
 };
 
 use kube::Client;
-use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::restore::EXEC};
+use menagerie_model::{
+    Permission,
+    actions::{ActionKind, restore::EXEC},
+    ensemble::driver::DriverKind,
+};
 use parking_lot::RwLock;
 
 use self::actions::{CREATE_NAMESPACE, all_permissions};
+use super::Cluster;
+
 pub use self::actions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
 pub(super) use self::{actions::PORT_FORWARD, review::access_review};
-use super::Cluster;
 
 /// Permissions change only when an administrator changes them.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(60);

@@ -13,11 +13,9 @@ use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::Obje
 use kube::{Api, core::PartialObjectMeta, runtime::watcher::Config};
 use menagerie_model::{
     Permission,
-    action::create::platform::{BASELINE, MissingPrerequisite, Package, ReadyOperator},
+    actions::create::platform::{BASELINE, MissingPrerequisite, Package, ReadyOperator},
     ensemble::driver::DriverKind,
 };
-pub use update::PackageStatus;
-pub(super) use update::UPDATE;
 
 use super::{
     Cluster,
@@ -25,6 +23,8 @@ use super::{
     permissions,
     reflect::{Reflector, WatchContext},
 };
+pub use update::PackageStatus;
+pub(super) use update::UPDATE;
 
 pub(super) const PACKAGE_NAME: &str = "middleware.cn/packagename";
 pub(super) const PACKAGE_VERSION: &str = "middleware.cn/packageversion";

@@ -18,7 +18,7 @@ use k8s_openapi::{
 use kube::{Api, api::Patch};
 use menagerie_model::{
     EnsembleName, Timestamp,
-    action::security::SecurityFact,
+    actions::security::SecurityFact,
     ensemble::security::{Generation, MENAGERIE_USER, Security, SecurityState, TLS_PORT},
     plan::DiffLine,
 };
@@ -26,7 +26,6 @@ use secrecy::SecretString;
 use serde_json::json;
 
 use self::dependency::Dependency;
-pub use self::dependency::MANAGE_CERTIFICATES;
 use crate::{
     Cluster, WriteError,
     bundle::config_map::{SCRIPT_KEY, add_launcher},
@@ -34,6 +33,8 @@ use crate::{
     owned::Parent,
     write::{is_template_effective, patch_params, with_timeout},
 };
+
+pub use self::dependency::MANAGE_CERTIFICATES;
 
 /// Parts of `zoo.cfg` keys and of the server's variables that show a configuration by someone else.
 const TLS_SIGNS: [&str; 4] = ["secureClientPort", "sslQuorum", "ssl.keyStore", "portUnification"];

@@ -12,16 +12,14 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
-    alert::{
-        Alert, Mute, Threshold,
-        page::{AlertRow, AlertsFrame},
-    },
-    receiver::Topic,
+    alerts::{Alert, Mute, Threshold, receiver::Topic},
 };
+use menagerie_view::alerts::page::{AlertRow, AlertsFrame};
 use tokio::sync::watch;
 
-pub(crate) use self::change::{not_found, parse_configurable_scope};
 use super::Services;
+
+pub(crate) use self::change::{not_found, parse_configurable_scope};
 
 /// Cached alerts, mutes and thresholds.
 #[derive(Default)]

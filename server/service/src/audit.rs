@@ -6,13 +6,15 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
     access::Scope,
-    audit::{AuditEvent, AuditPage, AuditQuery, ChainStatus, VERIFY_CHAIN},
+    audit::{AuditEvent, AuditQuery, ChainStatus},
 };
-pub use menagerie_store::invalid_audit_field;
 use menagerie_store::{AuditList, ChainState};
+use menagerie_view::audit::{AuditPage, VERIFY_CHAIN};
 use tokio::{sync::Semaphore, time::timeout};
 
 use super::Services;
+
+pub use menagerie_store::invalid_audit_field;
 
 /// The number of events that an export reads per query.
 const EXPORT_BATCH_SIZE: usize = 500;

@@ -24,19 +24,21 @@ use menagerie_integrations::archive::{Archive, Content};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::{Rights, Scope},
-    backup::{
-        Backup, BackupBlocker, BackupState, BackupSummary, Restore,
-        page::BackupsPage,
-        rehearsal::{Rehearsals, is_temporary},
-    },
+    backups::{Backup, BackupBlocker, BackupState, Restore},
     error::AppError,
+    name::is_temporary,
 };
 use menagerie_state::metrics::LastBackup;
+use menagerie_view::backups::{
+    page::{BackupSummary, BackupsPage},
+    rehearsal::Rehearsals,
+};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::watch;
 
-pub use self::exact::{RestoreMember, Saved, Staged, Upload, read_keys};
 use super::{Services, ownership::may_see_deleted};
+
+pub use self::exact::{RestoreMember, Saved, Staged, Upload, read_keys};
 
 const HOUR_MS: i64 = 3_600_000;
 

@@ -9,9 +9,11 @@ use std::collections::HashMap;
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     access::Scope,
-    capacity::{Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, Footprint, ScopeUsage},
     plan::Plan,
-    policy::{CheckResult, Policy, PolicyFact, enclosing_scopes},
+    self_service::{
+        capacity::{Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, Footprint, ScopeUsage},
+        policy::{CheckResult, Policy, PolicyFact, enclosing_scopes},
+    },
 };
 
 use crate::Services;

@@ -3,11 +3,9 @@
 use menagerie_model::{
     EnsembleName, EnsembleStatus,
     access::{Rights, Scheme},
-    ensemble::{
-        connect::{Authentication, ClientAccess, OwnTls, member_connect_string},
-        security::{Generation, Security, SecurityState, TLS_PORT, tls_service},
-    },
+    ensemble::security::{Generation, Security, SecurityState, TLS_PORT, tls_service},
 };
+use menagerie_view::ensemble::connect::{Authentication, ClientAccess, OwnTls, member_connect_string};
 
 use crate::Services;
 

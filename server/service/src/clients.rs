@@ -14,11 +14,11 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_kubernetes::PodPort;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
+    znodes::{Stat, ZnodePath},
+};
+use menagerie_view::{
     ensemble::client::{ClientSession, Clients},
-    znode::{
-        Stat, ZnodePath,
-        page::{QueueEntry, SessionOwner},
-    },
+    znodes::page::{QueueEntry, SessionOwner},
 };
 use menagerie_zookeeper::{
     admin_server,

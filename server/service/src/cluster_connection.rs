@@ -14,12 +14,13 @@ use menagerie_model::{
     Verb,
     access::Scope,
     audit::AuditAction,
-    cluster_connection::{ClusterConnection, ConnectionError, ConnectionRow, ConnectionsPage},
+    clusters::{ClusterConnection, ConnectionError},
     error::AppError,
     form_field::{Field, FieldError},
     name::check_label,
 };
 use menagerie_store::{AuditIntent, ConnectionConflict, StoredConnection};
+use menagerie_view::clusters::{ConnectionRow, ConnectionsPage};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 

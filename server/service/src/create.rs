@@ -10,24 +10,23 @@ use menagerie_kubernetes::{Cluster, MANAGE_NETWORK_POLICY, initial_settings};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
-    action::{
-        ActionKind, create,
-        create::{CreateForm, CreateOffer, CreateSpec, Preset},
-        forms::CreatePage,
-        setting::{SettingChange, SettingsSource},
+    actions::{
+        ActionKind,
+        create::{CreateSpec, Preset},
+        intent::Intent,
+        settings::{SettingChange, SettingsSource},
     },
-    backup::rehearsal,
-    ensemble::driver::DriverKind,
-    ensemble::member::Volume,
+    ensemble::{driver::DriverKind, member::Volume},
     error::AppError,
     form_field::{Field, FieldError, InvalidField},
-    plan,
-    plan::{
-        Guard, GuardOutcome, Intent, Plan, PlanVerdict,
-        configure::{check_risk, check_timing},
-        create::CreateContext,
-    },
-    policy::{Policy, PolicyAction, Rule},
+    name,
+    plan::{Guard, GuardOutcome, Plan, PlanVerdict, setting_risk::check as check_risk, setting_timing::check_timing},
+    self_service::policy::{Policy, PolicyAction, Rule},
+};
+use menagerie_planner::create::{self, CreateContext};
+use menagerie_view::actions::{
+    create::{CreateForm, CreateOffer, check::check as check_form},
+    pages::CreatePage,
 };
 
 use super::{
@@ -137,7 +136,7 @@ impl Services {
         };
         // If the policies can't be read, the plan says so and can't start.
         let policies = self.covering_policies(&requested_name(form)).await.unwrap_or_default();
-        let result = create::check(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
+        let result = check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
         let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
         self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
     }
@@ -225,7 +224,7 @@ impl Services {
         };
         // The API server rejects every dry run in a namespace that doesn't exist yet.
         let can_dry_run = context.namespace_exists;
-        let mut plan = plan::create::plan(name, spec.clone(), context);
+        let mut plan = create::plan(name, spec.clone(), context);
         for guard in check_new_settings(&spec) {
             plan.add_guard(guard);
         }
@@ -266,7 +265,7 @@ impl Services {
 
 /// Refuses the name of a rehearsal's ensemble, which is neither backed up nor open to any role.
 pub(crate) fn check_not_reserved(name: &EnsembleName) -> Result<(), InvalidField> {
-    if rehearsal::is_temporary(name) {
+    if name::is_temporary(name) {
         return Err(InvalidField { field: Field::Name, error: FieldError::Reserved { value: name.name.clone() } });
     }
     Ok(())

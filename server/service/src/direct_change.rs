@@ -17,13 +17,17 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Timestamp, Verb,
-    capacity::Ceilings,
-    direct_change::{DirectChange, DirectPreview, Effect},
     error::AppError,
-    fleet::object_action::ObjectAction,
     plan::GuardFact,
-    policy::{CheckResult, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing},
-    request::Submitted,
+    requests::direct_change::{DirectChange, Effect},
+    self_service::{
+        capacity::Ceilings,
+        policy::{CheckResult, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing},
+    },
+};
+use menagerie_view::{
+    fleet::object_action::ObjectAction,
+    requests::{direct_change::DirectPreview, page::Submitted},
 };
 use uuid::Uuid;
 

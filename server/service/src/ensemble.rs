@@ -1,21 +1,15 @@
 //! The ensemble page: the in-memory status, the available actions and the latest operations.
 
+mod buttons;
+
 use std::sync::Arc;
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{
-    EnsembleName, EnsemblePage, EnsembleStatus, Verb,
-    access::Rights,
-    ensemble::{
-        page::{ActionAvailability, EnsembleSummary},
-        polling::Polling,
-    },
-    error::AppError,
-    plan::GuardFact,
-};
+use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, error::AppError, plan::GuardFact};
+use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 
 use super::{Services, objects::hideable_sets};
 
@@ -48,7 +42,7 @@ impl Services {
         let accepted = self.accepted_findings(&status.name);
         Ok(EnsemblePage {
             client_access: self.client_access(&status, &rights),
-            buttons: menagerie_state::action_buttons(&abilities),
+            buttons: buttons::action_buttons(&abilities),
             diagnoses,
             can_read_znodes,
             can_read_logs: rights.may(Verb::LogRead, name),

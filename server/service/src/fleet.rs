@@ -1,6 +1,7 @@
 //! Lists the fleet from memory. `menagerie_tasks::open_operations` caches the open operations, so a page costs no query.
 
 mod cache;
+pub mod list;
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -10,16 +11,18 @@ use std::{
 use bytes::Bytes;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Language, OperationId, Shared, Verb,
-    access::Scope,
-    bulk::BulkAction,
-    fleet::{ClusterState, FleetPage, FleetQuery, FleetRow},
-    operation::OperationRow,
+    EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope, clusters::ClusterState, operations::OperationRow,
 };
+use menagerie_view::{
+    fleet::{FleetPage, FleetQuery, FleetRow},
+    requests::bulk::form::BulkAction,
+    shared::Shared,
+};
+
+use super::Services;
 
 pub use self::cache::ResponseCache;
 pub(super) use self::cache::{CacheKey, Inputs};
-use super::Services;
 
 /// Recently built fleet pages.
 pub type PageCache = ResponseCache<PageKey, Shared<FleetPage>>;
@@ -65,7 +68,7 @@ impl Services {
         let request = PageKey { query: query.clone(), language, can_create: rights.may_somewhere(Verb::Create), can_change };
         Ok(self.page_cache.get(CacheKey { scopes, request }, inputs, |CacheKey { scopes, request }, inputs| {
             let statuses = self.visible_statuses(scopes);
-            let mut page = menagerie_state::fleet::page(&statuses, query, inputs.open.as_deref(), inputs.clusters.clone(), inputs.now);
+            let mut page = list::page(&statuses, query, inputs.open.as_deref(), inputs.clusters.clone(), inputs.now);
             for (other, summary) in page.rows.iter_mut().flat_map(|row| Language::ALL.into_iter().zip(&mut row.summary)) {
                 if language.is_some_and(|language| language != other) {
                     summary.clear();
@@ -93,7 +96,7 @@ impl Services {
             let sees_all = cache_key.scopes.contains(&Scope::Everything);
             let (rows, matched) = self.state.statuses.with_rows(|rows| {
                 let statuses = rows.map(|row| &row.status).filter(|status| sees_all || covers(&cache_key.scopes, &status.name));
-                menagerie_state::fleet::rows_after(statuses, page.query, inputs.open.as_deref(), page.after, page.limit)
+                list::rows_after(statuses, page.query, inputs.open.as_deref(), page.after, page.limit)
             });
             respond(rows, matched)
         })
@@ -125,7 +128,7 @@ impl Services {
             let name = row.status.name.clone();
             let operation = open_operation_id(open.as_deref(), &row.status.name);
             if row.listed > since || previous.get(&name) != Some(&operation) {
-                rows.push(menagerie_state::fleet::row(&row.status, open.as_deref()));
+                rows.push(list::row(&row.status, open.as_deref()));
             }
             visible.insert(name, operation);
         }

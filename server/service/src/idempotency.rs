@@ -10,12 +10,14 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{OperationId, error::AppError, request::Submitted};
+use menagerie_model::{OperationId, error::AppError};
 use menagerie_store::KeyState;
-pub use menagerie_store::StoredResponse;
+use menagerie_view::requests::page::Submitted;
 use tokio::time::{Instant, sleep};
 
 use crate::Services;
+
+pub use menagerie_store::StoredResponse;
 
 /// The longest that a duplicate waits for the first request.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(20);

@@ -17,14 +17,10 @@ use menagerie_core::{
 };
 use menagerie_integrations::archive::Content;
 use menagerie_kubernetes::READ_LOG;
-use menagerie_model::{
-    EnsembleName, EnsembleStatus, Verb,
-    ensemble::{
-        log::LogEntry,
-        log_page::{LogPage, LogQuery, LogsInRange},
-    },
-    error::AppError,
-    time_range::TimeQuery,
+use menagerie_model::{EnsembleName, EnsembleStatus, Verb, ensemble::log::LogEntry, error::AppError};
+use menagerie_view::{
+    ensemble::logs::{LogPage, LogQuery, LogsInRange},
+    timeline::range::TimeQuery,
 };
 use menagerie_zookeeper::log::classify;
 use tokio::time::timeout;

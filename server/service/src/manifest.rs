@@ -11,8 +11,9 @@ use menagerie_model::{
     EnsembleName, Permission, Verb,
     ensemble::driver::DriverKind,
     error::AppError,
-    kubernetes::manifest::{Manifest, ManifestQuery, ObjectRef, Presence},
+    kubernetes::object::{ObjectRef, Presence},
 };
+use menagerie_view::ensemble::manifest::{Manifest, ManifestQuery};
 
 use super::Services;
 

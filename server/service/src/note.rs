@@ -1,12 +1,13 @@
 //! Users' notes: accepted findings and saved fleet views. They are cached, so that no page queries Postgres for them.
 
 mod finding;
+pub mod finding_groups;
 mod view;
 
 use std::sync::Arc;
 
 use menagerie_core::error::Result;
-use menagerie_model::fleet::findings::Acceptance;
+use menagerie_model::ensemble::finding::acceptance::Acceptance;
 use menagerie_store::StoredView;
 use tokio::sync::watch;
 

@@ -9,18 +9,20 @@ use menagerie_core::{
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Permission, Verb,
-    action::{ActionKind, create::RetainedVolumes},
+    actions::{ActionKind, create::RetainedVolumes},
     audit::AuditAction,
-    direct_change::{Claim, Effect},
     ensemble::driver::ScalingMethod,
     error::AppError,
+    form_field::{Field, FieldError},
+    operations::OperationState,
+    requests::direct_change::{Claim, Effect},
+};
+use menagerie_view::{
     fleet::{
         object_action::ObjectAction,
         objects::{HiddenRow, ObjectPlan, ObjectsPage, RetainedRow},
     },
-    form_field::{Field, FieldError},
-    operation::OperationState,
-    request::Submitted,
+    requests::page::Submitted,
 };
 use serde_json::json;
 

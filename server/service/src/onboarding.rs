@@ -7,13 +7,17 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{ANY_GROUP, AccountKind, Binding, GroupRule, OneTimeSecret, Role, Scope},
+    access::{ANY_GROUP, AccountKind, Binding, GroupRule, Role, Scope},
     audit::AuditAction,
     error::AppError,
     form_field::Field,
-    onboarding::{Grant, Grantee, NewTeam, OnboardedTeam, OnboardingError, TeamPreview, TeamWarning},
+    self_service::onboarding::OnboardingError,
 };
 use menagerie_store::{AccessChange, AuditIntent};
+use menagerie_view::{
+    access::one_time_secret::OneTimeSecret,
+    self_service::onboarding::{Grant, Grantee, NewTeam, OnboardedTeam, TeamPreview, TeamWarning},
+};
 use secrecy::SecretString;
 use serde_json::{Value, json};
 use uuid::Uuid;

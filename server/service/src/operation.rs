@@ -12,26 +12,22 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    action::{
-        ActionKind,
-        create::CreateForm,
-        size::{SizeError, parse_observers},
-    },
+    actions::{ActionKind, intent::Intent, size::SizeError},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
-    operation::{
-        ControlRequest, OperationRow, OperationState,
-        page::{OperationPage, OperationQuery, OperationsPage},
-    },
-    plan::Intent,
-    request::Submitted,
+    operations::{ControlRequest, OperationRow, OperationState, query::OperationQuery},
 };
-use menagerie_store::OperationList;
-use menagerie_store::{AuditIntent, ControlOutcome};
+use menagerie_store::{AuditIntent, ControlOutcome, OperationList};
+use menagerie_view::{
+    actions::{create::CreateForm, pages::parse_observers},
+    operations::{OperationPage, OperationsPage},
+    requests::page::Submitted,
+};
+
+use super::{Services, create::requested_name};
 
 pub(super) use self::confirm::{invalid, validate_reason, validate_reason_in};
-use super::{Services, create::requested_name};
 
 impl Services {
     /// Requests the change that was planned with this fingerprint. Without a fingerprint, accepts the current plan.
@@ -97,7 +93,7 @@ impl Services {
 
     /// Returns whether scaling the ensemble from its current state must be confirmed by typing its name.
     pub fn scale_needs_typed_name(&self, name: &EnsembleName, to: u16) -> bool {
-        self.status_of(name).is_ok_and(|status| menagerie_model::plan::scale::needs_typed_name(&status.quorum_bar, to))
+        self.status_of(name).is_ok_and(|status| menagerie_model::actions::size::needs_typed_name(&status.quorum_bar, to))
     }
 
     fn expected_confirmation(&self, name: &EnsembleName, intent: &Intent) -> String {

@@ -19,9 +19,6 @@ mod wait;
 
 use std::sync::Arc;
 
-pub use action::{Confirmation, PackageRequest};
-pub use archive::MAX_UPLOAD_BYTES;
-pub use history::StoredActions;
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -30,16 +27,21 @@ use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
-    action::create::platform::MissingPrerequisite,
+    actions::create::platform::MissingPrerequisite,
     error::AppError,
     form_field::{Field, FieldError},
-    package::{ClusterPackages, PackageAction, PackageState, PackagesPage, operator::OperatorAction},
+    opensaola::{ClusterPackages, PackageAction, PackageState, operator::OperatorAction},
 };
+use menagerie_view::opensaola::PackagesPage;
+
+use super::{Services, operation::invalid};
+
+pub use action::{Confirmation, PackageRequest};
+pub use archive::MAX_UPLOAD_BYTES;
+pub use history::StoredActions;
 pub use operator::OperatorRequest;
 pub use update::UpdateConfirmation;
 pub use wait::ChangeOutcome;
-
-use super::{Services, operation::invalid};
 
 impl Services {
     /// Lists the packages of the clusters that overlap the caller's scopes, with the visible ensembles that use them.

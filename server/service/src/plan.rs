@@ -25,14 +25,18 @@ use menagerie_core::{
 use menagerie_kubernetes::{Cluster, restart_permissions};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, MyId, OperationId, Permission,
-    action::{ActionKind, forms::RestartPage},
+    actions::{ActionKind, intent::Intent, restart::RestartBy},
     ensemble::driver::DriverKind,
     error::AppError,
     kubernetes::node::Node,
-    plan,
-    plan::{GuardFact, Intent, Pace, Plan, PlanContext, PlanVerdict, RestartBy, restart::RestartMethod},
-    policy::PolicyDecision,
+    plan::{self, GuardFact, Plan, PlanVerdict},
+    self_service::policy::PolicyDecision,
 };
+use menagerie_planner::{
+    self as planner,
+    context::{Pace, PlanContext},
+};
+use menagerie_view::actions::pages::RestartPage;
 use sha2::{Digest, Sha256};
 use tokio::time::timeout;
 
@@ -67,7 +71,8 @@ impl Services {
     pub async fn get_restart(&self, cx: &RequestContext, name: &EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage> {
         let plan = self.plan(cx, name, &Intent::restart(by, member)).await?;
         let (status, observed) = self.ensemble_state(name)?;
-        let methods = if member.is_some() { Vec::new() } else { restart::methods(&self.plan_context(&status, &observed, None, &[])) };
+        let methods =
+            if member.is_some() { Vec::new() } else { planner::restart::methods(&self.plan_context(&status, &observed, None, &[])) };
         Ok(RestartPage { driver: status.driver, plan, methods })
     }
 
@@ -78,35 +83,35 @@ impl Services {
         let missing = self.missing_for_intent(name, intent, status.driver);
         let context = self.plan_context(&status, &observed, running.as_ref(), &missing);
         match intent {
-            Intent::Restart { by } => Ok(plan::restart::plan(&context, *by)),
-            Intent::RestartMember { myid } => Ok(plan::restart::member::plan(&context, *myid)),
+            Intent::Restart { by } => Ok(planner::restart::plan(&context, *by)),
+            Intent::RestartMember { myid } => Ok(planner::restart::member::plan(&context, *myid)),
             Intent::Upgrade { version, .. } => {
-                Ok(plan::upgrade::plan(&context, &self.upgrade_target(&status, version, inputs.has_sasl_in_fips_mode)))
+                Ok(planner::upgrade::plan(&context, &self.upgrade_target(&status, version, inputs.has_sasl_in_fips_mode)))
             }
-            Intent::Scale { to } => Ok(plan::scale::plan(&context, *to)),
-            Intent::ScaleWithObservers { to, observers } => Ok(plan::scale::plan_with_observers(&context, *to, *observers)),
-            Intent::Stop => Ok(plan::stop::plan(&context)),
-            Intent::Adopt => Ok(plan::adopt::plan(&context, &inputs.adoption)),
-            Intent::UndoAdoption => Ok(plan::adopt::plan_undo(&context, &inputs.adoption)),
-            Intent::Security(change) => Ok(plan::security::plan(&context, change, &inputs.security)),
-            Intent::Start => Ok(plan::start::plan(&context, &inputs.rollback.settings)),
+            Intent::Scale { to } => Ok(planner::scale::plan(&context, *to)),
+            Intent::ScaleWithObservers { to, observers } => Ok(planner::scale::plan_with_observers(&context, *to, *observers)),
+            Intent::Stop => Ok(planner::stop::plan(&context)),
+            Intent::Adopt => Ok(planner::adopt::plan(&context, &inputs.adoption)),
+            Intent::UndoAdoption => Ok(planner::adopt::plan_undo(&context, &inputs.adoption)),
+            Intent::Security(change) => Ok(planner::security::plan(&context, change, &inputs.security)),
+            Intent::Start => Ok(planner::start::plan(&context, &inputs.rollback.settings)),
             Intent::Restore { source, at, zxid } => {
-                Ok(plan::restore::plan(&context, source, *at, *zxid, self.archive.is_some(), &inputs.restore))
+                Ok(planner::restore::plan(&context, source, *at, *zxid, self.archive.is_some(), &inputs.restore))
             }
-            Intent::Recover { lost } => Ok(plan::restore::plan_recovery(&context, lost, self.archive.is_some(), &inputs.restore)),
-            Intent::Repair => Ok(plan::repair::plan(&context, &inputs.rollback)),
-            Intent::Replace { myid } => Ok(plan::replace::plan(&context, *myid, &inputs.resources)),
+            Intent::Recover { lost } => Ok(planner::restore::plan_recovery(&context, lost, self.archive.is_some(), &inputs.restore)),
+            Intent::Repair => Ok(planner::repair::plan(&context, &inputs.rollback)),
+            Intent::Replace { myid } => Ok(planner::replace::plan(&context, *myid, &inputs.resources)),
             Intent::ExpandVolumes { volume, storage } => {
-                Ok(plan::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.expansion))
+                Ok(planner::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.expansion))
             }
-            Intent::Delete { volumes } => Ok(plan::delete::plan(&context, *volumes)),
+            Intent::Delete { volumes } => Ok(planner::delete::plan(&context, *volumes)),
             Intent::Configure { changes, later } => Ok(match &inputs.deployed {
-                Some(deployed) => plan::configure::deployed::plan(&context, changes, *later, deployed),
-                None => plan::outage::plan(&context, plan::configure::plan(&context, changes, *later), None),
+                Some(deployed) => planner::configure::deployed::plan(&context, changes, *later, deployed),
+                None => planner::outage::plan(&context, planner::configure::plan(&context, changes, *later), None),
             }),
             Intent::PodTemplate { changes } => {
                 let nodes = self.nodes(&name.cluster);
-                Ok(plan::outage::plan(&context, plan::pod_template::plan(&context, changes, nodes.as_deref()), nodes.as_deref()))
+                Ok(planner::outage::plan(&context, planner::pod_template::plan(&context, changes, nodes.as_deref()), nodes.as_deref()))
             }
             Intent::Create(_) => Err(Error::new(AppError::BadRequest, "could not plan a creation on an ensemble that exists")),
         }
@@ -127,29 +132,29 @@ impl Services {
         step: &plan::Step,
     ) -> Option<GuardFact> {
         let missing = self.missing_for_intent(&status.name, intent, status.driver);
-        plan::outage::step_blocker(&self.plan_context(status, observed, None, &missing), step)
+        planner::outage::step_blocker(&self.plan_context(status, observed, None, &missing), step)
     }
 
     fn intent_blocker(&self, context: &PlanContext<'_>, intent: &Intent) -> Option<GuardFact> {
         match intent {
-            Intent::Restart { by } => plan::restart::plan(context, *by).blocker().cloned(),
-            Intent::RestartMember { myid } => plan::restart::member::plan(context, *myid).blocker().cloned(),
-            Intent::Upgrade { .. } => plan::upgrade::blocker(context),
-            Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => plan::scale::blocker_for_size(context, *to),
-            Intent::Stop => plan::stop::blocker(context),
-            Intent::Adopt => plan::adopt::blocker(context),
-            Intent::UndoAdoption => plan::adopt::undo_blocker(context),
-            Intent::Security(_) => plan::security::blocker(context),
-            Intent::Start => plan::start::blocker(context),
-            Intent::Restore { .. } => plan::restore::blocker(context, self.archive.is_some()),
-            Intent::Recover { .. } => plan::restore::recovery_blocker(context, self.archive.is_some()),
-            Intent::Repair => plan::repair::blocker(context),
-            Intent::Replace { myid } => plan::replace::blocker(context, *myid),
-            Intent::ExpandVolumes { .. } => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),
-            Intent::Delete { volumes } => plan::delete::plan(context, *volumes).blocker().cloned(),
-            Intent::Configure { changes, later } => plan::configure::plan(context, changes, *later).blocker().cloned(),
+            Intent::Restart { by } => planner::restart::plan(context, *by).blocker().cloned(),
+            Intent::RestartMember { myid } => planner::restart::member::plan(context, *myid).blocker().cloned(),
+            Intent::Upgrade { .. } => planner::upgrade::blocker(context),
+            Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => planner::scale::blocker_for_size(context, *to),
+            Intent::Stop => planner::stop::blocker(context),
+            Intent::Adopt => planner::adopt::blocker(context),
+            Intent::UndoAdoption => planner::adopt::undo_blocker(context),
+            Intent::Security(_) => planner::security::blocker(context),
+            Intent::Start => planner::start::blocker(context),
+            Intent::Restore { .. } => planner::restore::blocker(context, self.archive.is_some()),
+            Intent::Recover { .. } => planner::restore::recovery_blocker(context, self.archive.is_some()),
+            Intent::Repair => planner::repair::blocker(context),
+            Intent::Replace { myid } => planner::replace::blocker(context, *myid),
+            Intent::ExpandVolumes { .. } => planner::expand_volumes::blocker(context, &self.member_claims(context.status)),
+            Intent::Delete { volumes } => planner::delete::plan(context, *volumes).blocker().cloned(),
+            Intent::Configure { changes, later } => planner::configure::plan(context, changes, *later).blocker().cloned(),
             Intent::PodTemplate { changes } => {
-                plan::pod_template::plan(context, changes, self.nodes(&context.status.name.cluster).as_deref()).blocker().cloned()
+                planner::pod_template::plan(context, changes, self.nodes(&context.status.name.cluster).as_deref()).blocker().cloned()
             }
             Intent::Create(_) => None,
         }

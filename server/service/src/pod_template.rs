@@ -7,15 +7,21 @@ use menagerie_core::{
 use menagerie_kubernetes::{LivePodTemplate, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
-    action::{
+    actions::{
         ActionKind,
-        forms::PodTemplatePage,
-        pod_template::{CurrentPodField, CurrentVolume, PodChange, PodForm, PodObject, PodTemplateSource},
+        intent::Intent,
+        pod_template::{PodChange, PodObject, PodTemplateSource},
     },
     error::AppError,
     form_field::InvalidField,
-    plan::{Intent, Plan},
-    request::Submitted,
+    plan::Plan,
+};
+use menagerie_view::{
+    actions::{
+        pages::PodTemplatePage,
+        pod_template::{CurrentPodField, CurrentVolume, form::PodForm},
+    },
+    requests::page::Submitted,
 };
 
 use super::Services;

@@ -6,7 +6,6 @@
 mod decide;
 mod preview;
 
-use menagerie_model::policy::policy_errors;
 use std::slice;
 
 use menagerie_core::{
@@ -20,9 +19,10 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     form_field::InvalidField,
-    policy::{Policy, PolicyCheck, PolicyError, PolicyFact, PolicyField, PolicyList, StoredPolicy, governing_scope},
+    self_service::policy::{Policy, PolicyCheck, PolicyError, PolicyFact, PolicyField, StoredPolicy, governing_scope},
 };
 use menagerie_store::{AuditIntent, PolicyDeletion, PolicyEntry, UnreadablePolicy};
+use menagerie_view::self_service::{policy_check::policy_errors, policy_form::page::PolicyList};
 
 use crate::{Services, operation::invalid};
 

@@ -4,8 +4,10 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     access::{Scope, Verb},
     form_field::Field,
+    self_service::policy::{Policy, enclosing_scopes, governing_scope},
+};
+use menagerie_view::self_service::{
     onboarding::{NewTeam, OnboardingPage, OnboardingStage},
-    policy::{Policy, enclosing_scopes, governing_scope},
     policy_form::{FormState, PoliciesPage, PolicyEditorPage, PolicyForm, PolicyPage, parse_scope},
 };
 

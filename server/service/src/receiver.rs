@@ -13,18 +13,15 @@ mod host;
 pub use cache::{ReceiverCache, ReceiverEntry, Receivers};
 pub use form::ReceiverSecrets;
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_integrations::notify::{Content, Message};
 use menagerie_model::{
     Language, Verb,
     access::{Rights, Scope},
-    alert::{
-        Delivery,
-        page::{Receiver, ReceiversPage},
-    },
+    alerts::{Delivery, receiver::Topic},
     audit::AuditAction,
-    receiver::Topic,
 };
+use menagerie_notify::{Content, Message};
 use menagerie_store::AlertChange;
+use menagerie_view::alerts::page::{Receiver, ReceiversPage};
 use serde_json::json;
 
 use crate::{Services, alert::not_found};

@@ -2,12 +2,8 @@
 
 use futures::{StreamExt, stream};
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName, Member,
-    ensemble::{log_page::LogQuery, report::Report},
-    error::AppError,
-    kubernetes::manifest::{ManifestQuery, ObjectRef},
-};
+use menagerie_model::{EnsembleName, Member, error::AppError, kubernetes::object::ObjectRef};
+use menagerie_view::ensemble::{logs::LogQuery, manifest::ManifestQuery, report::Report};
 
 use super::{Services, backup::Download};
 

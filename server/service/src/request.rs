@@ -23,16 +23,19 @@ use menagerie_model::{
     Verb,
     access::Scope,
     error::AppError,
-    request::{
-        Caller, ChangeRequest, MAX_OPEN_PER_ACCOUNT, RequestAction, RequestId, RequestState, Subject,
-        page::{Preview, RequestPage, RequestQuery, RequestView, RequestsPage},
-    },
+    requests::{ChangeRequest, MAX_OPEN_PER_ACCOUNT, RequestId, Subject},
+    self_service::request_state::RequestState,
 };
 use menagerie_store::{Audience, RequestError, RequestFilter, RequestList, StoredRequest};
+use menagerie_view::requests::{
+    page::{Preview, RequestPage, RequestQuery, RequestView, RequestsPage},
+    permissions::{Caller, RequestAction},
+};
+
+use crate::{Services, time_param::bad_parameter};
 
 pub use self::admission::parse_start;
 pub(crate) use self::{admission::Admission, review::to_cause};
-use crate::{Services, time_param::bad_parameter};
 
 const PAGE_SIZE: usize = 50;
 const MAX_INBOX_COUNT: usize = 10_000;

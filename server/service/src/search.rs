@@ -1,15 +1,16 @@
 //! Searches everything visible to the caller. Ensembles, members and open operations come from memory. Administrators also get accounts
 //! and the backups of deleted ensembles, from Postgres.
 
-use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    Verb,
-    access::UsersQuery,
-    fleet::search::{GlobalPage, SearchHit, SearchOrigin, Subpage},
-    znode::ZnodePath,
-};
-use menagerie_state::SearchContext;
+mod index;
 
+use menagerie_core::context::RequestContext;
+use menagerie_model::{Verb, znodes::ZnodePath};
+use menagerie_view::{
+    access::account::UsersQuery,
+    fleet::search::{GlobalPage, SearchHit, SearchOrigin, Subpage},
+};
+
+use self::index::SearchContext;
 use super::Services;
 
 /// For each kind that comes from Postgres.
@@ -29,7 +30,7 @@ impl Services {
             ensemble: statuses.iter().map(|status| &status.name).find(|name| name.to_string() == origin.ensemble),
             path: ZnodePath::parse(&origin.path).ok(),
         };
-        let mut hits = menagerie_state::search(&context, &query, |hit| hit.is_permitted(&rights));
+        let mut hits = index::search(&context, &query, |hit| hit.is_permitted(&rights));
         if query.is_empty() {
             let pages = GlobalPage::ALL.iter().filter(|page| !page.is_per_cluster());
             hits.extend(pages.map(|&page| SearchHit::Page { page, cluster: String::new() }).filter(|hit| hit.is_permitted(&rights)));

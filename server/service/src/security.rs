@@ -8,10 +8,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp, Verb,
-    action::{
-        ActionKind,
-        security::{SecurityFact, SecurityForm, SecurityOverview, SecurityPage},
-    },
+    actions::{ActionKind, intent::Intent, security::SecurityFact},
     audit::AuditAction,
     ensemble::{
         diagnostics::Validity,
@@ -19,10 +16,14 @@ use menagerie_model::{
     },
     error::AppError,
     form_field::InvalidField,
-    plan::{GuardFact, Intent, Plan, security},
-    request::Submitted,
+    plan::{GuardFact, Plan},
 };
+use menagerie_planner::security;
 use menagerie_store::AuditOutcome;
+use menagerie_view::{
+    actions::security::{SecurityOverview, SecurityPage, form::SecurityForm},
+    requests::page::Submitted,
+};
 use serde_json::json;
 
 use crate::{Services, operation::invalid};

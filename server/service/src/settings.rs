@@ -7,15 +7,21 @@ use menagerie_core::{
 use menagerie_kubernetes::{LiveSettings, WriteError};
 use menagerie_model::{
     EnsembleName, OperationId, Permission, Verb,
-    action::{
+    actions::{
         ActionKind,
-        forms::ConfigurePage,
-        setting::{ConfigureForm, CurrentSetting, SettingValues, SettingsObject, SettingsSource},
+        intent::Intent,
+        settings::{SettingValues, SettingsObject, SettingsSource},
     },
     error::AppError,
     form_field::InvalidField,
-    plan::{Intent, Plan},
-    request::Submitted,
+    plan::Plan,
+};
+use menagerie_view::{
+    actions::{
+        pages::ConfigurePage,
+        settings::{CurrentSetting, form::ConfigureForm},
+    },
+    requests::page::Submitted,
 };
 
 use super::Services;

@@ -1,20 +1,20 @@
 //! Status pages. The link is the reader's only credential, and it reveals only one ensemble's current and past availability.
 
+pub mod availability;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
-    access::{OneTimeSecret, Scope},
-    audit::AuditAction,
-    ensemble::status_link::{Availability, StatusLink, StatusLinkForm, StatusPage},
-    error::AppError,
-    timestamp::DAY,
+    EnsembleName, Verb, access::Scope, audit::AuditAction, ensemble::status_link::StatusLink, error::AppError, timestamp::DAY,
 };
 use menagerie_routes as routes;
-use menagerie_state::availability;
 use menagerie_store::{AuditIntent, LinkTarget};
+use menagerie_view::{
+    access::one_time_secret::OneTimeSecret,
+    ensemble::status_link::{Availability, StatusLinkForm, StatusPage},
+};
 use serde_json::json;
 use uuid::Uuid;
 

@@ -6,11 +6,15 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
-    capacity::{Footprint, ScopeUsage},
-    policy::Policy,
-    receiver::Topic,
-    request::page::{RequestQuery, RequestView},
-    team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState},
+    alerts::receiver::Topic,
+    self_service::{
+        capacity::{Footprint, ScopeUsage},
+        policy::Policy,
+    },
+};
+use menagerie_view::{
+    requests::page::{RequestQuery, RequestView},
+    self_service::team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState},
 };
 
 use crate::Services;

@@ -1,10 +1,8 @@
 //! Resolves the time range in a URL.
 
 use menagerie_core::{error::Result, time_zone::Zone};
-use menagerie_model::{
-    Timestamp,
-    time_range::{MAX_SPAN_MS, MIN_SPAN_MS, RANGES, TimeError, TimeQuery, TimeWindow, chart_step_ms},
-};
+use menagerie_model::Timestamp;
+use menagerie_view::timeline::range::{MAX_SPAN_MS, MIN_SPAN_MS, RANGES, TimeError, TimeQuery, TimeWindow, chart_step_ms};
 
 use super::time_param::{bad_parameter, parse_typed_time};
 

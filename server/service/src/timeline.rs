@@ -6,16 +6,19 @@ use menagerie_core::{context::RequestContext, error::Result, time_zone::Zone};
 use menagerie_integrations::prometheus::Prometheus;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb,
-    ensemble::{
-        incident::{Incident, group_by_incident, truncate_groups},
+    timeline::{
+        Entry, Event,
         past::PastState,
         series::{Metric, Series},
-        timeline::{Entries, Entry, Event, OVERVIEW_METRICS, PointInTime, TimelinePage, TimelineQuery},
     },
-    time_range::CHART_POINTS,
     timestamp::{DAY, HOUR, MINUTE},
 };
 use menagerie_state::history::{events_between, rank_suspects};
+use menagerie_view::timeline::{
+    Entries, OVERVIEW_METRICS, PointInTime, TimelinePage, TimelineQuery,
+    incident::{Incident, group_by_incident, truncate_groups},
+    range::CHART_POINTS,
+};
 
 use super::{
     Services,

@@ -3,7 +3,8 @@
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, Verb, Viewer, access::Scope, fleet::ClusterState, operation::OperationRow};
+use menagerie_model::{EnsembleName, Verb, access::Scope, clusters::ClusterState, operations::OperationRow};
+use menagerie_view::access::viewer::Viewer;
 
 use super::{
     Services,
@@ -61,7 +62,7 @@ impl Services {
             open_operations: inputs.open.as_deref().map(count_visible),
             alerts: self.count_alerts(scopes),
             cordoned: self.cordoned_nodes(&statuses),
-            clusters: menagerie_state::fleet::with_ensemble_counts(inputs.clusters.clone(), &statuses),
+            clusters: crate::fleet::list::with_ensemble_counts(inputs.clusters.clone(), &statuses),
         }
     }
 }

@@ -1,14 +1,16 @@
 //! Simulates how the loss of nodes, zones or pods would affect the ensembles visible to the caller. Never reveals nodes that host none of
 //! their members.
 
+pub mod analysis;
+
 use std::{collections::HashSet, sync::Arc};
 
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleStatus, Verb,
-    fleet::what_if::{WhatIfPage, WhatIfQuery},
     kubernetes::node::{CORDONED, Node},
 };
+use menagerie_view::fleet::what_if::{WhatIfPage, WhatIfQuery};
 
 use super::Services;
 
@@ -18,7 +20,7 @@ impl Services {
         let describe = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
         let nodes =
             self.clusters.iter().map(|cluster| (cluster.name().to_owned(), cluster.nodes().into_iter().flatten().map(describe).collect()));
-        menagerie_state::what_if::simulate(&self.visible_statuses(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
+        analysis::simulate(&self.visible_statuses(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
     }
 
     /// Returns the cordoned nodes that host members of these ensembles, by cluster.

@@ -32,12 +32,7 @@ mod view;
 
 use std::time::Duration;
 
-pub use batch::{Batch, Record};
-pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
-pub use export::Export;
-pub use follow::ZnodeSubscription;
 use futures::{StreamExt, TryStreamExt, stream};
-pub use import::{ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -45,21 +40,28 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Verb,
     error::AppError,
-    znode::{
-        Acl, DataView, PathError, Stat, ZnodePath, ZnodeQuery,
-        change::MAX_DATA_BYTES,
-        page::{SessionOwner, ZnodePage},
-    },
+    znodes::{Acl, PathError, Stat, ZnodePath, change::MAX_DATA_BYTES},
 };
-pub use menagerie_zookeeper::znodes::Counter;
+use menagerie_view::znodes::{
+    DataView, ZnodeQuery,
+    page::{SessionOwner, ZnodePage},
+};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, StatResult},
 };
 
+use super::Services;
+
+pub use batch::{Batch, Record};
+pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
+pub use export::Export;
+pub use follow::ZnodeSubscription;
+pub use import::{ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
+pub use menagerie_zookeeper::znodes::Counter;
+
 pub(crate) use self::{compare::cmp_walk_order, error::ZnodeAccessError};
 pub(super) use self::{restore::RestoreTarget, search::search_pattern};
-use super::Services;
 
 /// Beyond this depth, the znode's existence is checked before its ancestors are read, because each request carries a full path.
 const DEEP_PATH_LEVELS: usize = 32;

@@ -11,7 +11,11 @@ use menagerie_core::{
 };
 use menagerie_integrations::{oidc::OidcProvider, prometheus::Prometheus};
 use menagerie_kubernetes::{Cluster, required_permissions};
-use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::restore::EXEC};
+use menagerie_model::{
+    Permission,
+    actions::{ActionKind, restore::EXEC},
+    ensemble::driver::DriverKind,
+};
 use menagerie_store::Store;
 use tokio::time::{sleep, timeout};
 

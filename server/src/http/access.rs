@@ -17,15 +17,20 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountForm, AccountId, BindingId, OneTimeSecret, RoleForm, UsersQuery},
+    access::{AccountId, BindingId},
     error::AppError,
 };
 use menagerie_routes as routes;
 use menagerie_routes::Href;
-pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token};
+use menagerie_view::access::{
+    account::{AccountForm, UsersQuery},
+    one_time_secret::OneTimeSecret,
+    temporary::RoleForm,
+};
 use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, ui};
+pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token};
 
 /// The form on the users page: a new account, or the ID of an account whose password to reset.
 #[derive(Deserialize)]

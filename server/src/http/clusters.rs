@@ -2,9 +2,9 @@
 
 use axum::{Form, response::Response};
 use menagerie_api::caller::Caller;
-use menagerie_model::cluster_connection::ConnectionsQuery;
 use menagerie_routes as routes;
 use menagerie_service::cluster_connection::echoed_input;
+use menagerie_view::clusters::ConnectionsQuery;
 use secrecy::SecretString;
 use serde::Deserialize;
 

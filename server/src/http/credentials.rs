@@ -2,9 +2,10 @@
 
 use axum::{Form, extract::Path, response::Response};
 use menagerie_api::caller::Caller;
-use menagerie_model::access::{CredentialForm, CredentialId};
+use menagerie_model::access::CredentialId;
 use menagerie_routes as routes;
 use menagerie_service::access::Secrets;
+use menagerie_view::access::credential::CredentialForm;
 use serde::Deserialize;
 
 use super::access::redirect;

@@ -13,19 +13,20 @@ use axum::{
     extract::{Path, Query, State},
     response::Response,
 };
-use feed::{EnsembleFeed, LayoutFeed};
-use fleet::FleetFeed;
-pub use fleet::RecentUpdates;
 use menagerie_api::{
     caller::{Caller, EnsemblePath},
     problem,
 };
 use menagerie_core::context::RequestContext;
-use menagerie_model::{EnsembleName, OperationId, Verb, fleet::FleetQuery, operation::page::OperationQuery, znode::ZnodeQuery};
-use operation::{OperationFeed, OperationsFeed};
-use znode::ZnodeFeed;
+use menagerie_model::{EnsembleName, OperationId, Verb, operations::query::OperationQuery};
+use menagerie_view::{fleet::FleetQuery, znodes::ZnodeQuery};
 
 use super::AppState;
+use feed::{EnsembleFeed, LayoutFeed};
+use fleet::FleetFeed;
+pub use fleet::RecentUpdates;
+use operation::{OperationFeed, OperationsFeed};
+use znode::ZnodeFeed;
 
 /// Streams only the data of the layout that all pages share.
 pub(crate) async fn layout(Caller(services, cx): Caller) -> Response {

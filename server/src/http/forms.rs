@@ -12,8 +12,6 @@ pub mod submit;
 mod znode_import;
 mod znodes;
 
-use menagerie_model::action::size::parse_observers;
-
 use axum::{
     Extension, Form,
     extract::Path,
@@ -26,26 +24,29 @@ use menagerie_api::{
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     OperationId,
-    action::{
-        SimpleAction,
-        create::CreateForm,
-        expand_volumes::{ExpandForm, VolumePurpose},
-        pod_template::PodForm,
-        restore::{RecoverQuery, RestorePointForm},
-        security::SecurityForm,
-        setting::ConfigureForm,
-    },
-    bulk_page::BulkQuery,
+    actions::{SimpleAction, expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy},
     error::AppError,
-    operation::ControlRequest,
-    plan::{Intent, RestartBy},
-    request::{RequestAction, RequestId, Submitted},
+    operations::ControlRequest,
+    requests::RequestId,
 };
 use menagerie_routes as routes;
 use menagerie_routes::{Href, SubmitForm};
+use menagerie_view::{
+    actions::{
+        create::CreateForm,
+        expand_volumes::ExpandForm,
+        pages::parse_observers,
+        pod_template::form::PodForm,
+        restore::{RecoverQuery, RestorePointForm},
+        security::form::SecurityForm,
+        settings::form::ConfigureForm,
+    },
+    requests::{bulk::page::BulkQuery, page::Submitted, permissions::RequestAction},
+};
 use serde::Deserialize;
 
 use self::submit::{WithSubmit, submit_context};
+
 pub use self::znodes::RejectedForm;
 pub(crate) use self::{
     backups::{back_up, back_up_exactly, rehearse, restore_backup, save_backup_schedule, save_rehearsal_schedule, take_snapshot},

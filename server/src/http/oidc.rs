@@ -13,9 +13,10 @@ use axum::{
 use menagerie_api::{caller::Caller, problem};
 use menagerie_core::error::{Error, Result};
 use menagerie_middleware::cookie;
-use menagerie_model::access::{GroupRuleForm, GroupRuleId};
+use menagerie_model::access::GroupRuleId;
 use menagerie_routes as routes;
 use menagerie_service::account::{Accounts, CallbackParams, Visitor};
+use menagerie_view::access::oidc::GroupRuleForm;
 use serde::Deserialize;
 use tower_sessions::Session;
 

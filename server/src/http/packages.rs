@@ -23,8 +23,7 @@ use menagerie_model::{
     EnsembleName,
     error::AppError,
     form_field::{Field, FieldError},
-    package::{CheckedUpload, PackageAction},
-    request::Submitted,
+    opensaola::PackageAction,
 };
 use menagerie_routes as routes;
 use menagerie_routes::Href;
@@ -32,7 +31,7 @@ use menagerie_service::{
     Services,
     package::{ChangeOutcome, Confirmation, PackageRequest, UpdateConfirmation},
 };
-pub(crate) use operator::{change as change_operator, create as create_operator};
+use menagerie_view::{opensaola::CheckedUpload, requests::page::Submitted};
 use serde::Deserialize;
 
 use super::{
@@ -41,6 +40,8 @@ use super::{
     ui,
 };
 use crate::http::multipart;
+
+pub(crate) use operator::{change as change_operator, create as create_operator};
 
 /// Checks an archive, or publishes one that was checked.
 pub(crate) async fn publish(

@@ -11,14 +11,13 @@ use axum::{
 };
 use menagerie_api::{caller::Caller, problem};
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    access::Scope,
-    error::AppError,
+use menagerie_model::{access::Scope, error::AppError};
+use menagerie_routes as routes;
+use menagerie_service::Services;
+use menagerie_view::self_service::{
     onboarding::{OnboardingPage, OnboardingStage},
     policy_form::{FormState, FormStep, PoliciesQuery, PolicyEditorPage, PolicyForm, parse_scope},
 };
-use menagerie_routes as routes;
-use menagerie_service::Services;
 
 use super::{
     AppState,

@@ -12,8 +12,9 @@ use menagerie_api::{
 };
 use menagerie_core::context::RequestContext;
 use menagerie_middleware::RequestId;
-use menagerie_model::{EnsembleName, ensemble::status_link::StatusLinkForm};
+use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
+use menagerie_view::ensemble::status_link::StatusLinkForm;
 use serde::Deserialize;
 
 use super::{

@@ -18,14 +18,15 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
-use backend::UserBackend;
 use leptos::prelude::provide_context;
 use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
 use menagerie_api::problem::problem;
 use menagerie_core::context::RequestContext;
-use menagerie_model::{access::OneTimeSecret, error::AppError, package::CheckedUpload, znode::import::ImportPreview};
+use menagerie_model::error::AppError;
+use menagerie_view::{access::one_time_secret::OneTimeSecret, opensaola::CheckedUpload, znodes::import::ImportPreview};
 
 use super::{AppState, forms::RejectedForm, language, policies::SubmittedPage};
+use backend::UserBackend;
 
 /// Builds the routes for the server functions and all pages that require sign-in.
 pub fn pages(state: &AppState) -> Router<AppState> {

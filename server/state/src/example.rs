@@ -1,4 +1,4 @@
-//! A builder of ensemble statuses for this crate's tests.
+//! A builder of ensemble statuses for tests.
 
 use std::sync::Arc;
 

@@ -11,10 +11,8 @@ use std::{
     time::Duration,
 };
 
-use ensembles::Ensembles;
-use evidence::EvidenceEntry;
 use menagerie_core::observed::{CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
-use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, ensemble::finding::Finding, ensemble::past::PastState};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, ensemble::finding::Finding, timeline::past::PastState};
 use parking_lot::{Mutex, MutexGuard, RwLock};
 use tokio::{sync::watch, time::Instant};
 
@@ -23,6 +21,8 @@ use super::{
     maintenance::{self, OpenOperations},
     project,
 };
+use ensembles::Ensembles;
+use evidence::EvidenceEntry;
 
 /// How long a response on the client port counts as proof that the port works.
 const CLIENT_PORT_TTL_MS: i64 = 30_000;

@@ -5,28 +5,21 @@
 
 pub mod agreement;
 pub mod alerts;
-pub mod availability;
-mod buttons;
 mod change;
 mod costs;
-#[cfg(test)]
-mod example;
-pub mod finding_groups;
+#[cfg(any(test, feature = "fixtures"))]
+pub mod example;
 mod findings;
-pub mod fleet;
 mod fleet_state;
 pub mod history;
 mod leader_watch;
 mod maintenance;
 pub mod metrics;
 mod poll_requests;
-mod projection;
-mod search;
+pub mod projection;
 mod status_table;
 mod verdict;
-pub mod what_if;
 
-pub use buttons::action_buttons;
 pub use change::differs;
 pub use costs::PollCosts;
 pub use fleet_state::FleetState;
@@ -36,5 +29,5 @@ pub use poll_requests::PollRequests;
 #[cfg(any(test, feature = "fixtures"))]
 pub use projection::fixtures;
 pub use projection::{LEADER_LOSS_TIMEOUT_S, project};
-pub use search::{SearchContext, search};
+
 pub use status_table::{Revision, Row, StatusTable};

@@ -8,12 +8,12 @@ use std::{collections::HashMap, sync::Arc};
 use menagerie_core::observed::{ObservedEnsemble, ReportedConfig};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Maintenance, QuorumBar, Timestamp, VoterState,
-    action::ActionKind,
+    actions::ActionKind,
     ensemble::{
         finding::{DownCause, Finding},
         member::UNSCHEDULABLE,
     },
-    operation::{OperationRow, OperationState},
+    operations::{OperationRow, OperationState},
 };
 
 /// Open operations by ensemble; `None` while they cannot be read.

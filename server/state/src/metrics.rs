@@ -10,13 +10,15 @@ mod snapshot;
 
 use std::{sync::Mutex, time::Duration};
 
-use menagerie_model::{action::ActionKind, operation::OperationState};
+use menagerie_model::{actions::ActionKind, operations::OperationState};
 use prometheus_client::{
     metrics::{counter::Counter, family::Family, gauge::Gauge, histogram::Histogram, info::Info},
     registry::Registry,
 };
+
 use requests::RequestMetrics;
 use snapshot::StateGauges;
+
 pub use snapshot::{LastBackup, LastExactBackup, Snapshot};
 
 type Labels<const N: usize> = [(&'static str, String); N];

@@ -14,13 +14,13 @@ pub(crate) use change::apply_change;
 use menagerie_model::{
     Timestamp,
     access::{AccountKind, Binding, Role, Scope, TemporaryBinding},
-    znode::ZnodePath,
+    znodes::ZnodePath,
 };
 use sqlx::types::Uuid;
-pub(crate) use temporary::grant_requested_role;
-pub use tokens::GroupMember;
 
 use super::{Error, Result, Store};
+pub(crate) use temporary::grant_requested_role;
+pub use tokens::GroupMember;
 
 /// A change to accounts or permissions.
 #[derive(Clone, Debug)]

@@ -4,17 +4,18 @@ mod change;
 
 use std::ops::Range;
 
-pub use change::AlertChange;
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    alert::{Alert, Delivery},
+    alerts::{Alert, Delivery},
     timestamp::DAY,
 };
 use serde::de::DeserializeOwned;
 use serde_json::json;
 
 use super::{Result, Store, error::run_query};
+
+pub use change::AlertChange;
 
 const RETENTION_MS: i64 = 90 * DAY;
 /// The maximum number of resolved alerts, or of deliveries, to list.

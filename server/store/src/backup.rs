@@ -9,16 +9,17 @@ mod schedule;
 
 use menagerie_model::{
     EnsembleName, Timestamp,
-    backup::{Backup, BackupState},
+    backups::{Backup, BackupState},
 };
 use time::OffsetDateTime;
+
+use super::{Error, Result, Store, error::run_query, sanitize_text};
 
 pub use self::{
     earlier::BackupGroup,
     log_chain::{LogChain, LogSegment},
     rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
 };
-use super::{Error, Result, Store, error::run_query, sanitize_text};
 
 /// The time without progress after which a backup or restore counts as interrupted. Longer than any single step waits.
 const HEARTBEAT_TIMEOUT_MS: i64 = 180_000;

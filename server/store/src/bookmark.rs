@@ -1,6 +1,6 @@
 //! Users' znode bookmarks.
 
-use menagerie_model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use uuid::Uuid;
 
 use super::{Result, Store, error::run_query};

@@ -5,7 +5,7 @@
 
 use menagerie_model::{
     EnsembleName, Timestamp,
-    capacity::{Allocation, CapacityClaim, CeilingExceeded, Reservation},
+    self_service::capacity::{Allocation, CapacityClaim, CeilingExceeded, Reservation},
 };
 use sqlx::{PgConnection, PgExecutor};
 use uuid::Uuid;

@@ -1,6 +1,6 @@
 //! Clusters that were added in the console. Their tokens are encrypted with a key that is not in the database.
 
-use menagerie_model::cluster_connection::{ClusterConnection, MAX_CLUSTERS};
+use menagerie_model::clusters::{ClusterConnection, MAX_CLUSTERS};
 use sqlx::{PgConnection, PgExecutor};
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::run_query};

@@ -1,6 +1,6 @@
 //! Responses stored under the caller's idempotency key, so that a retried request runs only once.
 
-use menagerie_model::{OperationId, Timestamp, request::RequestId};
+use menagerie_model::{OperationId, Timestamp, requests::RequestId};
 use sqlx::types::Uuid;
 
 use super::{Result, Store, error::run_query, sanitize_text};

@@ -1,6 +1,6 @@
 //! Findings that users have accepted until a date, and saved views of the fleet.
 
-use menagerie_model::{EnsembleName, Timestamp, fleet::findings::Acceptance};
+use menagerie_model::{EnsembleName, Timestamp, ensemble::finding::acceptance::Acceptance};
 use sqlx::types::Uuid;
 
 use super::{AuditIntent, Result, Store, audit::append_done, error::run_query, sanitize_text};

@@ -1,6 +1,6 @@
 //! The log of notices. A notice commits with the change that it reports, so none is lost or sent for a change that rolled back.
 
-use menagerie_model::{Timestamp, access::Scope, notice::Notice};
+use menagerie_model::{Timestamp, access::Scope, alerts::notice::Notice};
 use serde_json::json;
 use sqlx::{PgConnection, types::Uuid};
 

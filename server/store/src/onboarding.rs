@@ -1,6 +1,6 @@
 //! Writes a new team's accounts, roles and policy in one transaction.
 
-use menagerie_model::policy::{Policy, StoredPolicy};
+use menagerie_model::self_service::policy::{Policy, StoredPolicy};
 use sqlx::types::Uuid;
 
 use crate::{AccessChange, AuditIntent, ChangeOutcome, Result, Store, access::apply_change, audit::append_done, error::run_query, policy};

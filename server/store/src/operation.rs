@@ -11,9 +11,9 @@ mod record;
 pub use list::OperationList;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
-    capacity::{CapacityClaim, CeilingExceeded},
-    operation::{ControlRequest, FailureReason, OperationState, StepRecord, StepState},
+    operations::{ControlRequest, FailureReason, OperationState, StepRecord, StepState},
     plan::Plan,
+    self_service::capacity::{CapacityClaim, CeilingExceeded},
 };
 
 use super::{AuditedNotice, Error, StoredRequest};

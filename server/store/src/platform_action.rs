@@ -1,6 +1,6 @@
 //! The history of OpenSaola actions, as Menagerie observed them.
 
-use menagerie_model::{EnsembleName, Timestamp, package::ActionRow};
+use menagerie_model::{EnsembleName, Timestamp, opensaola::ActionRow};
 
 use super::{Result, Store, error::run_query, sanitize_text};
 

@@ -4,7 +4,7 @@
 
 use menagerie_model::{
     access::Scope,
-    policy::{Policy, StoredPolicy},
+    self_service::policy::{Policy, StoredPolicy},
 };
 use serde_json::{Value, json};
 use sqlx::{PgConnection, types::time::OffsetDateTime};

@@ -1,6 +1,6 @@
 //! Console receivers and their allowed hosts. Each change is one transaction with its audit rows.
 
-use menagerie_model::receiver::{AllowedHost, ReceiverSettings};
+use menagerie_model::alerts::receiver::{AllowedHost, ReceiverSettings};
 use serde_json::json;
 use sqlx::{PgConnection, types::Uuid};
 

@@ -14,16 +14,16 @@ mod write;
 pub use audience::Audience;
 use menagerie_model::{
     Timestamp,
-    capacity::CeilingExceeded,
-    notice::Notice,
-    request::{Cause, ChangeRequest, RequestState},
+    alerts::notice::Notice,
+    requests::{Cause, ChangeRequest},
+    self_service::{capacity::CeilingExceeded, request_state::RequestState},
 };
-pub use read::{RequestFilter, RequestList};
 use uuid::Uuid;
-pub use write::{NewRequest, RequestEffect};
-pub(crate) use write::{append_events, update};
 
 use crate::{AuditIntent, Error};
+pub use read::{RequestFilter, RequestList};
+pub use write::{NewRequest, RequestEffect};
+pub(crate) use write::{append_events, update};
 
 /// A request with the facts that users don't see.
 #[derive(Clone, Debug)]

@@ -3,8 +3,8 @@
 use menagerie_model::{
     EnsembleName,
     access::Scope,
-    backup::{Restore, RestoreGaps},
-    znode::ZnodePath,
+    backups::{Restore, RestoreGaps},
+    znodes::ZnodePath,
 };
 
 use super::{Error, Result, Store, backup::parse_state, error::run_query, sanitize_text};

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use menagerie_model::{
     access::Scope,
-    receiver::{Event, Topic},
+    alerts::receiver::{Event, Topic},
 };
 use sqlx::{PgExecutor, types::Uuid};
 

@@ -2,8 +2,8 @@
 
 use menagerie_model::{
     EnsembleName, Timestamp,
-    audit::{AuditAction, AuditResult},
-    znode::{ZnodePath, change::ZnodeChangeRecord},
+    audit::{AuditAction, AuditResult, znode_change::ZnodeChangeRecord},
+    znodes::ZnodePath,
 };
 
 use super::{AuditIntent, Error, Result, Store, audit::append_intent, error::run_query};

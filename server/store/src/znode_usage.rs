@@ -1,6 +1,6 @@
 //! Usage of znode trees: the first measurement of each day.
 
-use menagerie_model::{EnsembleName, Timestamp, znode::usage::Usage};
+use menagerie_model::{EnsembleName, Timestamp, znodes::usage::Usage};
 
 use super::{Result, Store, error::run_query};
 

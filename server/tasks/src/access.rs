@@ -8,7 +8,7 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_core::context::Denial;
-use menagerie_model::{access::Verb, action::ActionKind, audit::AuditAction};
+use menagerie_model::{access::Verb, actions::ActionKind, audit::AuditAction};
 use menagerie_service::Services;
 use menagerie_store::AuditIntent;
 use serde_json::json;

@@ -5,7 +5,7 @@
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
 use menagerie_kubernetes::Cluster;
-use menagerie_model::package::ActionRow;
+use menagerie_model::opensaola::ActionRow;
 use menagerie_service::Services;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;

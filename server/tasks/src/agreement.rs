@@ -196,7 +196,7 @@ fn has_counted_mismatches(member: &Member) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_state::fixtures::{EnsembleFixture, ensemble};
+    use menagerie_state::projection::fixtures::{EnsembleFixture, ensemble};
 
     use super::*;
 

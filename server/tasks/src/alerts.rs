@@ -13,7 +13,7 @@ use std::{
 
 use futures::future::join4;
 use menagerie_core::error::Result;
-use menagerie_model::alert::Delivery;
+use menagerie_model::alerts::Delivery;
 use menagerie_service::Services;
 use menagerie_state::alerts::{Now, Tracker};
 use menagerie_store::TimelineRow;

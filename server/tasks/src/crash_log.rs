@@ -17,7 +17,7 @@ use futures::TryStreamExt;
 use menagerie_core::observed::Inspection;
 use menagerie_kubernetes::{Cluster, LogRequest, READ_LOG};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Member, MemberState, ServerFault, Timestamp, ensemble::member::PodFacts, plan::restore::EXEC,
+    EnsembleName, EnsembleStatus, Member, MemberState, ServerFault, Timestamp, actions::restore::EXEC, ensemble::member::PodFacts,
     timestamp::MINUTE,
 };
 use menagerie_service::Services;
@@ -182,7 +182,7 @@ async fn scan(cluster: &Cluster, namespace: &str, request: &LogRequest<'_>, scan
 
 #[cfg(test)]
 mod tests {
-    use menagerie_state::fixtures::{EnsembleFixture, ensemble};
+    use menagerie_state::projection::fixtures::{EnsembleFixture, ensemble};
 
     use super::*;
 

@@ -11,11 +11,8 @@ use std::{
 
 use futures::future::join4;
 use menagerie_core::{config::ReceiverConfig, error::Result};
-use menagerie_integrations::notify::{Content, Deferrals, Message};
-use menagerie_model::{
-    alert::{Delivery, DeliveryError},
-    receiver::Topic,
-};
+use menagerie_model::alerts::{Delivery, DeliveryError, receiver::Topic};
+use menagerie_notify::{Content, Deferrals, Message};
 use menagerie_service::{Services, receiver::Receivers};
 use menagerie_store::{Subscription, SubscriptionLease};
 use tokio::{
@@ -169,7 +166,7 @@ fn log_failure<T>(result: Result<T>) {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::receiver::ReceiverKind;
+    use menagerie_model::alerts::receiver::ReceiverKind;
 
     use super::*;
 

@@ -14,7 +14,7 @@ use std::{
 use menagerie_core::error::Error;
 use menagerie_model::{
     EnsembleName, Timestamp,
-    ensemble::{past::PastState, series::Series},
+    timeline::{past::PastState, series::Series},
     timestamp::HOUR,
 };
 use menagerie_service::Services;

@@ -11,7 +11,7 @@ use std::{
 
 use menagerie_model::{
     EnsembleStatus, Permission,
-    action::setting::{SettingsObject, SettingsSource},
+    actions::settings::{SettingsObject, SettingsSource},
     ensemble::release,
 };
 use menagerie_service::Services;

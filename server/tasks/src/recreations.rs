@@ -3,7 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_core::error::Result;
-use menagerie_model::action::ActionKind;
+use menagerie_model::actions::ActionKind;
 use menagerie_service::Services;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;

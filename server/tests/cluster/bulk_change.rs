@@ -4,17 +4,22 @@ use futures::future::join_all;
 use menagerie_model::{
     EnsembleName, Operation,
     access::Scope,
-    action::create::CreateForm,
-    bulk::{
-        BulkChange,
-        ItemState::{self, Cancelled, Failed, Outdated, Running, Succeeded, Waiting},
+    actions::intent::Intent,
+    operations::ControlRequest,
+    requests::{
+        Cause, ChangeRequest,
+        bulk::{
+            BulkChange,
+            ItemState::{self, Cancelled, Failed, Outdated, Running, Succeeded, Waiting},
+        },
     },
-    operation::ControlRequest,
-    plan::Intent,
-    policy::{Policy, PolicyAction, Rule},
-    request::{Cause, ChangeRequest, RequestAction, RequestState},
+    self_service::{
+        policy::{Policy, PolicyAction, Rule},
+        request_state::RequestState,
+    },
 };
 use menagerie_store::Store;
+use menagerie_view::{actions::create::CreateForm, requests::permissions::RequestAction};
 use serde_json::json;
 use uuid::Uuid;
 

@@ -2,13 +2,13 @@
 //! recovers from a lost volume.
 
 use kube::api::{Patch, PatchParams};
-use menagerie_core::clock::Clock;
 use menagerie_core::{
+    clock::Clock,
     config::Route,
     observed::{Mode, ProbeOutcome},
 };
 use menagerie_kubernetes::WriteError;
-use menagerie_model::action::create::CreateSpec;
+use menagerie_model::actions::create::CreateSpec;
 use secrecy::ExposeSecret as _;
 use serde_json::json;
 

@@ -4,11 +4,12 @@ mod interference;
 
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::{
-    action::{create::CreateForm, pod_template::PodKey},
-    plan::{Guard, GuardFact, Intent, admission::AdmissionFact},
-    policy::{PodAllowLists, Policy, PolicyFact},
+    actions::{intent::Intent, pod_template::PodKey},
+    plan::{Guard, GuardFact, admission::AdmissionFact},
+    self_service::policy::{PodAllowLists, Policy, PolicyFact},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 use serde_json::{Value, json};
 
 use self::interference::{MirrorWebhook, Sidecar};
@@ -191,7 +192,7 @@ async fn upgrade_completes_where_admission_rewrites_images() {
 }
 
 mod exclusive {
-    use menagerie_model::{Timestamp, operation::OperationState};
+    use menagerie_model::{Timestamp, operations::OperationState};
 
     use super::*;
     use crate::support::{node_label::label_node, operations::get_operation};

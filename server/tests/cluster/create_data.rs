@@ -2,10 +2,11 @@
 
 use kube::api::ListParams;
 use menagerie_model::{
-    action::create::CreateForm,
+    actions::intent::Intent,
     ensemble::{finding::Finding, operator_problem::OperatorProblem},
-    plan::{GuardFact, Intent},
+    plan::GuardFact,
 };
+use menagerie_view::actions::create::CreateForm;
 use serde_json::json;
 
 use crate::{

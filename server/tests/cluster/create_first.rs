@@ -1,6 +1,6 @@
 //! Creates a cluster's first ensemble with one click on the empty fleet page.
 
-use menagerie_model::{EnsembleName, operation::OperationState};
+use menagerie_model::{EnsembleName, operations::OperationState};
 
 use crate::support::{
     ensemble::TestEnsemble,

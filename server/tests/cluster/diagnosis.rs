@@ -2,14 +2,8 @@
 
 use kube::api::DeleteParams;
 use menagerie_core::{clock::Clock, config::Config};
-use menagerie_model::{
-    Health, ServerFault,
-    ensemble::{
-        incident::Incident,
-        timeline::{Event, TimelineQuery},
-    },
-    plan::Intent,
-};
+use menagerie_model::{Health, ServerFault, actions::intent::Intent, timeline::Event};
+use menagerie_view::timeline::{TimelineQuery, incident::Incident};
 
 use crate::support::{
     creation::create,

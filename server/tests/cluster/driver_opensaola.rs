@@ -15,10 +15,10 @@ use kube::{
 use menagerie_model::{
     Health,
     access::Scope,
-    action::{
-        create::CreateForm,
+    actions::{
+        intent::Intent,
         pod_template::{PodFieldError, PodKey},
-        setting::{ConfigureForm, SettingError, SettingInput, SettingKey},
+        settings::{SettingError, SettingKey},
     },
     ensemble::{
         driver::{DriverKind, ScalingMethod},
@@ -27,13 +27,17 @@ use menagerie_model::{
     },
     error::AppError,
     form_field::{Field, FieldError, InvalidField},
-    package::{PackageAction, PackageBlocker, PackageState},
-    plan::{Intent, Step},
-    policy::{Policy, PolicyAction, Rule},
+    opensaola::{PackageAction, PackageBlocker, PackageState},
+    plan::Step,
+    self_service::policy::{Policy, PolicyAction, Rule},
 };
 use menagerie_service::{
     Services,
     package::{ChangeOutcome, Confirmation, PackageRequest, UpdateConfirmation},
+};
+use menagerie_view::actions::{
+    create::CreateForm,
+    settings::form::{ConfigureForm, SettingInput},
 };
 use serde_json::{Value, json};
 
@@ -76,7 +80,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
 
 pub fn server_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
-    config.versions.push(menagerie_model::action::create::VersionOffer {
+    config.versions.push(menagerie_model::actions::create::VersionOffer {
         version: "3.7.2".into(),
         image: "saola.local/middleware/zookeeper:3.7.2".into(),
         driver: DriverKind::OpenSaola,

@@ -11,11 +11,7 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName,
-    action::{
-        create::CreateForm,
-        pod_template::{PodForm, PodKey},
-        setting::{ConfigureForm, SettingInput, SettingKey},
-    },
+    actions::{intent::Intent, pod_template::PodKey, settings::SettingKey},
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         finding::Finding,
@@ -23,11 +19,18 @@ use menagerie_model::{
     },
     error::AppError,
     form_field::Field,
-    kubernetes::manifest::ManifestQuery,
-    operation::{Condition, FailureReason, OperationState},
-    plan::{GuardFact, Intent, Step},
+    operations::{Condition, FailureReason, OperationState},
+    plan::{GuardFact, Step},
 };
 use menagerie_service::Services;
+use menagerie_view::{
+    actions::{
+        create::CreateForm,
+        pod_template::form::PodForm,
+        settings::form::{ConfigureForm, SettingInput},
+    },
+    ensemble::manifest::ManifestQuery,
+};
 use serde_json::{Value, json};
 
 use crate::{
@@ -70,7 +73,7 @@ pub fn form(ensemble: &TestEnsemble) -> CreateForm {
 
 pub fn server_config(url: &str, ensemble: &TestEnsemble) -> menagerie_core::config::Config {
     let mut config = config(url, vec![ensemble.cluster()]);
-    config.versions.extend(["3.8.6", "3.9.7", MISSING_VERSION].map(|version| menagerie_model::action::create::VersionOffer {
+    config.versions.extend(["3.8.6", "3.9.7", MISSING_VERSION].map(|version| menagerie_model::actions::create::VersionOffer {
         version: version.into(),
         image: format!("docker.io/local/pravega-zookeeper:{version}"),
         driver: DriverKind::Pravega,

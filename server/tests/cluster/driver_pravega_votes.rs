@@ -3,10 +3,7 @@
 //! The image's preStop hook waits for the clients for longer than the grace period, so the member is killed before it gives up its vote.
 
 use kube::api::{DynamicObject, PostParams};
-use menagerie_model::{
-    operation::Condition,
-    plan::{GuardFact, Intent},
-};
+use menagerie_model::{actions::intent::Intent, operations::Condition, plan::GuardFact};
 use serde_json::json;
 use zookeeper_client::Client;
 
@@ -73,6 +70,6 @@ async fn scale_down_removes_vote_of_killed_member() {
     println!("{}", describe_operation(&operation));
     assert_eq!(votes(), Some((3, 3)), "{}", describe_operation(&operation));
     let has_three_voters =
-        |check: &menagerie_model::operation::Check| check.condition == Condition::VotingView && check.evidence == "1, 2, 3";
+        |check: &menagerie_model::operations::Check| check.condition == Condition::VotingView && check.evidence == "1, 2, 3";
     assert!(operation.steps.iter().flat_map(|record| &record.checks).any(has_three_voters), "{}", describe_operation(&operation));
 }

@@ -10,10 +10,7 @@ use kube::{
 };
 use menagerie_model::{
     Health,
-    action::{
-        create::{CreateForm, VersionOffer},
-        pod_template::PodKey,
-    },
+    actions::{create::VersionOffer, intent::Intent, pod_template::PodKey, restart::RestartBy},
     ensemble::{
         driver::DriverKind,
         finding::Finding,
@@ -21,10 +18,11 @@ use menagerie_model::{
     },
     error::AppError,
     form_field::{Field, FieldError, InvalidField},
-    operation::Condition,
-    plan::{GuardFact, Intent, RestartBy},
+    operations::Condition,
+    plan::GuardFact,
 };
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 use serde_json::{Value, json};
 
 use crate::{

@@ -19,11 +19,11 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Operation, Timestamp,
     access::Scope,
-    action::create::{CreateForm, VersionOffer},
-    backup::{BackupState, exact::ExactBackup},
-    plan::Intent,
+    actions::{create::VersionOffer, intent::Intent},
+    backups::{BackupState, exact::ExactBackup},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 use serde_json::Value;
 use tempfile::TempDir;
 use zookeeper_client::{Acls, CreateMode};

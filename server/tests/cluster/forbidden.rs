@@ -3,10 +3,10 @@
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::{
     EnsembleName,
-    action::create::CreateForm,
+    actions::intent::Intent,
     form_field::{Field, FieldError, InvalidField},
-    plan::Intent,
 };
+use menagerie_view::actions::create::CreateForm;
 
 use crate::support::{
     creation::{create, form},

@@ -7,15 +7,16 @@ mod staying_with_helm;
 use menagerie_model::{
     EnsembleName, Operation, OperationId,
     access::Scope,
-    action::{
+    actions::{
         adoption::{AdoptionFact, AdoptionStep},
         create::VersionOffer,
+        intent::Intent,
         pod_template::{PodChange, PodKey},
-        setting::{SettingChange, SettingKey},
+        settings::{SettingChange, SettingKey},
     },
     ensemble::driver::ScalingMethod,
-    operation::{ControlRequest, FailureReason, OperationState},
-    plan::{GuardFact, Intent, Step},
+    operations::{ControlRequest, FailureReason, OperationState},
+    plan::{GuardFact, Step},
 };
 use menagerie_service::Services;
 use tempfile::TempDir;

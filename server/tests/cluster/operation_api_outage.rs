@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_model::{operation::StepState, plan::Intent};
+use menagerie_model::{actions::intent::Intent, operations::StepState};
 
 use crate::support::{
     api_proxy::ApiProxy,

@@ -12,11 +12,15 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::setting::{ConfigureForm, SettingChange, SettingInput, SettingKey},
+    actions::{
+        intent::Intent,
+        settings::{SettingChange, SettingKey, SettingRisk},
+    },
     ensemble::finding::Finding,
-    plan::{GuardFact, GuardOutcome, Intent, Plan, Step, configure::SettingRisk},
+    plan::{GuardFact, GuardOutcome, Plan, Step},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::settings::form::{ConfigureForm, SettingInput};
 use serde_json::{Value, json};
 use zookeeper_client::{Acls, Client, CreateMode, Error};
 

@@ -15,16 +15,17 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName, MemberState,
-    ensemble::finding::Finding,
-    error::AppError,
-    operation::{Condition, FailureReason, OperationState},
-    plan::{
-        GuardFact, GuardOutcome, Intent, RestartBy,
-        data_loss::{DataAtRisk, VolatileStorage},
+    actions::{intent::Intent, restart::RestartBy},
+    ensemble::{
+        finding::Finding,
+        storage::{DataAtRisk, VolatileStorage},
     },
-    znode::ZnodeQuery,
+    error::AppError,
+    operations::{Condition, FailureReason, OperationState},
+    plan::{GuardFact, GuardOutcome},
 };
 use menagerie_service::Services;
+use menagerie_view::znodes::ZnodeQuery;
 use serde_json::{Value, json};
 use zookeeper_client::{Acls, CreateMode};
 
@@ -144,7 +145,7 @@ async fn standalone_restart_needs_data_and_log_on_volume() {
     let operation = wait_for_end(services, &id, 120).await;
     assert_succeeded(&operation);
     let checks_data =
-        |record: &menagerie_model::operation::StepRecord| record.checks.iter().any(|check| check.condition == Condition::DataRetained);
+        |record: &menagerie_model::operations::StepRecord| record.checks.iter().any(|check| check.condition == Condition::DataRetained);
     assert!(operation.steps.iter().any(checks_data), "{}", describe_operation(&operation));
     assert!(has_znodes(services, &on_volume).await);
 }

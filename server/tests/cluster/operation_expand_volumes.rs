@@ -2,14 +2,16 @@
 
 use menagerie_model::{
     EnsembleName,
-    action::{
-        create::{CreateForm, VersionOffer},
+    actions::{
+        create::VersionOffer,
         expand_volumes::VolumePurpose,
+        intent::Intent,
         pod_template::{PodChange, PodKey},
     },
-    plan::{Intent, Step},
+    plan::Step,
 };
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::{

@@ -9,7 +9,7 @@ use kube::{
 use menagerie_core::{clock::Clock, config::Config};
 use menagerie_model::{
     EnsembleName,
-    operation::{FailureReason, OperationState},
+    operations::{FailureReason, OperationState},
 };
 use menagerie_service::Services;
 use serde_json::json;

@@ -4,8 +4,9 @@ use k8s_openapi::api::coordination::v1::Lease;
 use kube::Api;
 use menagerie_model::{
     Operation, OperationId,
-    operation::{ControlRequest, FailureReason, OperationState},
-    plan::{GuardFact, Intent},
+    actions::intent::Intent,
+    operations::{ControlRequest, FailureReason, OperationState},
+    plan::GuardFact,
 };
 use menagerie_service::Services;
 

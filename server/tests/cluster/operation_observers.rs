@@ -1,12 +1,9 @@
 //! Observers of Menagerie's own ensembles, checked against what ZooKeeper itself reports.
 
 use menagerie_core::observed::{Mode, ProbeOutcome};
-use menagerie_model::{
-    EnsembleName, MemberState,
-    action::create::CreateForm,
-    plan::{Intent, Step},
-};
+use menagerie_model::{EnsembleName, MemberState, actions::intent::Intent, plan::Step};
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 
 use crate::support::{
     creation::{create, create_from_form, form},

@@ -6,10 +6,13 @@ use kube::{
     api::{DeleteParams, Patch, PatchParams},
 };
 use menagerie_model::{
-    action::setting::{SettingChange, SettingKey},
+    actions::{
+        intent::Intent,
+        settings::{SettingChange, SettingKey},
+    },
     ensemble::finding::Finding,
-    operation::{ControlRequest, OperationState},
-    plan::{Intent, Step},
+    operations::{ControlRequest, OperationState},
+    plan::Step,
 };
 use serde_json::json;
 

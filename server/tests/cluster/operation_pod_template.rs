@@ -9,12 +9,13 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::api::{ListParams, Patch, PatchParams};
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::pod_template::{PodFieldInput, PodForm, PodKey},
+    actions::pod_template::PodKey,
     kubernetes::node::Unschedulable,
-    operation::{Condition, FailureReason, OperationState, StepState},
+    operations::{Condition, FailureReason, OperationState, StepState},
     plan::{GuardFact, Plan, Step},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::{Value, json};
 
 use crate::support::{

@@ -6,9 +6,10 @@ use kube::{
     api::{DeleteParams, ListParams, Patch, PatchParams, PostParams},
 };
 use menagerie_model::{
+    actions::intent::Intent,
     kubernetes::node::Unschedulable,
-    operation::{FailureReason, OperationState},
-    plan::{DiffLine, GuardFact, Intent, Plan, PlanVerdict},
+    operations::{FailureReason, OperationState},
+    plan::{DiffLine, GuardFact, Plan, PlanVerdict},
 };
 use menagerie_service::Services;
 use serde_json::{Value, json};
@@ -140,6 +141,6 @@ async fn restart_pauses_when_secret_is_deleted() {
         ..original
     };
     secrets.create(&PostParams::default(), &restored).await.unwrap();
-    services.control_operation(&admin(), &id, menagerie_model::operation::ControlRequest::Continue).await.unwrap();
+    services.control_operation(&admin(), &id, menagerie_model::operations::ControlRequest::Continue).await.unwrap();
     assert_succeeded(&wait_for_state(services, &id, 240, |operation| !operation.row.state.is_open()).await);
 }

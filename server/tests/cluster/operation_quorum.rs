@@ -6,8 +6,9 @@ use kube::api::EvictParams;
 use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
     Health, Operation, Votes,
-    operation::{ControlRequest, FailureReason, OperationState, StepState},
-    plan::{Guard, GuardFact, Intent, Step},
+    actions::intent::Intent,
+    operations::{ControlRequest, FailureReason, OperationState, StepState},
+    plan::{Guard, GuardFact, Step},
 };
 use menagerie_service::Services;
 
@@ -114,7 +115,7 @@ async fn node_drain_during_restart_keeps_quorum() {
     let monitor = tokio::spawn(assert_two_pods_stay_ready(server.app.services.clone(), ensemble.pods()));
 
     let restarts = |operation: &Operation| -> Vec<(String, StepState)> {
-        let restart = |record: &menagerie_model::operation::StepRecord| match &record.step {
+        let restart = |record: &menagerie_model::operations::StepRecord| match &record.step {
             Step::RestartMember { pod, .. } => Some((pod.clone(), record.state)),
             _ => None,
         };

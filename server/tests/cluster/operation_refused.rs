@@ -2,12 +2,12 @@
 
 use kube::api::DeleteParams;
 use menagerie_model::{
-    action::size::SizeError,
+    actions::{intent::Intent, size::SizeError},
     audit::{AuditQuery, AuditResult},
     error::AppError,
     form_field::{Field, FieldError},
-    operation::{ControlRequest, OperationState, StepState},
-    plan::{GuardFact, Intent, Step},
+    operations::{ControlRequest, OperationState, StepState},
+    plan::{GuardFact, Step},
 };
 
 use crate::support::{

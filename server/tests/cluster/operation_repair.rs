@@ -7,17 +7,17 @@ use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName,
     access::Scope,
-    action::{
-        ActionKind,
-        setting::{ConfigureForm, SettingInput, SettingKey},
-    },
-    operation::{Operation, OperationState},
-    plan::{GuardFact, Intent, Unverified},
-    policy::{Policy, Timing},
+    actions::{ActionKind, intent::Intent, last_good::Unverified, settings::SettingKey},
+    operations::{Operation, OperationState},
+    plan::GuardFact,
+    self_service::policy::{Policy, Timing},
     timestamp::DAY,
-    znode::ZnodeQuery,
 };
 use menagerie_service::Services;
+use menagerie_view::{
+    actions::settings::form::{ConfigureForm, SettingInput},
+    znodes::ZnodeQuery,
+};
 
 use crate::{
     operation_upgrade::{UNPULLABLE_VERSION, create_on_old_version, server_config, upgrade_to, versions},

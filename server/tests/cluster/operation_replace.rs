@@ -1,13 +1,9 @@
 //! Replacing a permanently lost member, whichever owner manages the ensemble: its pod and volumes are deleted, and the replacement syncs
 //! from the other members.
 
-use menagerie_model::{
-    EnsembleName, MyId, Quorum,
-    error::AppError,
-    plan::{GuardFact, Intent},
-    znode::ZnodeQuery,
-};
+use menagerie_model::{EnsembleName, MyId, Quorum, actions::intent::Intent, error::AppError, plan::GuardFact};
 use menagerie_service::Services;
+use menagerie_view::znodes::ZnodeQuery;
 use reqwest::StatusCode;
 use serde_json::json;
 

@@ -2,8 +2,9 @@
 
 use menagerie_model::{
     Operation, OperationId,
-    operation::{Condition, OperationState, StepState},
-    plan::{Intent, Step},
+    actions::intent::Intent,
+    operations::{Condition, OperationState, StepState},
+    plan::Step,
 };
 use menagerie_store::Store;
 

@@ -7,14 +7,12 @@ mod other_features;
 
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::{
-        create::CreateForm,
-        security::{SecurityFact, SecurityForm},
-    },
+    actions::{intent::Intent, security::SecurityFact},
     ensemble::security::Generation,
-    plan::{GuardFact, Intent},
+    plan::GuardFact,
 };
 use menagerie_service::Services;
+use menagerie_view::actions::{create::CreateForm, security::form::SecurityForm};
 use serde_json::{Value, json};
 
 use self::clients::{Client, Library};

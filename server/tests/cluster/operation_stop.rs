@@ -6,13 +6,13 @@
 use kube::api::{ListParams, Patch, PatchParams};
 use menagerie_model::{
     EnsembleName, Health, MemberState,
-    action::ActionKind,
+    actions::{ActionKind, intent::Intent},
     audit::{AuditAction, AuditQuery, AuditResult},
     ensemble::{driver::DriverKind, finding::Finding},
-    plan::{GuardFact, GuardOutcome, Intent},
-    znode::ZnodeQuery,
+    plan::{GuardFact, GuardOutcome},
 };
 use menagerie_service::Services;
+use menagerie_view::znodes::ZnodeQuery;
 use reqwest::StatusCode;
 use serde_json::json;
 

@@ -12,9 +12,13 @@ use kube::{
 };
 use menagerie_model::{
     Operation, OperationId,
+    actions::{
+        intent::Intent,
+        restart::{RestartBy, TriggerBlocker},
+    },
     ensemble::driver::RolloutBlocker,
-    operation::{Condition, FailureReason, OperationState},
-    plan::{GuardFact, Intent, RestartBy, TriggerBlocker},
+    operations::{Condition, FailureReason, OperationState},
+    plan::GuardFact,
 };
 use menagerie_store::Store;
 use serde_json::{Value, json};

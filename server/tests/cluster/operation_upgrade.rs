@@ -4,13 +4,14 @@
 use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName, MyId,
-    action::create::{CreateForm, VersionOffer},
+    actions::{create::VersionOffer, intent::Intent, upgrade::VersionChange},
     ensemble::{driver::DriverKind, finding::Finding},
     error::AppError,
-    operation::{Condition, FailureReason, OperationState},
-    plan::{GuardFact, Intent, Step, upgrade::VersionChange},
+    operations::{Condition, FailureReason, OperationState},
+    plan::{GuardFact, Step},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 
 use crate::support::{
     ensemble::{NAME, TestEnsemble},

@@ -3,11 +3,7 @@
 use std::time::Duration;
 
 use kube::api::{ListParams, Patch, PatchParams};
-use menagerie_model::{
-    Operation,
-    operation::StepState,
-    plan::{Intent, Step},
-};
+use menagerie_model::{Operation, actions::intent::Intent, operations::StepState, plan::Step};
 use serde_json::json;
 
 use crate::support::{

@@ -9,15 +9,13 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use kube::api::{Patch, PatchParams};
 use menagerie_model::{
     audit::{AuditQuery, AuditResult},
-    package::{
-        OperatorRow, PackageAction,
-        operator::{OperatorAction, OperatorQuery},
-    },
+    opensaola::{OperatorRow, PackageAction, operator::OperatorAction},
 };
 use menagerie_service::{
     Services,
     package::{ChangeOutcome, Confirmation, OperatorRequest, PackageRequest},
 };
+use menagerie_view::opensaola::operator::OperatorQuery;
 use serde_json::{Value, json};
 
 use crate::support::{

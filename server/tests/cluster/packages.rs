@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use menagerie_model::{
     audit::{AuditQuery, AuditResult},
     error::AppError,
-    package::{PackageAction, PackageBlocker, PackageRow, PackageState},
+    opensaola::{PackageAction, PackageBlocker, PackageRow, PackageState},
 };
 use menagerie_service::{
     Services,

@@ -1,6 +1,6 @@
 //! A change request on an ensemble that loses its leader while the request waits.
 
-use menagerie_model::{MemberState, plan::Intent, timestamp::DAY};
+use menagerie_model::{MemberState, actions::intent::Intent, timestamp::DAY};
 use serde_json::json;
 
 use crate::support::{

@@ -5,14 +5,12 @@ use std::time::Duration;
 
 use kube::api::ListParams;
 use menagerie_model::{
-    action::{create::CreateForm, setting::SettingKey},
+    actions::{intent::Intent, settings::SettingKey},
     audit::{AuditAction, AuditQuery, AuditResult},
-    fleet::object_action::ObjectAction,
     form_field::{Field, FieldError, InvalidField},
-    plan::Intent,
-    znode::ZnodeQuery,
 };
 use menagerie_service::Services;
+use menagerie_view::{actions::create::CreateForm, fleet::object_action::ObjectAction, znodes::ZnodeQuery};
 use zookeeper_client::{Acls, CreateMode};
 
 use crate::{

@@ -10,11 +10,12 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName,
+    actions::intent::Intent,
     ensemble::{
         finding::Finding,
         operator_problem::{DriftedField, OperatorProblem},
     },
-    plan::{GuardFact, Intent},
+    plan::GuardFact,
 };
 use menagerie_service::Services;
 use serde_json::{Value, json};

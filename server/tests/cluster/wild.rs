@@ -6,9 +6,8 @@ use std::{fs, path::Path, time::Duration};
 
 use kube::api::{DeleteParams, ListParams};
 use menagerie_core::config::Route;
-use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, MyId, ServerFault, ensemble::finding::Finding, fleet::object_action::ObjectAction,
-};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, ServerFault, ensemble::finding::Finding};
+use menagerie_view::fleet::object_action::ObjectAction;
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 

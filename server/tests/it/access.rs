@@ -2,9 +2,9 @@
 //! shown once.
 
 use futures::StreamExt;
-use menagerie_model::{
-    access::{AccountForm, TokenForm},
-    audit::{AuditAction, AuditQuery, AuditResult},
+use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
+use menagerie_view::{
+    access::{account::AccountForm, token::TokenForm},
     fleet::FleetQuery,
 };
 use reqwest::StatusCode;
@@ -89,7 +89,7 @@ async fn session_ended_by_admin_is_rejected_immediately() {
     let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     assert_eq!(mei.get("/").await.status(), StatusCode::OK);
-    let query = menagerie_model::access::UsersQuery { open: mei.id.0.clone(), ..Default::default() };
+    let query = menagerie_view::access::account::UsersQuery { open: mei.id.0.clone(), ..Default::default() };
     let session = server.app.services.list_users(&actor::admin("admin"), &query).await.unwrap().sessions.remove(0);
     server.app.services.end_session(&actor::admin("admin"), &mei.id, &session.key).await.unwrap();
     assert_eq!(TestServer::location(&mei.get("/").await), "/login");

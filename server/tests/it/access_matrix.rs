@@ -10,7 +10,9 @@ mod policies;
 mod requests;
 mod walk;
 
-use menagerie_model::{access::Verb, policy::PolicyAction as Action};
+use Dependency::{Independent, Policy, RequestState};
+use Requirement::{Anywhere, Global, OnCluster, OnEnsemble, SignedIn};
+use menagerie_model::{access::Verb, self_service::policy::PolicyAction as Action};
 
 /// The permission that a route requires.
 #[derive(Clone, Copy, Debug)]
@@ -26,7 +28,6 @@ enum Requirement {
     /// A role on everything. A narrower scope is not enough.
     Global,
 }
-use Requirement::{Anywhere, Global, OnCluster, OnEnsemble, SignedIn};
 
 /// The state that a route's response depends on, besides the caller's role and scope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +38,6 @@ enum Dependency {
     /// The route lists, shows or decides requests.
     RequestState,
 }
-use Dependency::{Independent, Policy, RequestState};
 
 /// Method, URL, requirement and dependency of every route.
 ///

@@ -4,7 +4,6 @@ mod fixture;
 
 use std::{fs::File, io::read_to_string};
 
-use fixture::{ALTERED, Fixture, ORIGINAL, pod_name};
 use flate2::read::GzDecoder;
 use k8s_openapi::api::core::v1::PersistentVolume;
 use kube::{
@@ -14,9 +13,10 @@ use kube::{
 use menagerie_core::observed::{Mode, Split, StoredDifference};
 use menagerie_model::{
     MyId,
+    actions::{intent::Intent, replace::AgreementFact},
     ensemble::{agreement::Difference, finding::Finding},
-    operation::FailureReason,
-    plan::{Guard, GuardFact, Intent, replace::AgreementFact},
+    operations::FailureReason,
+    plan::{Guard, GuardFact},
 };
 use serde_json::json;
 use tokio_util::task::AbortOnDropHandle;
@@ -27,6 +27,7 @@ use crate::support::{
     operations::{assert_succeeded, start_operation, wait_for_end, wait_for_plan, wait_until, wait_until_healthy},
     postgres::TestDatabase,
 };
+use fixture::{ALTERED, Fixture, ORIGINAL, pod_name};
 
 /// Keeps rewriting one znode, and creating and deleting others, until it is dropped.
 async fn churn(fixture: &Fixture, myid: MyId) -> AbortOnDropHandle<()> {

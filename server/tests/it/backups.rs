@@ -8,7 +8,7 @@ use std::fs;
 use menagerie_core::config::BackupConfig;
 use menagerie_model::{
     EnsembleName, Timestamp,
-    backup::{Backup, BackupState},
+    backups::{Backup, BackupState},
 };
 use menagerie_store::{BackupClaim, Store};
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! Invalid input over HTTP gets a clear error that names the field and preserves the form's values. It never causes a server error.
 
 use menagerie_core::config::ClusterConfig;
-use menagerie_model::plan::Intent;
+use menagerie_model::actions::intent::Intent;
 use reqwest::{Response, StatusCode, Url};
 use zookeeper_client::{Acls, CreateMode};
 

@@ -1,6 +1,6 @@
 //! The CLI's output and exit codes, which scripts depend on.
 
-use menagerie_model::plan::Intent;
+use menagerie_model::actions::intent::Intent;
 use serde_json::Value;
 
 use crate::support::{

@@ -3,8 +3,9 @@
 use menagerie_model::{
     access::{Binding, Role, Scope},
     error::AppError,
-    znode::{change::ZnodeBlocker, compare::CompareQuery},
+    znodes::change::ZnodeBlocker,
 };
+use menagerie_view::znodes::compare::CompareQuery;
 use serde_json::json;
 
 use crate::support::{

@@ -7,10 +7,13 @@ use std::sync::Arc;
 use menagerie_model::{
     Operation, OperationId,
     access::Scope,
-    capacity::Ceilings,
-    operation::{ControlRequest, FailureReason, OperationState},
-    plan::{GuardFact, expand_volumes::ExpansionFact},
-    policy::{Policy, PolicyAction, Rule},
+    actions::expand_volumes::ExpansionFact,
+    operations::{ControlRequest, FailureReason, OperationState},
+    plan::GuardFact,
+    self_service::{
+        capacity::Ceilings,
+        policy::{Policy, PolicyAction, Rule},
+    },
 };
 use menagerie_service::Services;
 use serde_json::json;

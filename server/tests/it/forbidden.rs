@@ -3,11 +3,12 @@
 use menagerie_core::config::Route;
 use menagerie_model::{
     Permission,
-    action::{ActionKind, create::CreateForm},
+    actions::{ActionKind, intent::Intent},
     ensemble::driver::DriverKind,
     error::AppError,
-    plan::{Guard, GuardFact, Intent, Plan},
+    plan::{Guard, GuardFact, Plan},
 };
+use menagerie_view::actions::create::CreateForm;
 
 use crate::support::{
     creation::form,

@@ -1,10 +1,8 @@
 //! Group roles last only while the identity provider keeps confirming the user.
 
 use menagerie_core::config::Config;
-use menagerie_model::{
-    access::{AccountId, GroupRuleForm, TokenForm},
-    timestamp::HOUR,
-};
+use menagerie_model::{access::AccountId, timestamp::HOUR};
+use menagerie_view::access::{oidc::GroupRuleForm, token::TokenForm};
 use serde_json::json;
 use sqlx::{Executor, PgPool, migrate::Migrator};
 

@@ -5,7 +5,11 @@ use std::collections::BTreeSet;
 use menagerie_kubernetes::{
     EVICT, MANAGE_CERTIFICATES, MANAGE_LEASE, MANAGE_NETWORK_POLICY, MANAGE_SERVICE_MONITORS, required_permissions, restart_permissions,
 };
-use menagerie_model::{Permission, action::ActionKind, ensemble::driver::DriverKind, plan::RestartBy};
+use menagerie_model::{
+    Permission,
+    actions::{ActionKind, restart::RestartBy},
+    ensemble::driver::DriverKind,
+};
 
 use crate::support::roles::granted_permissions;
 

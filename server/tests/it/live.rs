@@ -5,9 +5,8 @@ use std::time::Duration;
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::DeleteParams};
 use menagerie_core::config::Route;
-use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding, error::AppError, znode::DisplayMode,
-};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MemberState, Timestamp, ensemble::finding::Finding, error::AppError};
+use menagerie_view::znodes::DisplayMode;
 use zookeeper_client::{Acls, Client, CreateMode};
 
 use crate::support::{

@@ -4,8 +4,11 @@ use std::sync::Arc;
 
 use axum::{Router, http::Uri};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_integrations::notify::{Content, Deferrals, Message};
-use menagerie_model::{Timestamp, alert::DeliveryError, notice::NoticeKind, receiver::Event};
+use menagerie_model::{
+    Timestamp,
+    alerts::{DeliveryError, notice::NoticeKind, receiver::Event},
+};
+use menagerie_notify::{Content, Deferrals, Message};
 use parking_lot::Mutex;
 use serde_json::Value;
 use tokio::{

@@ -4,18 +4,20 @@
 
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    action::{SimpleAction, create::CreateForm},
+    actions::SimpleAction,
     audit::AuditQuery,
-    fleet::{FleetQuery, object_action::ObjectAction},
-    operation::page::OperationQuery,
-    package::{
-        PackageAction,
-        operator::{OperatorAction, OperatorForm},
-    },
-    request::{RequestId, page::RequestQuery},
-    znode::{ZnodeQuery, change::ZnodeAction, compare::CompareQuery, search::FindQuery, usage_page::UsageQuery},
+    opensaola::{PackageAction, operator::OperatorAction},
+    operations::query::OperationQuery,
+    requests::RequestId,
 };
 use menagerie_routes::*;
+use menagerie_view::{
+    actions::create::CreateForm,
+    fleet::{FleetQuery, object_action::ObjectAction},
+    opensaola::operator::check::OperatorForm,
+    requests::page::RequestQuery,
+    znodes::{ZnodeQuery, change::action::ZnodeAction, compare::CompareQuery, search::FindQuery, usage::UsageQuery},
+};
 
 fn name() -> EnsembleName {
     EnsembleName::new("alpha eu", "orders", "zk-orders")

@@ -7,14 +7,14 @@ use menagerie_core::{config::BackupConfig, context::RequestContext};
 use menagerie_model::{
     EnsembleName, Zxid,
     access::Scope,
-    backup::{
+    backups::{
         BackupBlocker, BackupState,
         exact::{BackupCause, ExactBackup, file_name},
-        past::PastQuery,
     },
     error::AppError,
-    policy::{Policy, PolicyAction, Rule},
+    self_service::policy::{Policy, PolicyAction, Rule},
 };
+use menagerie_view::backups::past::PastQuery;
 use serde_json::Value;
 use tempfile::TempDir;
 use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};

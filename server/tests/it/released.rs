@@ -11,7 +11,7 @@ mod stored_json;
 
 use std::process::{Command, Stdio};
 
-use menagerie_model::ensemble::timeline::Event;
+use menagerie_model::timeline::Event;
 use serde_json::Value;
 use server::admin::verify_audit;
 

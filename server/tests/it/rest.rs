@@ -1,7 +1,7 @@
 //! The REST API as clients use it: pagination, plans and operations, idempotent retries, and errors that name the invalid field.
 
 use futures::StreamExt;
-use menagerie_model::plan::Intent;
+use menagerie_model::actions::intent::Intent;
 use serde_json::{Value, json};
 use tokio::time::{Duration, timeout};
 

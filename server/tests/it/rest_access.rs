@@ -2,10 +2,11 @@
 
 use futures::StreamExt;
 use menagerie_model::{
-    access::{Binding, Role, Scope, TokenForm},
+    access::{Binding, Role, Scope},
     audit::AuditAction,
 };
 use menagerie_store::{AccessChange, AuditIntent, NewToken};
+use menagerie_view::access::token::TokenForm;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tokio::time::{Duration, timeout};

@@ -4,7 +4,7 @@ use std::{net::SocketAddr, time::Instant};
 
 use futures::future::join_all;
 use menagerie_core::config::{Config, LimitsConfig};
-use menagerie_model::access::{AccountForm, TokenForm};
+use menagerie_view::access::{account::AccountForm, token::TokenForm};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,

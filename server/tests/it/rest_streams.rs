@@ -103,7 +103,7 @@ async fn operation_stream_resumes_and_ends_with_204() {
     let ci = api_client(&server, "operator", &format!("test/{}", ensemble.namespace)).await;
     let mut fleet = watch(&ci, "/events/ensembles", None).await;
     fleet.next_batch().await;
-    let id = start_operation(services, &name, menagerie_model::plan::Intent::RESTART).await.unwrap();
+    let id = start_operation(services, &name, menagerie_model::actions::intent::Intent::RESTART).await.unwrap();
     let mut event = fleet.next(EVENT_TIMEOUT).await.expect("the stream reports the running operation");
     while event.data["operation"].is_null() {
         event = fleet.next(EVENT_TIMEOUT).await.expect("the stream reports the running operation");

@@ -1,10 +1,9 @@
 //! The search reaches every page, and offers only what the user may open.
 
-use menagerie_model::{
-    EnsembleName, Health,
-    action::ActionKind,
+use menagerie_model::{EnsembleName, Health, actions::ActionKind, znodes::ZnodePath};
+use menagerie_view::{
     fleet::search::{GlobalPage, SearchHit, Subpage},
-    znode::{ZnodePath, change::ZnodeAction},
+    znodes::change::action::ZnodeAction,
 };
 
 use crate::support::{kube::offline_cluster, test_server::signed_in_to, users::signed_in_user};

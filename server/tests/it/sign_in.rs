@@ -4,7 +4,6 @@ use std::time::{Duration, Instant};
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use menagerie_model::{
-    Timestamp,
     access::Scope,
     audit::{AuditAction, AuditQuery, AuditResult},
 };

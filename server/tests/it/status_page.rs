@@ -1,7 +1,7 @@
 //! Read-only views of an ensemble: public status links and what-if analysis.
 
 use menagerie_core::clock::Clock;
-use menagerie_model::{EnsembleName, Health, ensemble::past::PastState, timestamp::DAY};
+use menagerie_model::{EnsembleName, Health, timeline::past::PastState, timestamp::DAY};
 use menagerie_store::TimelineRow;
 use serde_json::json;
 use sqlx::Executor;

@@ -7,10 +7,11 @@ use menagerie_core::recreation::Recreation;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, QuorumBar, Timestamp,
     access::Scope,
+    actions::intent::Intent,
     audit::{AuditAction, AuditEvent, AuditQuery, AuditResult},
     ensemble::quorum::VoterState,
-    operation::{ControlRequest, FailureReason, OperationState, StepState, page::OperationQuery},
-    plan::{Intent, Plan, PlanVerdict, PlannedStep, Step},
+    operations::{ControlRequest, FailureReason, OperationState, StepState, query::OperationQuery},
+    plan::{Plan, PlanVerdict, PlannedStep, Step},
 };
 use menagerie_store::{AuditIntent, BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress, Store};
 

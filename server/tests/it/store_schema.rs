@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use menagerie_model::{action::ActionKind, audit::AuditAction};
+use menagerie_model::{actions::ActionKind, audit::AuditAction};
 use menagerie_store::Store;
 use secrecy::SecretString;
 use sqlx::Executor;

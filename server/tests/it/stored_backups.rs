@@ -7,7 +7,7 @@ use menagerie_backup::{Copied, Files, Folder, Keys, Manifest, Volume, write_back
 use menagerie_core::config::{BackupConfig, ExactBackupConfig};
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
-    backup::exact::{BackupCause, ExactBackup, file_name},
+    backups::exact::{BackupCause, ExactBackup, file_name},
     timestamp::{HOUR, MINUTE},
 };
 use menagerie_store::LogChain;

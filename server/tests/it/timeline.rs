@@ -8,14 +8,15 @@ use kube::{
 use menagerie_core::clock::Clock;
 use menagerie_model::{
     EnsembleName, Health, Timestamp,
-    ensemble::{
+    ensemble::status::KubeEvent,
+    timeline::{
+        Event, MemberEvent,
         series::{Metric, Series},
-        status::KubeEvent,
-        timeline::{Event, MemberEvent, TimelineQuery},
     },
     timestamp::{DAY, HOUR, MINUTE},
 };
 use menagerie_store::{PackedSeries, TimelineRow};
+use menagerie_view::timeline::TimelineQuery;
 use serde_json::json;
 use sqlx::Executor;
 use tokio_util::sync::CancellationToken;

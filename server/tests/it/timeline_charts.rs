@@ -6,8 +6,8 @@ use menagerie_core::clock::Clock;
 use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
-    alert::{Alert, AlertEvent, Evidence, Rule},
-    ensemble::series::{Metric, Series},
+    alerts::{Alert, AlertEvent, Evidence, Rule},
+    timeline::series::{Metric, Series},
     timestamp::{DAY, HOUR, MINUTE},
 };
 use menagerie_store::{PackedSeries, TimelineRow};

@@ -4,11 +4,12 @@ use menagerie_core::clock::Clock;
 use menagerie_model::{
     EnsembleName,
     access::Scope,
-    alert::{AlertEvent, Rule},
-    ensemble::timeline::{Event, TimelineQuery},
+    alerts::{AlertEvent, Rule},
+    timeline::Event,
     timestamp::MINUTE,
 };
 use menagerie_store::TimelineRow;
+use menagerie_view::timeline::TimelineQuery;
 
 use crate::support::{
     members::Members,

@@ -42,7 +42,7 @@ async fn timeline_shows_unreadable_rows_in_their_place() {
         &name.to_string().parse().unwrap(),
         Clock.now().plus_ms(-HOUR / 6),
         None,
-        menagerie_model::alert::AlertEvent::Fired,
+        menagerie_model::alerts::AlertEvent::Fired,
     );
     database.store.save_timeline(&[readable]).await.unwrap();
     let rows = format!(

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     EnsembleName,
-    znode::{ZnodePath, change::ZnodeMode},
+    znodes::{ZnodePath, change::ZnodeMode},
 };
 use menagerie_zookeeper::{ZnodeCaches, session::Session, znodes::Write};
 

@@ -5,7 +5,7 @@ use std::{cell::Cell, sync::Arc, time::Duration};
 use menagerie_model::{
     EnsembleName, Verb,
     access::{Credential, CredentialId, Scheme, Scope},
-    znode::ZnodePath,
+    znodes::ZnodePath,
 };
 use menagerie_zookeeper::{
     ZnodeCaches,

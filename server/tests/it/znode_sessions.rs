@@ -1,6 +1,6 @@
 //! Znode watches across the loss of a session.
 
-use menagerie_model::{live::ZnodeRowChange, znode::ZnodePath};
+use menagerie_model::znodes::{ZnodePath, ZnodeRowChange};
 use menagerie_zookeeper::znodes::Watches;
 use zookeeper_client::{Acls, CreateMode};
 

@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use flate2::{Compression, write::GzEncoder};
-use menagerie_model::backup::BackupState;
+use menagerie_model::backups::BackupState;
 use reqwest::RequestBuilder;
 use serde_json::json;
 

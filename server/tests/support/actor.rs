@@ -5,7 +5,7 @@ use std::{collections::HashMap, sync::Arc};
 use menagerie_core::context::{Access, AccessCache, AccountEntry, AuthMethod, Denials, RequestContext};
 use menagerie_model::{
     access::{AccountKind, Binding, Role, Scope},
-    request::SubmitOptions,
+    requests::SubmitOptions,
 };
 use tokio::sync::watch;
 use uuid::Uuid;

@@ -1,7 +1,7 @@
 //! Servers that alert on the shared ensemble.
 
 use menagerie_core::config::{AlertsConfig, ClusterConfig, ReceiverConfig};
-use menagerie_model::alert::Rule;
+use menagerie_model::alerts::Rule;
 use serde_json::{Value, json};
 
 use super::{

@@ -2,11 +2,12 @@
 
 use menagerie_model::{
     EnsembleName,
-    action::create::{ClusterOffer, CreateForm},
-    operation::Operation,
+    actions::create::ClusterOffer,
+    operations::Operation,
     plan::{Plan, PlanVerdict},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::create::CreateForm;
 
 use super::operations::{admin, confirm_with_retry, wait_for_end, wait_until};
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use menagerie_core::observed::{Mode, ProbeOutcome};
-use menagerie_model::{OperationId, operation::StepState, plan::Step};
+use menagerie_model::{OperationId, operations::StepState, plan::Step};
 
 use super::{
     ensemble::TestEnsemble,

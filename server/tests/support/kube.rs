@@ -14,7 +14,7 @@ use menagerie_core::{
     observed::{Mode, ObservedEnsemble, ProbeOutcome},
 };
 use menagerie_kubernetes::{Cluster, Clusters, PodPort};
-use menagerie_model::{EnsembleName, action::create::CreateSpec};
+use menagerie_model::{EnsembleName, actions::create::CreateSpec};
 use menagerie_zookeeper::{four_letter, reconfig::SuperUser};
 use secrecy::SecretString;
 use serde_json::json;

@@ -5,12 +5,13 @@ use std::time::Duration;
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
     EnsembleName, Health, Operation, OperationId,
+    actions::intent::Intent,
     error::AppError,
-    operation::{OperationState, StepState},
-    plan::{Intent, Plan},
-    request::Submitted,
+    operations::{OperationState, StepState},
+    plan::Plan,
 };
 use menagerie_service::Services;
+use menagerie_view::requests::page::Submitted;
 
 use super::actor;
 

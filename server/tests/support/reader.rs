@@ -3,11 +3,8 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_core::config::Route;
-use menagerie_model::{
-    EnsembleName, EnsembleStatus,
-    error::AppError,
-    znode::{ZnodeQuery, page::ZnodePage},
-};
+use menagerie_model::{EnsembleName, EnsembleStatus, error::AppError};
+use menagerie_view::znodes::{ZnodeQuery, page::ZnodePage};
 use server::Server;
 use tokio::time::{Instant, sleep};
 use tokio_util::{

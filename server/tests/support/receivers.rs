@@ -19,10 +19,12 @@ use menagerie_core::{
     config::{ReceiverConfig, ReceiverKind},
 };
 use menagerie_model::{
-    alert::DeliveryError,
+    alerts::{
+        DeliveryError,
+        notice::{Notice, NoticeKind},
+        receiver::Topic,
+    },
     audit::AuditAction,
-    notice::{Notice, NoticeKind},
-    receiver::Topic,
 };
 use parking_lot::Mutex;
 use serde_json::Value;

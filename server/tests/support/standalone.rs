@@ -8,7 +8,7 @@ use std::{
 };
 
 use menagerie_datadir::{AclId, Lifetime, SnapshotWriter, Stat, StoredAcl};
-use menagerie_model::{Zxid, znode::Acl};
+use menagerie_model::{Zxid, znodes::Acl};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,

@@ -78,7 +78,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         session: menagerie_core::config::SessionConfig { secure_cookie: false, ..Default::default() },
         probe: menagerie_core::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
         operation: menagerie_core::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
-        versions: vec![menagerie_model::action::create::VersionOffer {
+        versions: vec![menagerie_model::actions::create::VersionOffer {
             version: "3.9.7".into(),
             image: "docker.io/local/zookeeper:3.9.7".into(),
             driver: Default::default(),
@@ -87,7 +87,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         encryption_key_file: None,
         encryption_key: Some("a key for tests, as long as it must be".into()),
         znodes: menagerie_core::config::ZnodesConfig {
-            secret: vec![menagerie_model::znode::ZnodePath::parse("/secrets").unwrap()],
+            secret: vec![menagerie_model::znodes::ZnodePath::parse("/secrets").unwrap()],
             measure_daily: false,
         },
         backup: Default::default(),

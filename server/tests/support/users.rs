@@ -1,6 +1,7 @@
 //! Signed-in users and API clients of a test server, each with its own HTTP client.
 
-use menagerie_model::access::{AccountForm, AccountId, Role, UsersQuery};
+use menagerie_model::access::{AccountId, Role};
+use menagerie_view::access::account::{AccountForm, UsersQuery};
 use reqwest::{Client, Method, RequestBuilder, Response, redirect::Policy};
 use serde_json::Value;
 

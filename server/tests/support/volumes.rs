@@ -5,7 +5,7 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
-use menagerie_model::{action::expand_volumes::VolumePurpose, plan::Intent};
+use menagerie_model::actions::{expand_volumes::VolumePurpose, intent::Intent};
 use serde_json::{Value, json};
 
 use super::{ensemble::TestEnsemble, operations::wait_until};

@@ -1,11 +1,11 @@
 //! Request bodies of ensemble actions. Each has a reason for the audit log and an optional plan fingerprint.
 
-use menagerie_model::action::security::SecurityForm;
 use std::collections::BTreeMap;
 
-use menagerie_model::{
-    action::create::{CreateForm, Preset, REQUIRED},
-    plan::RestartBy,
+use menagerie_model::actions::{create::Preset, restart::RestartBy};
+use menagerie_view::actions::{
+    create::{CreateForm, REQUIRED},
+    security::form::SecurityForm,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

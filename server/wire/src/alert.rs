@@ -1,11 +1,11 @@
 //! Alerts, their rules, mutes and thresholds.
 
-use menagerie_model::{
-    Timestamp, alert,
-    alert::{MuteForm, ThresholdForm, page::RuleRow},
-    ensemble::gauge::Unit,
-};
+use menagerie_model::{Timestamp, alerts, ensemble::gauge::Unit};
 use menagerie_routes::Runbook;
+use menagerie_view::alerts::{
+    forms::{MuteForm, ThresholdForm},
+    page::RuleRow,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -44,10 +44,10 @@ pub struct Alert {
 }
 
 impl Alert {
-    pub fn new(alert: alert::Alert, muted_until: Option<Timestamp>, now: Timestamp) -> Self {
+    pub fn new(alert: alerts::Alert, muted_until: Option<Timestamp>, now: Timestamp) -> Self {
         let (fact, advice) = messages().explain_alert(&alert, now);
         let diagnosis = match (&alert.evidence, &alert.diagnosis) {
-            (alert::Evidence::Finding(finding), Some(diagnosis)) => Some(Diagnosis::new(finding, diagnosis, now)),
+            (alerts::Evidence::Finding(finding), Some(diagnosis)) => Some(Diagnosis::new(finding, diagnosis, now)),
             _ => None,
         };
         Self {
@@ -82,9 +82,9 @@ pub struct Mute {
     pub until: String,
 }
 
-impl From<(alert::Mute, bool)> for Mute {
-    fn from((alert::Mute { id, scope, rule, reason, by, until }, _): (alert::Mute, bool)) -> Self {
-        Self { id, scope: scope.to_string(), rule: rule.map(alert::Rule::key), reason, by, until: until.rfc3339() }
+impl From<(alerts::Mute, bool)> for Mute {
+    fn from((alerts::Mute { id, scope, rule, reason, by, until }, _): (alerts::Mute, bool)) -> Self {
+        Self { id, scope: scope.to_string(), rule: rule.map(alerts::Rule::key), reason, by, until: until.rfc3339() }
     }
 }
 
@@ -165,8 +165,8 @@ pub struct Threshold {
     pub by: String,
 }
 
-impl From<(alert::Threshold, bool)> for Threshold {
-    fn from((alert::Threshold { id, scope, labels, rule, settings, by }, _): (alert::Threshold, bool)) -> Self {
+impl From<(alerts::Threshold, bool)> for Threshold {
+    fn from((alerts::Threshold { id, scope, labels, rule, settings, by }, _): (alerts::Threshold, bool)) -> Self {
         Self {
             id,
             scope: scope.to_string(),

@@ -1,6 +1,7 @@
 //! Backups of znodes, and restores.
 
-use menagerie_model::{backup, backup::RestoreForm};
+use menagerie_model::backups;
+use menagerie_view::backups::page::RestoreForm;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -33,10 +34,10 @@ pub struct Backup {
     pub error: Option<String>,
 }
 
-impl From<backup::Backup> for Backup {
-    fn from(backup: backup::Backup) -> Self {
+impl From<backups::Backup> for Backup {
+    fn from(backup: backups::Backup) -> Self {
         let complete = backup.is_complete();
-        let backup::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop, .. } = backup;
+        let backups::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop, .. } = backup;
         Self {
             at: at.rfc3339(),
             state: state.key().into(),
@@ -130,10 +131,10 @@ pub struct Restore {
     pub error: Option<String>,
 }
 
-impl From<backup::Restore> for Restore {
-    fn from(restore: backup::Restore) -> Self {
+impl From<backups::Restore> for Restore {
+    fn from(restore: backups::Restore) -> Self {
         let identical = restore.is_identical();
-        let backup::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
+        let backups::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
         let backup_at = backup_at.rfc3339();
         let into = into.to_string();
         let at = at.rfc3339();

@@ -1,9 +1,7 @@
 //! An ensemble's backup schedule.
 
-use menagerie_model::{
-    Timestamp,
-    backup::schedule::{ScheduleForm, SchedulePlan},
-};
+use menagerie_model::Timestamp;
+use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

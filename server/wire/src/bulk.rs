@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use menagerie_model::{
     EnsembleName,
-    bulk::{self as model, ItemPlan},
+    requests::bulk::{self as model, ItemPlan},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,6 +1,6 @@
 //! The clients connected to an ensemble.
 
-use menagerie_model::ensemble::client::ClientSession;
+use menagerie_view::ensemble::client::ClientSession;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,11 +1,12 @@
 //! Kubernetes clusters and their options for new ensembles.
 
 use menagerie_model::{
-    action::create::{ClusterOffer, CreateOffer, platform::MissingPrerequisite},
+    actions::create::{ClusterOffer, platform::MissingPrerequisite},
+    clusters::ClusterState,
     ensemble::driver::DriverKind,
-    fleet::ClusterState,
     kubernetes::no_access::NoAccess,
 };
+use menagerie_view::actions::create::CreateOffer;
 use serde::Serialize;
 use utoipa::ToSchema;
 

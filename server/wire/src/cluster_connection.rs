@@ -1,6 +1,7 @@
 //! How Menagerie reaches its Kubernetes clusters.
 
-use menagerie_model::cluster_connection::{self as model, ConnectionRow};
+use menagerie_model::clusters as model;
+use menagerie_view::clusters::ConnectionRow;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

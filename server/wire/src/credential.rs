@@ -1,6 +1,7 @@
 //! The credentials that Menagerie uses to connect to ensembles.
 
 use menagerie_model::access;
+use menagerie_view::access::credential::CredentialRow;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -23,8 +24,8 @@ pub struct Credential {
     pub unconfirmed: Vec<String>,
 }
 
-impl From<access::CredentialRow> for Credential {
-    fn from(row: access::CredentialRow) -> Self {
+impl From<CredentialRow> for Credential {
+    fn from(row: CredentialRow) -> Self {
         let access::Credential { id, scope, scheme, user, verb } = row.credential;
         let unconfirmed = row.unconfirmed.iter().map(ToString::to_string).collect();
         Self { id: id.0, kind: scheme.key(), name: user, scope: scope.to_string(), used_for: verb.key(), unconfirmed }

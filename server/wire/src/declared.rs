@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::action::create::Preset;
+use menagerie_model::actions::create::Preset;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};

@@ -2,10 +2,11 @@
 
 use menagerie_model::{
     Timestamp,
-    ensemble::{explanation, finding::Finding, report::Report},
+    actions::remedy,
+    ensemble::{explanation, finding::Finding},
     error::AppError,
-    plan::remedy,
 };
+use menagerie_view::ensemble::report::Report;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -30,7 +31,7 @@ pub struct Diagnosis {
 }
 
 impl Diagnosis {
-    pub(crate) fn new(finding: &Finding, diagnosis: &explanation::Diagnosis, now: Timestamp) -> Self {
+    pub(crate) fn new(finding: &Finding, diagnosis: &remedy::Diagnosis, now: Timestamp) -> Self {
         let text = &messages().finding;
         let explanation = &diagnosis.explanation;
         Self {
@@ -79,7 +80,7 @@ pub struct Remedy {
 
 impl From<&remedy::Remedy> for Remedy {
     fn from(remedy: &remedy::Remedy) -> Self {
-        use remedy::Remedy::{Command, ReplaceMember, RestartMember};
+        use menagerie_model::actions::remedy::Remedy::{Command, ReplaceMember, RestartMember};
         Self {
             label: (messages().finding.remedy)(remedy),
             action: remedy.action().map(|action| action.key().into()),

@@ -3,9 +3,13 @@
 use std::fmt;
 
 use menagerie_model::{
-    direct_change::{self, DataPreview, Effect, WritePreview},
     plan::DiffLine,
-    znode::{change::ZnodeMode, escape_invisible},
+    requests::direct_change::{self, Effect},
+    znodes::{change::ZnodeMode, escape_invisible},
+};
+use menagerie_view::requests::{
+    direct_change as view,
+    direct_change::{DataPreview, WritePreview},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -64,8 +68,8 @@ pub struct DirectPreview {
     pub substitute_acl: Vec<String>,
 }
 
-impl From<direct_change::DirectPreview> for DirectPreview {
-    fn from(preview: direct_change::DirectPreview) -> Self {
+impl From<view::DirectPreview> for DirectPreview {
+    fn from(preview: view::DirectPreview) -> Self {
         Self {
             backup_of: if let Effect::Restore { source, .. } = &preview.change.effect { Some(source.to_string()) } else { None },
             objects: DirectChange::from(preview.change).objects,

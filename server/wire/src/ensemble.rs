@@ -1,11 +1,11 @@
 //! Ensembles, with their owners, findings and Kubernetes events.
 
-use menagerie_model::{
-    EnsembleName, Maintenance, Timestamp,
-    ensemble::{explanation, page::EnsembleSummary},
+use menagerie_model::{EnsembleName, Maintenance, Timestamp, actions::remedy};
+use menagerie_routes::Runbook;
+use menagerie_view::{
+    ensemble::page::{self, EnsembleSummary},
     fleet::FleetRow,
 };
-use menagerie_routes::Runbook;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -232,7 +232,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn new(finding: &menagerie_model::ensemble::finding::Finding, diagnosis: &explanation::Diagnosis, now: Timestamp) -> Self {
+    fn new(finding: &menagerie_model::ensemble::finding::Finding, diagnosis: &remedy::Diagnosis, now: Timestamp) -> Self {
         let text = &messages().finding;
         Self {
             kind: finding.kind().into(),
@@ -256,8 +256,8 @@ pub struct Ability {
     pub blocked_by: Option<String>,
 }
 
-impl From<menagerie_model::ensemble::page::ActionAvailability> for Ability {
-    fn from(availability: menagerie_model::ensemble::page::ActionAvailability) -> Self {
+impl From<page::ActionAvailability> for Ability {
+    fn from(availability: page::ActionAvailability) -> Self {
         Self { action: availability.action.key().into(), blocked_by: availability.blocked_by.map(|fact| (messages().plan.guard)(&fact)) }
     }
 }

@@ -1,6 +1,10 @@
 //! Exact backups, what can be read from them, and the requests to restore and to recover.
 
-use menagerie_model::backup::{exact, past};
+use menagerie_model::backups::{exact, past};
+use menagerie_view::backups::{
+    page, past as view,
+    past::{PastData, PastPage},
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -76,8 +80,8 @@ pub struct RestoreRange {
     pub error: Option<String>,
 }
 
-impl From<exact::RestoreRange> for RestoreRange {
-    fn from(range: exact::RestoreRange) -> Self {
+impl From<page::RestoreRange> for RestoreRange {
+    fn from(range: page::RestoreRange) -> Self {
         Self {
             from: range.from.rfc3339(),
             until: range.until.rfc3339(),
@@ -144,8 +148,8 @@ impl From<past::ChangeSeries> for ChangeSeries {
     }
 }
 
-impl From<past::PastPage> for PastZnode {
-    fn from(page: past::PastPage) -> Self {
+impl From<PastPage> for PastZnode {
+    fn from(page: PastPage) -> Self {
         Self {
             path: page.path.into(),
             at: page.at.rfc3339(),
@@ -188,8 +192,8 @@ pub struct PastDifference {
     pub now: Option<u64>,
 }
 
-impl From<past::PastComparison> for PastComparison {
-    fn from(past::PastComparison { same, changed, deleted, created, denied, rows }: past::PastComparison) -> Self {
+impl From<view::PastComparison> for PastComparison {
+    fn from(view::PastComparison { same, changed, deleted, created, denied, rows }: view::PastComparison) -> Self {
         let differences = rows.into_iter().map(|row| PastDifference { path: row.relative_path, then: row.bytes, now: row.other_bytes });
         Self { same, changed, deleted, created, denied, differences: differences.collect() }
     }
@@ -211,8 +215,8 @@ pub struct PastWrite {
     pub after: Option<PastVersion>,
 }
 
-impl From<past::PastWrite> for PastWrite {
-    fn from(past::PastWrite { zxid, at, session, before, after }: past::PastWrite) -> Self {
+impl From<view::PastWrite> for PastWrite {
+    fn from(view::PastWrite { zxid, at, session, before, after }: view::PastWrite) -> Self {
         Self { zxid: zxid.to_string(), at: at.rfc3339(), session, before: before.map(Into::into), after: after.map(Into::into) }
     }
 }
@@ -236,13 +240,13 @@ pub struct PastVersion {
     pub more_acl: u64,
 }
 
-impl From<past::PastVersion> for PastVersion {
-    fn from(past::PastVersion { data, acl, more_acl }: past::PastVersion) -> Self {
-        let empty = Self { hidden: data == past::PastData::Hidden, bytes: None, text: None, hex: None, acl, more_acl };
+impl From<view::PastVersion> for PastVersion {
+    fn from(view::PastVersion { data, acl, more_acl }: view::PastVersion) -> Self {
+        let empty = Self { hidden: data == PastData::Hidden, bytes: None, text: None, hex: None, acl, more_acl };
         match data {
-            past::PastData::Text { start, bytes } => Self { bytes: Some(bytes), text: Some(start), ..empty },
-            past::PastData::Binary { hex, bytes } => Self { bytes: Some(bytes), hex: Some(hex), ..empty },
-            past::PastData::Null | past::PastData::Hidden => empty,
+            PastData::Text { start, bytes } => Self { bytes: Some(bytes), text: Some(start), ..empty },
+            PastData::Binary { hex, bytes } => Self { bytes: Some(bytes), hex: Some(hex), ..empty },
+            PastData::Null | PastData::Hidden => empty,
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Findings, grouped by kind.
 
-use menagerie_model::{Timestamp, fleet::findings::FindingGroup};
+use menagerie_model::Timestamp;
 use menagerie_routes::Runbook;
+use menagerie_view::fleet::findings::FindingGroup;
 use serde::Serialize;
 use utoipa::ToSchema;
 

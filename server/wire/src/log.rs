@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::ensemble::{log, log_page::LogPage};
+use menagerie_model::ensemble::log;
+use menagerie_view::ensemble::logs::LogPage;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,6 +1,6 @@
 //! An ensemble's Kubernetes manifest.
 
-use menagerie_model::kubernetes::manifest;
+use menagerie_view::ensemble::manifest;
 use serde::Serialize;
 use utoipa::ToSchema;
 

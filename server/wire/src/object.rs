@@ -1,6 +1,6 @@
 //! Kubernetes objects that are not listed as ensembles, and changes to them.
 
-use menagerie_model::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
+use menagerie_view::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use menagerie_model::{
     access::Role,
     form_field::{Field, FieldError, InvalidField},
-    onboarding::{self, Grant, Grantee},
 };
+use menagerie_view::self_service::onboarding::{self, Grant, Grantee};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

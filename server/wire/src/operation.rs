@@ -1,6 +1,7 @@
 //! Operations and the progress of their steps.
 
-use menagerie_model::operation::{Check, FailureReason, StepRecord, page::OperationPage};
+use menagerie_model::operations::{Check, FailureReason, StepRecord};
+use menagerie_view::operations::OperationPage;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -33,8 +34,8 @@ pub struct OperationRow {
     pub ended_at: Option<String>,
 }
 
-impl From<menagerie_model::operation::OperationRow> for OperationRow {
-    fn from(row: menagerie_model::operation::OperationRow) -> Self {
+impl From<menagerie_model::operations::OperationRow> for OperationRow {
+    fn from(row: menagerie_model::operations::OperationRow) -> Self {
         Self {
             id: row.id.0,
             cluster: row.ensemble.cluster,

@@ -8,7 +8,7 @@ mod update;
 
 pub use change::{ConfirmPackage, PackageChange, PackageWrite};
 pub use check::{PackageCheck, PackageError, ReplacedPackage};
-use menagerie_model::package::PackageRow;
+use menagerie_model::opensaola::PackageRow;
 pub use operator::{FieldOverride, NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
 use serde::{Deserialize, Serialize};

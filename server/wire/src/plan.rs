@@ -1,9 +1,9 @@
 //! Plans, with their guards, steps and diffs.
 
 use menagerie_model::{
-    plan,
-    plan::{DiffLine, Guard, PlannedStep, Write},
-    policy::{self, Timing},
+    actions::intent::Intent,
+    plan::{self, DiffLine, Guard, PlannedStep, Write},
+    self_service::policy::{self, Timing},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -76,7 +76,7 @@ impl From<plan::Plan> for Plan {
             action: plan.intent.action().key().into(),
             verdict: variant_name(&plan.verdict),
             values_to_deploy: plan.values_to_deploy(),
-            restores_to: if let plan::Intent::Restore { at, zxid: None, .. } = plan.intent { Some(at.rfc3339()) } else { None },
+            restores_to: if let Intent::Restore { at, zxid: None, .. } = plan.intent { Some(at.rfc3339()) } else { None },
             guards: plan.guards.into_iter().map(GuardResult::from).collect(),
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
             writes: plan.writes.into_iter().map(ObjectDiff::from).collect(),

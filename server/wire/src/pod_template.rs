@@ -1,6 +1,6 @@
 //! An ensemble's pod template.
 
-use menagerie_model::action::{forms::PodTemplatePage, pod_template::CurrentPodField};
+use menagerie_view::actions::{pages::PodTemplatePage, pod_template::CurrentPodField};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

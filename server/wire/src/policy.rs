@@ -5,17 +5,20 @@ mod preview;
 use std::collections::BTreeMap;
 
 use menagerie_model::{
-    action::create::Preset,
-    capacity::{self, Resource},
+    actions::create::Preset,
     form_field::{FieldError, InvalidField},
-    policy::{self, PodAllowLists, PolicyField},
-    policy_form::{parse_ceiling, parse_entries, parse_rule, parse_scope},
+    self_service::{
+        capacity::{self, Resource},
+        policy::{self, PodAllowLists, PolicyField},
+    },
 };
-pub use preview::{PolicyDifference, PolicyPreview};
+use menagerie_view::self_service::policy_form::{parse_ceiling, parse_entries, parse_rule, parse_scope};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::is_default;
+
+pub use preview::{PolicyDifference, PolicyPreview};
 
 /// The rules of one scope. A field that is absent restricts nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

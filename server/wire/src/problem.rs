@@ -1,6 +1,6 @@
 //! The body of every error response. Every field has a default, because a proxy may send a JSON error of its own.
 
-use menagerie_model::{error::AppError, form_field::Field, znode::change::ZnodeBlocker};
+use menagerie_model::{error::AppError, form_field::Field, znodes::change::ZnodeBlocker};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

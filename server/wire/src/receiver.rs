@@ -1,10 +1,7 @@
 //! Receivers, their allowed hosts, and deliveries to them.
 
-use menagerie_model::{
-    alert,
-    alert::page,
-    receiver::{self, ReceiverForm},
-};
+use menagerie_model::alerts::{self, receiver};
+use menagerie_view::alerts::{page, receiver as view, receiver::ReceiverForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -113,8 +110,8 @@ pub struct ReceiverPreview {
     pub new_secrets: bool,
 }
 
-impl From<receiver::ReceiverPreview> for ReceiverPreview {
-    fn from(preview: receiver::ReceiverPreview) -> Self {
+impl From<view::ReceiverPreview> for ReceiverPreview {
+    fn from(preview: view::ReceiverPreview) -> Self {
         Self { before: preview.before.map(Into::into), after: preview.after.into(), new_secrets: preview.has_new_secrets }
     }
 }
@@ -156,8 +153,8 @@ pub struct Delivery {
     pub failure: Option<String>,
 }
 
-impl From<alert::Delivery> for Delivery {
-    fn from(alert::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alert::Delivery) -> Self {
+impl From<alerts::Delivery> for Delivery {
+    fn from(alerts::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alerts::Delivery) -> Self {
         Self { id, receiver, at: at.rfc3339(), attempts, alerts, event, failure: error.map(messages().alerts.delivery_error) }
     }
 }

@@ -1,6 +1,6 @@
 //! Rehearsals of restores, and their schedule.
 
-use menagerie_model::backup::rehearsal as model;
+use menagerie_model::rehearsal as model;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

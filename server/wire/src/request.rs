@@ -1,13 +1,7 @@
 //! Change requests and the decisions about them.
 
-use menagerie_model::{
-    Timestamp,
-    plan::Guard,
-    request::{
-        self as model,
-        page::{Preview, RequestPage},
-    },
-};
+use menagerie_model::{Timestamp, plan::Guard, requests as model};
+use menagerie_view::requests::page::{Preview, RequestPage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,9 +2,9 @@
 
 use menagerie_model::{
     EnsembleName,
-    action::security::{SecurityForm, SecurityOverview},
     ensemble::security::{Enforcement, Generation, Overlap, SUPER_USER},
 };
+use menagerie_view::actions::security::{SecurityOverview, form::SecurityForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,9 +1,7 @@
 //! An ensemble's ZooKeeper settings.
 
-use menagerie_model::action::{
-    forms::ConfigurePage,
-    setting::{CurrentSetting, SettingEffect},
-};
+use menagerie_model::actions::settings::SettingEffect;
+use menagerie_view::actions::{pages::ConfigurePage, settings::CurrentSetting};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

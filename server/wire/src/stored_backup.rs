@@ -1,6 +1,7 @@
 //! The backups of deleted ensembles, and scans of the store.
 
-use menagerie_model::backup::stored;
+use menagerie_model::backups::stored;
+use menagerie_view::backups::stored as view;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -22,8 +23,8 @@ pub struct EarlierBackups {
     pub may_still_run: bool,
 }
 
-impl From<stored::EarlierBackups> for EarlierBackups {
-    fn from(stored::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run }: stored::EarlierBackups) -> Self {
+impl From<view::EarlierBackups> for EarlierBackups {
+    fn from(view::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run }: view::EarlierBackups) -> Self {
         Self { ensemble: name.to_string(), count, bytes, newest: newest.rfc3339(), recreated: is_recreated, may_still_run }
     }
 }

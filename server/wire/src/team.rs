@@ -1,9 +1,7 @@
 //! Use by team. A team is the scope of a policy.
 
-use menagerie_model::{
-    capacity::{Footprint, Resource},
-    team::{self, UsageState},
-};
+use menagerie_model::self_service::capacity::{Footprint, Resource};
+use menagerie_view::self_service::team::{self, UsageState};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,10 +1,10 @@
 //! An ensemble's timeline and metric series.
 
-use menagerie_model::ensemble::{
-    series,
-    series::Metric,
-    timeline::{Entries, Entry, Event},
+use menagerie_model::timeline::{
+    Entry, Event,
+    series::{self, Metric},
 };
+use menagerie_view::timeline::Entries;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -1,6 +1,7 @@
 //! Accounts, passwords and sessions.
 
-use menagerie_model::access::{AccountRow, SessionRow};
+use menagerie_model::access::AccountRow;
+use menagerie_view::access::account::SessionRow;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

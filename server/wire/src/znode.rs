@@ -1,6 +1,7 @@
 //! The results of reading, searching and comparing znodes.
 
-use menagerie_model::znode::{Acl, compare::Difference, page::ZnodePage, search::Hit};
+use menagerie_model::znodes::Acl;
+use menagerie_view::znodes::{compare::Difference, page::ZnodePage, search::Hit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -145,8 +146,8 @@ pub struct Child {
     pub ephemeral: bool,
 }
 
-impl From<menagerie_model::znode::Child> for Child {
-    fn from(child: menagerie_model::znode::Child) -> Self {
+impl From<menagerie_model::znodes::Child> for Child {
+    fn from(child: menagerie_model::znodes::Child) -> Self {
         Self { name: child.name, num_children: child.num_children, ephemeral: child.ephemeral }
     }
 }

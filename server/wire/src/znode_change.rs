@@ -1,10 +1,7 @@
 //! The results and history of znode changes.
 
-use menagerie_model::znode::{
-    change,
-    change::{NoUndo, ZnodeChangeRecord},
-    page::ZnodeChangePage,
-};
+use menagerie_model::{audit::znode_change::ZnodeChangeRecord, znodes::change::NoUndo};
+use menagerie_view::znodes::{change::summary::SubtreeSummary, page::ZnodeChangePage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -112,8 +109,8 @@ impl ZnodeChangeResult {
     }
 }
 
-impl From<change::SubtreeSummary> for Subtree {
-    fn from(subtree: change::SubtreeSummary) -> Self {
+impl From<SubtreeSummary> for Subtree {
+    fn from(subtree: SubtreeSummary) -> Self {
         let first = subtree.first.iter().map(ToString::to_string).collect();
         Self {
             count: subtree.count,

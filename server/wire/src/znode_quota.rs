@@ -1,6 +1,6 @@
 //! Quotas on subtrees.
 
-use menagerie_model::znode::change::{Quota, QuotaLimit};
+use menagerie_model::znodes::change::{Quota, QuotaLimit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,9 +1,7 @@
 //! The sizes of subtrees.
 
-use menagerie_model::znode::{
-    usage::{Branch, WideParent},
-    usage_page::UsagePage,
-};
+use menagerie_model::znodes::usage::{Branch, WideParent};
+use menagerie_view::znodes::usage::UsagePage;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

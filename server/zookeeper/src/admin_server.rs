@@ -4,7 +4,7 @@
 
 mod exchange;
 mod response;
-mod snapshot;
+pub mod snapshot;
 
 use std::time::Duration;
 

@@ -26,7 +26,7 @@ mod utf;
 mod wire;
 mod xml;
 
-use menagerie_model::znode::DataFormat;
+use menagerie_model::znodes::DataFormat;
 
 /// Decodes a znode, given its path and data.
 type Decoder = fn(&str, &[u8]) -> Option<String>;

@@ -3,7 +3,7 @@
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::{
     access::{Credential, Scheme},
-    znode::Acl,
+    znodes::Acl,
 };
 use secrecy::{ExposeSecret, SecretString};
 use sha1::{Digest, Sha1};
@@ -68,8 +68,8 @@ mod tests {
     use menagerie_model::{
         Verb,
         access::{CredentialId, Scope},
-        znode::change::parse_acl,
     };
+    use menagerie_view::znodes::change::acl_text::parse_acl;
 
     use super::*;
 

@@ -15,16 +15,9 @@ mod write;
 
 use std::time::Duration;
 
-pub use cache::{MAX_CHILD_LIST_BYTES, NamesCache};
-pub use compare::{TreeComparison, compare_trees};
 use futures::future::join_all;
-use menagerie_model::znode::{Acl, Child, Stat, ZnodePath};
-pub use multi_read::ReadOutcome;
-pub use sequence::Counter;
+use menagerie_model::znodes::{Acl, Child, Stat, ZnodePath};
 use tokio::time::timeout;
-pub use walk::{Step, Walk, WalkEntry};
-pub use watch::Watches;
-pub use write::{Created, SkippedDelete, Write, WriteError};
 use zookeeper_client::Error;
 
 use super::{
@@ -32,6 +25,14 @@ use super::{
     relay,
     session::Session,
 };
+
+pub use cache::{MAX_CHILD_LIST_BYTES, NamesCache};
+pub use compare::{TreeComparison, compare_trees};
+pub use multi_read::ReadOutcome;
+pub use sequence::Counter;
+pub use walk::{Step, Walk, WalkEntry};
+pub use watch::Watches;
+pub use write::{Created, SkippedDelete, Write, WriteError};
 
 const READ_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout for listing children, of which there can be millions.

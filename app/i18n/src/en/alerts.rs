@@ -1,5 +1,5 @@
 use menagerie_model::{
-    alert::{AlertEvent, DeliveryError, Rule, Severity},
+    alerts::{AlertEvent, DeliveryError, Rule, Severity},
     ensemble::gauge::Unit,
 };
 

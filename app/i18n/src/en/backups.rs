@@ -1,4 +1,4 @@
-use menagerie_model::backup::{BackupBlocker, BackupState, Restore};
+use menagerie_model::backups::{BackupBlocker, BackupState, Restore};
 
 use super::{
     super::backups::{BackupMessages, RestoreOutcome, format_period},

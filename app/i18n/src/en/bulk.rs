@@ -1,8 +1,9 @@
 use menagerie_model::{
-    bulk::{BulkChange, ItemState},
-    operation::ControlRequest,
-    plan::{Intent, PlanVerdict},
-    request::RequestState,
+    actions::intent::Intent,
+    operations::ControlRequest,
+    plan::PlanVerdict,
+    requests::bulk::{BulkChange, ItemState},
+    self_service::request_state::RequestState,
 };
 
 use super::{count, time::TIME};

@@ -1,4 +1,4 @@
-use menagerie_model::ensemble::connect::Authentication;
+use menagerie_view::ensemble::connect::Authentication;
 
 use super::super::connect::ConnectMessages;
 

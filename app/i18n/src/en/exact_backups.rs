@@ -1,10 +1,11 @@
 use menagerie_model::{
-    action::restore::{RestoreFact, RestoreStep, VolumeContent},
-    backup::{
+    actions::restore::{RestoreFact, RestoreStep, VolumeContent},
+    backups::{
         exact::{Application, BackupCause, ExactBackup},
-        past::{ChangeSeries, PastData, PastWrite},
+        past::ChangeSeries,
     },
 };
+use menagerie_view::backups::past::{PastData, PastWrite};
 
 use super::{count, list, znodes::ZNODES};
 use crate::{

@@ -1,9 +1,11 @@
 //! English messages about expanding volumes.
 
 use menagerie_model::{
-    action::expand_volumes::VolumePurpose,
-    capacity::Resource,
-    plan::{PlannedPod, expand_volumes::ExpansionFact},
+    actions::{
+        expand_volumes::{ExpansionFact, VolumePurpose},
+        restart::PlannedPod,
+    },
+    self_service::capacity::Resource,
 };
 
 use crate::expand_volumes::ExpandVolumesMessages;

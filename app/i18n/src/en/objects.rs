@@ -1,4 +1,4 @@
-use menagerie_model::fleet::object_action::ObjectAction;
+use menagerie_view::fleet::object_action::ObjectAction;
 
 use super::{super::objects::ObjectMessages, count};
 

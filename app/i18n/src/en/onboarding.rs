@@ -1,9 +1,7 @@
 //! English messages of the form that onboards a team.
 
-use menagerie_model::{
-    access::Role,
-    onboarding::{MAX_GRANTS, OnboardingError, TeamWarning},
-};
+use menagerie_model::{access::Role, self_service::onboarding::OnboardingError};
+use menagerie_view::self_service::onboarding::{MAX_GRANTS, TeamWarning};
 
 use crate::onboarding::OnboardingMessages;
 

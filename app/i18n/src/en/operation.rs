@@ -1,7 +1,7 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    action::ActionKind,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepState},
+    actions::ActionKind,
+    operations::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepState},
     plan::Step,
 };
 

@@ -1,4 +1,4 @@
-use menagerie_model::package::PackageState;
+use menagerie_model::opensaola::PackageState;
 
 use super::super::package::PackageMessages;
 

@@ -1,13 +1,15 @@
-use super::security;
 use menagerie_model::{
     Timestamp,
-    action::{ActionKind, expand_volumes::VolumePurpose, pod_template::PodTemplateSource, setting::SettingsSource},
-    plan::{Guard, GuardOutcome, Intent, LastRun, Plan, PlanVerdict, RestartBy, Step},
+    actions::{
+        ActionKind, expand_volumes::VolumePurpose, intent::Intent, pod_template::PodTemplateSource, restart::RestartBy,
+        settings::SettingsSource,
+    },
+    plan::{Guard, GuardOutcome, LastRun, Plan, PlanVerdict, Step},
 };
 
 use super::{
     adoption, count, exact_backups, expand_volumes, guard::GUARDS, outage, quorum_bar::QUORUM_BAR, repair, replace, restart, scale,
-    time::TIME,
+    security, time::TIME,
 };
 use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
 

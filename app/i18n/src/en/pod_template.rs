@@ -1,8 +1,9 @@
 use menagerie_model::{
-    action::pod_template::{AntiAffinity, CurrentPodField, CurrentVolume, PodFieldError, PodKey, PodTemplateSource, ReadOnlyReason},
+    actions::pod_template::{AntiAffinity, PodFieldError, PodKey, PodTemplateSource, ReadOnlyReason},
     ensemble::driver::DriverKind,
     plan::GuardFact,
 };
+use menagerie_view::actions::pod_template::{CurrentPodField, CurrentVolume};
 
 use super::super::pod_template::PodTemplateMessages;
 

@@ -1,12 +1,13 @@
 use menagerie_model::{
     access::Scope,
-    action::create::Preset,
-    capacity::{CeilingCheck, CeilingResult, Resource},
+    actions::create::Preset,
     kubernetes::pod::PodKey,
-    policy::{
-        CheckResult, MAX_ENTRIES, OverCeiling, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, PolicyPreview, Rule, Timing,
+    self_service::{
+        capacity::{CeilingCheck, CeilingResult, Resource},
+        policy::{CheckResult, MAX_ENTRIES, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, Rule, Timing},
     },
 };
+use menagerie_view::self_service::policy_preview::{OverCeiling, PolicyPreview};
 
 use super::{count, create::CREATE, list, time::TIME};
 use crate::{policy::PolicyMessages, to_strings};

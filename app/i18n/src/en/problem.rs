@@ -1,16 +1,21 @@
-use super::security;
 use menagerie_model::{
     access::{PemError, TlsError, Verb},
-    action::{create::platform::MissingPrerequisite, pod_template::PodKey, setting::SettingError, size::SizeError},
-    bulk::{BulkError, BulkField, MAX_ENSEMBLES},
+    actions::{
+        bulk::{BulkError, BulkField},
+        create::platform::MissingPrerequisite,
+        pod_template::PodKey,
+        settings::SettingError,
+        size::SizeError,
+    },
     error::AppError,
     form_field::{Field, FieldError},
     name::LabelError,
     plan::GuardFact,
-    request::{ApprovalRefusal, RequestState},
-    znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
+    self_service::request_state::{ApprovalRefusal, RequestState},
+    znodes::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
 };
 use menagerie_routes::FormError;
+use menagerie_view::requests::bulk::form::MAX_ENSEMBLES;
 
 use super::{
     super::problem::{ProblemMessages, ProblemText, Rejection, delete_command},
@@ -21,7 +26,7 @@ use super::{
     node, operator, package_error,
     pod_template::POD_TEMPLATE,
     policy::POLICY,
-    publish,
+    publish, security,
     znode_change::{self, ZNODE_CHANGE},
 };
 use crate::time::Span;

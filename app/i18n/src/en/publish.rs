@@ -1,4 +1,4 @@
-use menagerie_model::package::{PackageAction, PackageBlocker, PackageState, PackageWrite};
+use menagerie_model::opensaola::{PackageAction, PackageBlocker, PackageState, PackageWrite};
 
 use super::{
     super::publish::{PackageActionMessages, PublishMessages},

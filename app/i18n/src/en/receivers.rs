@@ -1,7 +1,9 @@
 use menagerie_model::{
+    alerts::{
+        notice::NoticeKind,
+        receiver::{ReceiverError, ReceiverKind, Topic},
+    },
     audit::AuditResult,
-    notice::NoticeKind,
-    receiver::{ReceiverError, ReceiverKind, Topic},
 };
 
 use crate::receivers::ReceiverMessages;

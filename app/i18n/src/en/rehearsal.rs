@@ -1,4 +1,4 @@
-use menagerie_model::backup::rehearsal::RehearsalStage;
+use menagerie_model::rehearsal::RehearsalStage;
 
 use super::count;
 use crate::rehearsal::RehearsalMessages;

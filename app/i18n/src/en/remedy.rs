@@ -1,8 +1,8 @@
 //! English labels of the buttons and commands that end a diagnosis.
 
-use menagerie_model::{
-    action::ActionKind,
-    plan::remedy::{Purpose, Remedy},
+use menagerie_model::actions::{
+    ActionKind,
+    remedy::{Purpose, Remedy},
 };
 
 use super::OVERVIEW;

@@ -1,9 +1,10 @@
 //! English messages about restart methods, and about restarts that the ensemble's owner performs.
 
 use menagerie_model::{
+    actions::restart::{RestartTrigger, TriggerBlocker},
     ensemble::driver::{DriverKind, RolloutBlocker},
-    operation::FailureReason,
-    plan::{GuardFact, RestartTrigger, TriggerBlocker},
+    operations::FailureReason,
+    plan::GuardFact,
 };
 
 use super::{super::restart::RestartMessages, count, time::TIME};

@@ -2,7 +2,8 @@
 
 use menagerie_model::{
     MyId,
-    plan::{GuardFact, StaticListRisk, Step},
+    actions::size::StaticListRisk,
+    plan::{GuardFact, Step},
 };
 
 use super::list;

@@ -1,5 +1,5 @@
 use menagerie_model::{
-    action::security::{CertificateProblem, SecurityFact, SecurityField, SecurityStep},
+    actions::security::{CertificateProblem, SecurityFact, SecurityField, SecurityStep},
     ensemble::security::CertificateSource,
 };
 

@@ -1,4 +1,4 @@
-use menagerie_model::ensemble::status_link::Availability;
+use menagerie_view::ensemble::status_link::Availability;
 
 use crate::status::StatusMessages;
 

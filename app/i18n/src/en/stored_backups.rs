@@ -1,4 +1,5 @@
-use menagerie_model::backup::stored::{EarlierBackups, StoreScan, UploadFault};
+use menagerie_model::backups::stored::{StoreScan, UploadFault};
+use menagerie_view::backups::stored::EarlierBackups;
 
 use super::{count, znodes::ZNODES};
 use crate::stored_backups::StoredBackupMessages;

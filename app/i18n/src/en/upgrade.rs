@@ -1,4 +1,4 @@
-use menagerie_model::{ensemble::driver::DriverKind, operation::FailureReason, plan::upgrade::VersionChange};
+use menagerie_model::{actions::upgrade::VersionChange, ensemble::driver::DriverKind, operations::FailureReason};
 
 use super::super::upgrade::UpgradeMessages;
 

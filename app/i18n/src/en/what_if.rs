@@ -1,4 +1,4 @@
-use menagerie_model::fleet::what_if::Loss;
+use menagerie_view::fleet::what_if::Loss;
 
 use super::{count, list};
 use crate::what_if::WhatIfMessages;

@@ -1,4 +1,4 @@
-use menagerie_model::znode::change::ImportFileError;
+use menagerie_model::znodes::change::ImportFileError;
 
 use super::{super::znode_import::ZnodeImportMessages, count};
 use crate::number::bytes;

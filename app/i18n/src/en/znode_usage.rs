@@ -1,4 +1,4 @@
-use menagerie_model::znode::usage::Measure;
+use menagerie_model::znodes::usage::Measure;
 
 use super::{super::znode_usage::ZnodeUsageMessages, count};
 

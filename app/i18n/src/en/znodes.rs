@@ -1,4 +1,5 @@
-use menagerie_model::znode::{DataFormat, DisplayMode, explorer::ChildColumn, page::QueueKind};
+use menagerie_model::znodes::DataFormat;
+use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind};
 
 use super::{
     super::znodes::{ZnodeMessages, was_changed},

@@ -1,7 +1,7 @@
 //! Chinese messages about adopting a StatefulSet.
 
 use menagerie_model::{
-    action::adoption::{AdoptionFact, AdoptionStep, ImageFamily, RELEASED_ANNOTATION, Refusal},
+    actions::adoption::{AdoptionFact, AdoptionStep, ImageFamily, RELEASED_ANNOTATION, Refusal},
     ensemble::deployer::DeployerKind,
 };
 

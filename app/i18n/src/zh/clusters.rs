@@ -1,4 +1,4 @@
-use menagerie_model::cluster_connection::{ConnectionError, MAX_CLUSTERS};
+use menagerie_model::clusters::{ConnectionError, MAX_CLUSTERS};
 
 use crate::clusters::ClusterMessages;
 

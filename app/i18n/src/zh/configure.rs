@@ -1,7 +1,5 @@
-use menagerie_model::{
-    action::setting::{CurrentSetting, SettingEffect, SettingError, SettingKey, SettingUnit},
-    plan::configure::SettingRisk,
-};
+use menagerie_model::actions::settings::{SettingEffect, SettingError, SettingKey, SettingRisk, SettingUnit};
+use menagerie_view::actions::settings::CurrentSetting;
 
 use super::super::configure::ConfigureMessages;
 use crate::number::thousands;

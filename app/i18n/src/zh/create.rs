@@ -1,5 +1,5 @@
 use menagerie_model::{
-    action::create::{Preset, VolumePolicy, platform::MissingPrerequisite},
+    actions::create::{Preset, VolumePolicy, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
 };
 

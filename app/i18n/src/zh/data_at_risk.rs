@@ -1,8 +1,8 @@
 //! Chinese messages about the data that an action could destroy.
 
 use menagerie_model::{
-    operation::{DataWatermark, FailureReason},
-    plan::data_loss::{DataAtRisk, VolatileStorage},
+    ensemble::storage::{DataAtRisk, VolatileStorage},
+    operations::{DataWatermark, FailureReason},
 };
 
 use super::{count, list};

@@ -1,6 +1,6 @@
 //! Chinese messages about changes that Helm or GitOps deploys.
 
-use menagerie_model::plan::deployment::DeploymentFact;
+use menagerie_model::actions::deployment::DeploymentFact;
 
 use crate::plan::ON_DELETE_COMMAND;
 

@@ -1,4 +1,4 @@
-use menagerie_model::fleet::search::{GlobalPage, Subpage};
+use menagerie_view::fleet::search::{GlobalPage, Subpage};
 
 use crate::destinations::DestinationMessages;
 

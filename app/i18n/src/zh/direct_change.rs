@@ -1,8 +1,9 @@
 use menagerie_model::{
     audit::AuditAction,
-    direct_change::{Effect, WriteKind, ZnodeEffect},
-    znode::escape_invisible,
+    requests::direct_change::{Effect, ZnodeEffect},
+    znodes::escape_invisible,
 };
+use menagerie_view::requests::direct_change::WriteKind;
 
 use crate::{direct_change::DirectChangeMessages, number::thousands};
 

@@ -1,6 +1,6 @@
 use menagerie_model::{
     EnsembleStatus, Health, Member,
-    action::ActionKind,
+    actions::ActionKind,
     ensemble::{
         driver::ScalingMethod,
         member::{PodFacts, Source, SpareVolume, Volume},

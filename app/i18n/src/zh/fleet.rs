@@ -1,9 +1,5 @@
-use menagerie_model::{
-    Health, Timestamp,
-    action::ActionKind,
-    fleet::{ClusterState, Sort, Tally},
-    operation::OperationRow,
-};
+use menagerie_model::{Health, Timestamp, actions::ActionKind, clusters::ClusterState, operations::OperationRow};
+use menagerie_view::fleet::{Sort, Tally};
 
 use super::{
     super::fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages, count_reachable},

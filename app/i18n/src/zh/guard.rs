@@ -1,8 +1,7 @@
 //! Chinese messages of a plan's guards: the fact that was found, and a note on why it matters.
 
-use super::security;
 use menagerie_model::{
-    action::create::VolumePolicy,
+    actions::create::VolumePolicy,
     ensemble::{deployer::DeployerKind, driver::DriverKind},
     plan::GuardFact,
 };
@@ -16,7 +15,7 @@ use super::{
     policy::POLICY,
     preflight,
     problem::{size_error, verb_label},
-    release, repair, replace, restart, scale, stop,
+    release, repair, replace, restart, scale, security, stop,
     upgrade::UPGRADE,
 };
 use crate::plan::lacks_platform_actions;

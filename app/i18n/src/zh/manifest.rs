@@ -1,4 +1,4 @@
-use menagerie_model::kubernetes::manifest::Presence;
+use menagerie_model::kubernetes::object::Presence;
 
 use super::super::manifest::ManifestMessages;
 

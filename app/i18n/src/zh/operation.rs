@@ -1,6 +1,6 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
-    operation::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepState},
+    operations::{Condition, ControlRequest, FailureReason, Operation, OperationState, StepState},
     plan::Step,
 };
 

@@ -1,4 +1,4 @@
-use menagerie_model::package::operator::{OperatorAction, OperatorBlocker, OperatorWrite, Topology};
+use menagerie_model::opensaola::operator::{OperatorAction, OperatorBlocker, OperatorWrite, Topology};
 
 use super::super::operator::OperatorMessages;
 

@@ -1,6 +1,6 @@
 //! Chinese messages about changes while no member serves.
 
-use menagerie_model::plan::outage::OutageFact;
+use menagerie_model::actions::outage::OutageFact;
 
 pub const fn guard(fact: OutageFact) -> &'static str {
     match fact {

@@ -1,4 +1,4 @@
-use menagerie_model::package::{PackageErrorKind, TemplateError};
+use menagerie_model::opensaola::{PackageErrorKind, TemplateError};
 
 use crate::number::bytes;
 

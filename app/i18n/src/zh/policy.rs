@@ -1,11 +1,12 @@
 use menagerie_model::{
     access::Scope,
-    action::create::Preset,
-    capacity::{CeilingCheck, CeilingResult, Resource},
-    policy::{
-        CheckResult, MAX_ENTRIES, OverCeiling, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, PolicyPreview, Rule, Timing,
+    actions::create::Preset,
+    self_service::{
+        capacity::{CeilingCheck, CeilingResult, Resource},
+        policy::{CheckResult, MAX_ENTRIES, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, Rule, Timing},
     },
 };
+use menagerie_view::self_service::policy_preview::{OverCeiling, PolicyPreview};
 
 use super::{count, create::CREATE, list, pod_template::POD_TEMPLATE, time::TIME};
 use crate::{policy::PolicyMessages, to_strings};

@@ -1,6 +1,6 @@
 //! Chinese messages of the pages that list, show and edit policies.
 
-use menagerie_model::policy::PolicyField;
+use menagerie_model::self_service::policy::PolicyField;
 
 use crate::policy_editor::PolicyEditorMessages;
 

@@ -1,6 +1,9 @@
 //! Chinese messages about the guards and steps of a repair, and about unverified configuration.
 
-use menagerie_model::plan::{GuardFact, Step, Unverified};
+use menagerie_model::{
+    actions::last_good::Unverified,
+    plan::{GuardFact, Step},
+};
 
 use super::{count, list};
 

@@ -2,7 +2,8 @@
 
 use menagerie_model::{
     Member, MyId,
-    plan::{GuardFact, LostMember, replace::AgreementFact},
+    actions::replace::{AgreementFact, LostMember},
+    plan::GuardFact,
 };
 
 use super::{

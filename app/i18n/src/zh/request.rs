@@ -1,9 +1,12 @@
 use menagerie_model::{
     access::Scope,
+    actions::{intent::Intent, restart::RestartBy},
     error::AppError,
-    plan::{GuardFact, Intent, RestartBy},
-    request::{Cause, ChangeRequest, RequestAction, RequestState, StartTime, Subject, page::RequestView},
+    plan::GuardFact,
+    requests::{Cause, ChangeRequest, StartTime, Subject},
+    self_service::request_state::RequestState,
 };
+use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 
 use super::{PAGES, count, shell::SHELL};
 use crate::request::RequestMessages;

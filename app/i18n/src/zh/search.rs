@@ -1,4 +1,4 @@
-use menagerie_model::fleet::search::SearchHit;
+use menagerie_view::fleet::search::SearchHit;
 
 use super::{super::search::SearchMessages, count, health::HEALTH, operation::OPERATION};
 

@@ -1,4 +1,4 @@
-use menagerie_model::capacity::Resource;
+use menagerie_model::self_service::capacity::Resource;
 
 use crate::team::TeamMessages;
 

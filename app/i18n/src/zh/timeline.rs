@@ -1,6 +1,6 @@
 use menagerie_model::{
     Timestamp,
-    ensemble::timeline::{Event, MemberEvent},
+    timeline::{Event, MemberEvent},
 };
 
 use crate::{

@@ -1,11 +1,12 @@
 use menagerie_model::{
     audit::{AuditAction, AuditResult},
-    direct_change,
-    znode::{
+    requests::direct_change,
+    znodes::{
         AclPermission, ZnodePath,
-        change::{InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
+        change::{MAX_ZNODES, NoUndo, QuotaLimit, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
     },
 };
+use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat};
 
 use super::{
     super::{number::thousands, znode_change::ZnodeChangeMessages},

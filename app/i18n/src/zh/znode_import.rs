@@ -1,4 +1,4 @@
-use menagerie_model::znode::change::ImportFileError;
+use menagerie_model::znodes::change::ImportFileError;
 
 use super::{
     super::{number::thousands, znode_import::ZnodeImportMessages},

@@ -1,4 +1,4 @@
-use menagerie_model::znode::search::FindPage;
+use menagerie_view::znodes::search::FindPage;
 
 use super::super::znode_search::{ZnodeSearchMessages, total_if_unfinished};
 use crate::number::thousands;

@@ -1,10 +1,11 @@
-use menagerie_model::znode::{DataFormat, DisplayMode, explorer::ChildColumn, page::QueueKind};
+use menagerie_model::znodes::DataFormat;
+use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind};
 
 use super::{
     super::znodes::{ZnodeMessages, was_changed},
     count,
 };
-use crate::{number, number::thousands};
+use crate::number::{self, thousands};
 
 pub const ZNODES: ZnodeMessages = ZnodeMessages {
     title: "Znode 浏览",

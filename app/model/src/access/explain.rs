@@ -2,40 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Binding, Role, RoleForm, Scope, Verb};
-
-/// The URL parameters that select the decision to explain.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(default)]
-pub struct AccessQuery {
-    /// The key of a verb. Empty means `View`.
-    pub verb: String,
-    /// A scope; empty for everything.
-    pub on: String,
-}
-
-/// An access decision with its reasons.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct AccessExplanation {
-    pub verb: Verb,
-    pub scope: Scope,
-    pub allowed: bool,
-    /// The user's bindings and how each applies.
-    #[serde(rename = "own")]
-    pub bindings: Vec<(Binding, RoleMatch)>,
-    /// The roles that would grant the verb.
-    pub roles: Vec<Role>,
-    /// Up to ten users who can bind a role in this scope.
-    pub administrators: Vec<String>,
-}
-
-impl AccessExplanation {
-    /// Returns a request for a role that would grant the verb. It asks for `admin` only if no other role does.
-    pub fn role_request(&self) -> RoleForm {
-        let role = self.roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
-        RoleForm { role: role.key().into(), scope: self.scope.to_string(), ..RoleForm::default() }
-    }
-}
+use super::{Binding, Scope, Verb};
 
 /// How a binding applies to a requested verb and scope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,6 +37,7 @@ impl Binding {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::access::Role;
 
     #[test]
     fn role_match_reports_what_is_missing() {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Role, Scope, Verb};
-use crate::{EnsembleName, backup::rehearsal::is_temporary, znode::ZnodePath};
+use crate::{EnsembleName, name::is_temporary, znodes::ZnodePath};
 
 /// A role on a scope of the fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

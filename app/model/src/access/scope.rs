@@ -8,7 +8,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use super::Verb;
-use crate::{EnsembleName, znode::ZnodePath};
+use crate::{EnsembleName, znodes::ZnodePath};
 
 /// Maximum length of a Kubernetes name.
 const MAX_NAME_LEN: usize = 253;

@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Binding, BindingRow, Role, Scope};
+use super::{Binding, Role, Scope};
 use crate::Timestamp;
 
 const MINUTES_PER_DAY: u32 = 24 * 60;
@@ -105,31 +105,6 @@ impl RoleRequest {
     pub fn granted_at(&self, at: Timestamp) -> TemporaryBinding {
         TemporaryBinding { binding: self.binding(), expires_at: at.plus_ms(self.duration.ms()) }
     }
-}
-
-/// The form that binds or requests a role.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(default)]
-pub struct RoleForm {
-    /// The key of a role.
-    pub role: String,
-    pub scope: String,
-    /// A [`RoleDuration`]. An administrator leaves it empty to bind a role permanently.
-    pub duration: String,
-}
-
-/// The viewer's own roles.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct RolesPage {
-    pub rows: Vec<BindingRow>,
-    /// The names of the others who can act as this account, because they set its password or issued one of its tokens.
-    pub controllers: Vec<String>,
-    /// The scopes that the form offers.
-    pub scopes: Vec<String>,
-    /// Whether the viewer may see the users page.
-    pub can_admin: bool,
-    /// The server's time when the page was built.
-    pub now: Timestamp,
 }
 
 #[cfg(test)]

@@ -2,38 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Timestamp, znode::ZnodePath};
-
-/// A client session, as reported by the member that it is connected to.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ClientSession {
-    /// The session ID in hex.
-    pub session: String,
-    /// The pod of the member.
-    pub member: String,
-    /// Address and port that the connection comes from.
-    pub address: String,
-    /// How long the session outlives its client.
-    pub timeout_ms: u32,
-    /// When the client connected. `None` if the member doesn't report it.
-    pub since: Option<Timestamp>,
-    /// Number of requests on this connection.
-    pub requests: u64,
-    /// Number of queued requests.
-    pub outstanding: u64,
-    /// Average response time.
-    pub latency_ms: f64,
-    /// Number of data watches on znodes that the viewer can see. `None` if the member doesn't report watches or has too many to list.
-    pub watches: Option<u64>,
-    /// The session's ephemeral znodes that the viewer can see.
-    pub znodes: Vec<ZnodePath>,
-    /// The pod with the client's address. `None` if there is none, as with a proxy or the host network.
-    pub pod: Option<ClientPod>,
-    /// Whether it is connected to a separate TLS port. `None` if the member doesn't report that.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub uses_tls: Option<bool>,
-}
-
 /// A pod that a client runs in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientPod {
@@ -42,26 +10,4 @@ pub struct ClientPod {
     pub node: Option<String>,
     /// The pod's controller, such as `StatefulSet kafka`.
     pub workload: Option<String>,
-}
-
-impl ClientSession {
-    /// Returns the address without its port.
-    pub fn host(&self) -> &str {
-        self.address.rsplit_once(':').map_or(self.address.as_str(), |(host, _)| host.trim_matches(['[', ']']))
-    }
-}
-
-/// All client sessions of an ensemble.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Clients {
-    /// Sorted by number of requests, descending.
-    pub sessions: Vec<ClientSession>,
-    /// Members that didn't report their sessions.
-    #[serde(rename = "silent")]
-    pub unreachable: Vec<String>,
-    /// A member's connection limit per address. 0 means unlimited, `None` unknown.
-    #[serde(rename = "most_per_address")]
-    pub max_per_address: Option<u32>,
-    /// When the members were queried.
-    pub at: Timestamp,
 }

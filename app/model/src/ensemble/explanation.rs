@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::{MyId, Timestamp, ensemble::finding::Finding, plan::remedy::Remedy};
+use crate::{MyId, Timestamp, ensemble::finding::Finding};
 
 /// One piece of evidence, in the words of its source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -79,12 +79,4 @@ impl Explanation {
         self.clues.iter_mut().filter(|clue| clue.source == ClueSource::Log).for_each(|clue| clue.text.clear());
         self
     }
-}
-
-/// What one viewer gets to know about a finding, and can do about it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Diagnosis {
-    pub explanation: Explanation,
-    /// Best first.
-    pub remedies: Vec<Remedy>,
 }

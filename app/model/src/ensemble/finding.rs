@@ -1,5 +1,6 @@
 //! Findings: problems detected in an ensemble, with their evidence. Their messages are in the catalogue.
 
+pub mod acceptance;
 mod kind;
 
 use serde::{Deserialize, Serialize};
@@ -14,8 +15,7 @@ use crate::{
 };
 
 /// A problem detected in an ensemble.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(strum::EnumCount))]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, strum::EnumCount)]
 pub enum Finding {
     /// A member is down.
     MemberDown {

@@ -10,9 +10,8 @@ use serde::{Deserialize, Serialize};
 use crate::{Health, kubernetes::pod::PodKey};
 
 /// A known problem with an ensemble's operator. `object` names the affected resource.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, strum::EnumCount)]
 #[serde(rename_all = "snake_case")]
-#[cfg_attr(test, derive(strum::EnumCount))]
 pub enum OperatorProblem {
     /// The platform rejects the spec, giving `reason`. The previous spec is still running.
     Refused { object: String, reason: String },

@@ -8,10 +8,9 @@ use strum::IntoStaticStr;
 use crate::MyId;
 
 /// A cause that evidence has shown.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, strum::EnumCount)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
-#[cfg_attr(test, derive(strum::EnumCount))]
 pub enum ServerFault {
     /// The disk is full. `volumes` lists the volumes with their sizes, if known.
     DiskFull { volumes: Vec<String> },

@@ -16,6 +16,7 @@ use crate::{
         finding::Finding,
         member::SpareVolume,
     },
+    kubernetes::object::ObjectRef,
     timestamp::MINUTE,
 };
 
@@ -180,5 +181,25 @@ impl EnsembleStatus {
             clients: None,
             ..self
         }
+    }
+}
+
+impl ObjectRef {
+    /// Returns the ensemble's objects that Menagerie reads, top first.
+    pub fn all(status: &EnsembleStatus) -> Vec<Self> {
+        let layers = status.chain.iter().filter(|layer| layer.is_watched).map(|layer| Self {
+            api_version: layer.api_version.clone(),
+            kind: layer.kind.clone(),
+            name: layer.name.clone(),
+        });
+        let with_pods = status.members.iter().filter(|member| member.facts.is_some());
+        let pods = with_pods.map(|member| Self { api_version: "v1".into(), kind: "Pod".into(), name: member.pod.clone() });
+        layers.chain(pods).collect()
+    }
+
+    /// Returns the object that a user declares: the first in the owner chain that Menagerie reads.
+    pub fn top(status: &EnsembleStatus) -> Option<Self> {
+        let top = status.chain.iter().find(|layer| layer.is_watched)?;
+        Some(Self { api_version: top.api_version.clone(), kind: top.kind.clone(), name: top.name.clone() })
     }
 }

@@ -82,6 +82,58 @@ impl Storage {
     }
 }
 
+/// Parses the ordinal from a claim name of the form `<template>-<statefulset>-<ordinal>`.
+pub fn claim_ordinal(claim: &str) -> Option<u16> {
+    claim.rsplit_once('-').and_then(|(_, ordinal)| ordinal.parse().ok())
+}
+
+/// The way in which an action terminates pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Termination {
+    /// One at a time, each after the previous member has fully synced.
+    #[serde(rename = "in_turn")]
+    Rolling,
+    /// One at a time, each as soon as the previous pod is Ready, which says nothing about its data.
+    #[serde(rename = "unwatched")]
+    RollingOnReady,
+    /// All at once, to be started again later.
+    Stop,
+    /// All at once and permanently, retaining the volumes.
+    Delete,
+    /// Like `Delete`, for an ensemble whose object declares ephemeral storage.
+    DeleteEphemeral,
+    /// The members above the target size, with their volumes.
+    Shrink,
+}
+
+/// Storage whose data a replacement pod won't find, or might not find.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum VolatileStorage {
+    InPods,
+    /// In directories on the nodes.
+    OnNodes,
+    /// On the volumes of these claims, which are being deleted.
+    OnDeletedVolumes {
+        claims: Vec<String>,
+    },
+    Unknown,
+}
+
+/// Members whose data does not outlive their pods.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DataAtRisk {
+    pub pods: Vec<String>,
+    #[serde(rename = "lie")]
+    pub storage: VolatileStorage,
+    #[serde(rename = "ending")]
+    pub termination: Termination,
+    /// Whether other members hold a copy meanwhile. If not, the data would be lost.
+    #[serde(rename = "held")]
+    pub is_replicated: bool,
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

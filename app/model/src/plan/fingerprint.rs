@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use super::{GuardFact, GuardOutcome, Intent, Plan, Step};
-use crate::{EnsembleName, policy::PolicyDecision};
+use super::{GuardFact, GuardOutcome, Plan, Step};
+use crate::{EnsembleName, actions::intent::Intent, self_service::policy::PolicyDecision};
 
 /// The part of a plan that is hashed into its fingerprint.
 ///

@@ -4,6 +4,8 @@ mod fact;
 
 use serde::{Deserialize, Serialize};
 
+use crate::actions::upgrade::VersionChange;
+
 pub use self::fact::GuardFact;
 
 /// The result of one safety check.
@@ -42,5 +44,16 @@ impl Guard {
             .filter(|guard| guard.outcome == GuardOutcome::Blocks)
             .map(|guard| guard.fact)
             .min_by_key(|fact| !fact.is_permanent())
+    }
+}
+
+impl VersionChange {
+    /// Returns the guard outcome for this kind of change.
+    pub const fn outcome(self) -> GuardOutcome {
+        match self {
+            Self::SameImage | Self::TooOld | Self::Downgrade => GuardOutcome::Blocks,
+            Self::Skips | Self::Major | Self::PatchDowngrade | Self::Unknown => GuardOutcome::Warns,
+            Self::Same | Self::Patch | Self::Minor => GuardOutcome::Passes,
+        }
     }
 }

@@ -1,17 +1,21 @@
 //! The steps of an operation, and their writes.
 
-use crate::action::{restore::RestoreStep, security::SecurityStep};
 use serde::{Deserialize, Serialize};
 
-use super::{LostMember, PlannedPod, RestartTrigger, configure::deployed::DeployedSettings, expand_volumes::GrowingClaim};
+use super::deployed_settings::DeployedSettings;
 use crate::{
     MyId, QuorumBar,
-    action::{
+    actions::{
         adoption::AdoptionStep,
+        expand_volumes::GrowingClaim,
         pod_template::PodObject,
-        setting::{SettingChange, SettingsObject},
+        replace::LostMember,
+        restart::{PlannedPod, RestartTrigger},
+        restore::RestoreStep,
+        security::SecurityStep,
+        settings::{SettingChange, SettingsObject},
     },
-    kubernetes::manifest::ObjectRef,
+    kubernetes::object::ObjectRef,
 };
 
 /// A step with its expected effect and duration.
@@ -175,4 +179,13 @@ pub enum DiffLine {
     Same(String),
     Added(String),
     Removed(String),
+}
+
+/// The first writes of an adoption.
+#[derive(Clone, Debug, Default)]
+pub struct PlannedConversion {
+    pub image: String,
+    pub digest: String,
+    /// Each object's title and diff.
+    pub writes: Vec<(String, Vec<DiffLine>)>,
 }

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    bulk::{BulkPlan, ItemPlan},
     plan::{GuardOutcome, Plan},
+    requests::bulk::{BulkPlan, ItemPlan},
 };
 use menagerie_routes as routes;
 

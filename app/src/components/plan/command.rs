@@ -1,16 +1,13 @@
 //! The `curl` command that does the same as the confirmation button. It includes the plan's fingerprint, so only the reviewed plan can run.
 
 use leptos::prelude::*;
-use menagerie_model::action::security::TlsChoice;
 use menagerie_model::{
-    action::expand_volumes::VolumePurpose,
-    ensemble::driver::DriverKind,
-    plan::{Intent, Plan, RestartBy},
-    policy::Timing,
-};
-use menagerie_model::{
-    action::{create::CreateSpec, setting::SettingChange},
-    ensemble::security::Enforcement,
+    actions::{
+        create::CreateSpec, expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy, security::TlsChoice, settings::SettingChange,
+    },
+    ensemble::{driver::DriverKind, security::Enforcement},
+    plan::Plan,
+    self_service::policy::Timing,
 };
 use menagerie_routes as routes;
 use serde_json::{Map, Value, json};

@@ -2,7 +2,10 @@
 //! form, and an outdated plan's can't be submitted.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::plan::{Intent, Plan, PlanVerdict};
+use menagerie_model::{
+    actions::intent::Intent,
+    plan::{Plan, PlanVerdict},
+};
 
 use super::{PlanForm, command::CurlCommand};
 use crate::{

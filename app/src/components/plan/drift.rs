@@ -2,19 +2,16 @@
 //! Only a different fingerprint counts, because the server would accept the same one.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsemblePage, EnsembleStatus, MyId,
-    action::{
+use menagerie_model::{EnsembleStatus, MyId, actions::intent::Intent, error::AppError, operations::OperationRow, plan::Plan};
+use menagerie_view::{
+    actions::{
         expand_volumes::ExpandForm,
-        pod_template::PodForm,
+        pod_template::form::PodForm,
         restore::{RecoverQuery, RestorePointForm},
-        security::SecurityForm,
-        setting::ConfigureForm,
+        security::form::SecurityForm,
+        settings::form::ConfigureForm,
     },
-    ensemble::page::ActionButton,
-    error::AppError,
-    operation::OperationRow,
-    plan::{Intent, Plan},
+    ensemble::page::{ActionButton, EnsemblePage},
 };
 
 use crate::{
@@ -70,7 +67,7 @@ fn plan_inputs(page: &EnsemblePage) -> PlanInputs {
     let members = status.members.iter().map(|member| (member.myid, member.votes(), member.state.is_serving())).collect();
     let running = page.operations.iter().find(|operation| operation.state.is_open());
     // An operation's progress doesn't affect the plan.
-    let running = running.map(|row| OperationRow { done: 0, state: menagerie_model::operation::OperationState::Running, ..row.clone() });
+    let running = running.map(|row| OperationRow { done: 0, state: menagerie_model::operations::OperationState::Running, ..row.clone() });
     (status.leader, members, page.buttons.clone(), running)
 }
 

@@ -1,8 +1,9 @@
 //! The form that adds an account. Rejected input comes back in the URL.
 
 use leptos::prelude::*;
-use menagerie_model::access::{AccountForm, AccountKind, UsersQuery, role_table};
+use menagerie_model::access::{AccountKind, role_table};
 use menagerie_routes as routes;
+use menagerie_view::access::account::{AccountForm, UsersQuery};
 
 use crate::{
     i18n::messages,

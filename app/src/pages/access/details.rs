@@ -3,10 +3,14 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    access::{AccountId, AccountKind, AccountRow, BindingRow, RoleForm, SessionRow, UsersQuery},
+    access::{AccountId, AccountKind, AccountRow, BindingRow},
     form_field,
 };
 use menagerie_routes as routes;
+use menagerie_view::access::{
+    account::{SessionRow, UsersQuery},
+    temporary::RoleForm,
+};
 
 use super::add::role_choices;
 use crate::{

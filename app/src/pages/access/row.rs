@@ -3,9 +3,10 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     Timestamp,
-    access::{AccountRow, Binding, UsersQuery},
+    access::{AccountRow, Binding},
 };
 use menagerie_routes as routes;
+use menagerie_view::access::account::UsersQuery;
 
 use crate::{
     i18n::messages,

@@ -1,8 +1,8 @@
 //! The tabs of the access pages.
 
 use leptos::prelude::*;
-use menagerie_model::access::{CredentialForm, OidcQuery, UsersQuery};
 use menagerie_routes as routes;
+use menagerie_view::access::{account::UsersQuery, credential::CredentialForm, oidc::OidcQuery};
 
 use crate::{i18n::messages, state::oidc_name};
 

@@ -1,11 +1,9 @@
 //! The filters and the choice of grouping above the alerts.
 
 use leptos::prelude::*;
-use menagerie_model::alert::{
-    Rule, Severity,
-    list::{AlertQuery, BY_ENSEMBLE, STATES},
-};
+use menagerie_model::alerts::{Rule, Severity};
 use menagerie_routes as routes;
+use menagerie_view::alerts::list::{AlertQuery, BY_ENSEMBLE, STATES};
 
 use super::ListState;
 use crate::{

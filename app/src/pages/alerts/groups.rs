@@ -3,11 +3,11 @@
 use leptos::prelude::*;
 use menagerie_model::{
     MyId, Timestamp,
-    alert::{
-        Alert, Evidence,
-        list::{AlertGroup, AlertList, AlertQuery, Grouping},
-        page::AlertRow,
-    },
+    alerts::{Alert, Evidence},
+};
+use menagerie_view::alerts::{
+    list::{AlertGroup, AlertList, AlertQuery, Grouping},
+    page::AlertRow,
 };
 
 use super::{

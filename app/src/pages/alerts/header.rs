@@ -1,8 +1,9 @@
 //! The header that the alert pages share: tabs, and a warning if no notifications would be sent.
 
 use leptos::prelude::*;
-use menagerie_model::alert::{Rule, ThresholdForm, page::AlertsFrame};
+use menagerie_model::alerts::Rule;
 use menagerie_routes as routes;
+use menagerie_view::alerts::{forms::ThresholdForm, page::AlertsFrame};
 
 use crate::{
     i18n::messages,

@@ -2,14 +2,13 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::time::Span;
-use menagerie_model::{
-    MyId,
-    access::Scope,
-    alert::{MuteForm, Severity, list::Grouping, page::AlertRow},
-    time_range::{TimeQuery, TimeWindow},
-};
+use menagerie_model::{MyId, access::Scope, alerts::Severity};
 use menagerie_routes as routes;
 use menagerie_routes::Runbook;
+use menagerie_view::{
+    alerts::{forms::MuteForm, list::Grouping, page::AlertRow},
+    timeline::range::{TimeQuery, TimeWindow},
+};
 
 use super::ListState;
 use crate::{

@@ -2,10 +2,8 @@
 
 use leptos::prelude::*;
 use leptos_router::components::Form;
-use menagerie_model::{
-    audit::{AuditAction, AuditQuery, AuditResult},
-    fleet::search::NameKind,
-};
+use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
+use menagerie_view::fleet::search::NameKind;
 
 use super::list_url;
 use crate::{

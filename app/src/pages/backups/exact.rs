@@ -3,15 +3,19 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName, Timestamp,
-    action::{create::CreateForm, restore::RestorePointForm},
-    backup::{
+    backups::{
         BackupState,
-        exact::{BackupCause, ExactBackup, Ownership, RestoreRange},
-        page::BackupsPage,
-        past::PastQuery,
+        exact::{BackupCause, ExactBackup, Ownership},
     },
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    actions::{create::CreateForm, restore::RestorePointForm},
+    backups::{
+        page::{BackupsPage, RestoreRange},
+        past::PastQuery,
+    },
+};
 
 use super::lists::{progress_bar, state_badge};
 use crate::{

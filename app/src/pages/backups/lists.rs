@@ -1,12 +1,10 @@
 //! The lists of retained backups and of restore results.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    backup::{Backup, BackupState, Restore, page::BackupsPage},
-    znode::compare::CompareQuery,
-};
+use menagerie_model::backups::{Backup, BackupState, Restore};
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
+use menagerie_view::{backups::page::BackupsPage, znodes::compare::CompareQuery};
 
 use super::restore::restore_url;
 use crate::{

@@ -3,14 +3,12 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    backup::{
-        BackupState,
-        page::BackupsPage,
-        rehearsal::{Rehearsal, RehearsalForm, RehearsalSchedule},
-    },
+    backups::BackupState,
     form_field::Field as FormField,
+    rehearsal::{Rehearsal, RehearsalSchedule},
 };
 use menagerie_routes as routes;
+use menagerie_view::backups::{page::BackupsPage, rehearsal::RehearsalForm};
 
 use super::lists::state_badge;
 use crate::{

@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::create::CreateForm,
-    backup::{Backup, BackupBlocker, BackupState, page::BackupsPage},
+    backups::{Backup, BackupBlocker, BackupState},
     error::AppError,
 };
 use menagerie_routes as routes;
 use menagerie_routes::RestoreQuery;
+use menagerie_view::{actions::create::CreateForm, backups::page::BackupsPage};
 
 use crate::{
     adaptations::erased,

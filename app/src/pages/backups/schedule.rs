@@ -1,15 +1,9 @@
 //! The form for an ensemble's backup schedule. A change that removes stored backups comes back with a box to confirm that.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName,
-    backup::{
-        BackupBlocker,
-        schedule::{ScheduleForm, ScheduleSettings},
-    },
-    form_field::Field as FormField,
-};
+use menagerie_model::{EnsembleName, backups::BackupBlocker, form_field::Field as FormField};
 use menagerie_routes as routes;
+use menagerie_view::backups::schedule::{ScheduleForm, ScheduleSettings};
 
 use crate::{
     i18n::messages,

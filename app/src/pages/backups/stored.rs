@@ -1,11 +1,9 @@
 //! The forms for the backups of deleted ensembles, and for uploading a server's files.
 
 use leptos::{prelude::*, tachys::html::attribute::custom::custom_attribute};
-use menagerie_model::{
-    EnsembleName,
-    backup::{exact::Ownership, page::BackupsPage},
-};
+use menagerie_model::{EnsembleName, backups::exact::Ownership};
 use menagerie_routes as routes;
+use menagerie_view::backups::page::BackupsPage;
 
 use crate::{
     adaptations::erased,

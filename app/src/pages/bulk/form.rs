@@ -2,14 +2,18 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{ActionKind, setting::SettingKey},
-    bulk::{BulkAction, BulkField},
-    bulk_page::{BulkQuery, ENSEMBLES_PARAM},
+    actions::{ActionKind, bulk::BulkField, settings::SettingKey},
     error::AppError,
-    fleet::{FleetQuery, search::NameKind},
     form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    fleet::{FleetQuery, search::NameKind},
+    requests::bulk::{
+        form::BulkAction,
+        page::{BulkQuery, ENSEMBLES_PARAM},
+    },
+};
 
 use crate::{
     adaptations::erased,

@@ -1,11 +1,9 @@
 //! The forms that add, change and remove a cluster. A token is never shown, not even after a rejection.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    cluster_connection::{ClusterConnection, ConnectionsQuery},
-    form_field::Field as FieldName,
-};
+use menagerie_model::{clusters::ClusterConnection, form_field::Field as FieldName};
 use menagerie_routes as routes;
+use menagerie_view::clusters::ConnectionsQuery;
 
 use crate::{
     i18n::{messages, punctuation},

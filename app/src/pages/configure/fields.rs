@@ -2,12 +2,10 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{
-        forms::ConfigurePage,
-        setting::{CurrentSetting, SettingEffect, SettingKey},
-    },
+    actions::settings::{SettingEffect, SettingKey},
     form_field::Field as FieldName,
 };
+use menagerie_view::actions::{pages::ConfigurePage, settings::CurrentSetting};
 
 use super::super::create::field_error;
 use crate::{

@@ -2,13 +2,11 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{
-        create::{ClusterOffer, platform::MissingPrerequisite},
-        forms::CreatePage,
-    },
+    actions::create::{ClusterOffer, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
     form_field::Field as FieldName,
 };
+use menagerie_view::actions::pages::CreatePage;
 
 use super::form::field_error;
 use crate::{

@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{
-        create::{ClusterOffer, CreateForm, VolumePolicy},
-        forms::CreatePage,
-        pod_template::{CurrentPodField, PodKey, PodValueFormat},
+    actions::{
+        create::{ClusterOffer, VolumePolicy},
+        pod_template::{PodKey, PodValueFormat},
         security::SecurityField,
     },
     form_field::{Field as FieldName, InvalidField},
 };
+use menagerie_view::actions::{create::CreateForm, pages::CreatePage, pod_template::CurrentPodField};
 
 use super::{super::security, drivers::Drivers, presets::Presets, sizes::Sizes};
 use crate::{

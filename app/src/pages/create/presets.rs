@@ -1,12 +1,10 @@
 //! The choice of size: the presets that the policies allow, or a custom size.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    action::{
-        create::{CUSTOM_SIZE, CreateForm, Preset},
-        forms::CreatePage,
-    },
-    policy::Rule,
+use menagerie_model::{actions::create::Preset, self_service::policy::Rule};
+use menagerie_view::actions::{
+    create::{CreateForm, preset::CUSTOM_SIZE},
+    pages::CreatePage,
 };
 
 use crate::{i18n::messages, ui::Panel};

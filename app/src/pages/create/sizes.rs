@@ -1,11 +1,8 @@
 //! The fields for the number of members, with the failures that each size tolerates, and for the version.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    QuorumBar, VoterState,
-    action::{forms::CreatePage, size::SIZES},
-    form_field::Field as FieldName,
-};
+use menagerie_model::{QuorumBar, VoterState, actions::size::SIZES, form_field::Field as FieldName};
+use menagerie_view::actions::pages::CreatePage;
 
 use super::form::field_error;
 use crate::{

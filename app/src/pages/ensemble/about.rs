@@ -1,13 +1,9 @@
 //! Details that rarely change: the ensemble's owner, its last backup, and why it was recognised as ZooKeeper.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName, Timestamp,
-    backup::{BackupState, BackupSummary},
-    ensemble::status_link::StatusLinkForm,
-    fleet::object_action::ObjectAction,
-};
+use menagerie_model::{EnsembleName, Timestamp, backups::BackupState};
 use menagerie_routes as routes;
+use menagerie_view::{backups::page::BackupSummary, ensemble::status_link::StatusLinkForm, fleet::object_action::ObjectAction};
 
 use super::PageState;
 use crate::{

@@ -8,9 +8,9 @@ use menagerie_model::{
         deployer::Deployer,
         driver::{Layer, LayerCondition},
     },
-    kubernetes::manifest::ManifestQuery,
 };
 use menagerie_routes as routes;
+use menagerie_view::ensemble::manifest::ManifestQuery;
 
 use super::PageState;
 use crate::{

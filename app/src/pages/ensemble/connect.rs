@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
-use menagerie_model::{
-    EnsembleName, EnsemblePage,
-    ensemble::connect::{Authentication, ClientAccess, ConnectQuery, Snippet},
-};
+use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
+use menagerie_view::ensemble::{
+    connect::{Authentication, ClientAccess, ConnectQuery, Snippet},
+    page::EnsemblePage,
+};
 
 use super::PageState;
 use crate::{

@@ -6,9 +6,10 @@
 
 use leptos::prelude::*;
 use leptos_router::components::Outlet;
-use menagerie_model::{EnsembleName, EnsemblePage, Health, live::LiveUpdate, operation::page::OperationQuery};
+use menagerie_model::{EnsembleName, Health, operations::query::OperationQuery};
 use menagerie_routes as routes;
 use menagerie_routes::PageKind;
+use menagerie_view::{ensemble::page::EnsemblePage, live::LiveUpdate};
 
 use super::{
     header::Header,

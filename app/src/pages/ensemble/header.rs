@@ -1,12 +1,9 @@
 //! The frame's header: the ensemble's name, health, tags and actions.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName,
-    action::ActionKind,
-    ensemble::{connect::ConnectQuery, driver::DriverKind, page::ActionButton},
-};
+use menagerie_model::{EnsembleName, actions::ActionKind, ensemble::driver::DriverKind};
 use menagerie_routes as routes;
+use menagerie_view::ensemble::{connect::ConnectQuery, page::ActionButton};
 
 use super::{PageState, tabs::section};
 use crate::{

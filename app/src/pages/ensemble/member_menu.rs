@@ -1,9 +1,10 @@
 //! A member's menu. It is a popover, so the table doesn't clip it, and it opens and closes without scripts.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsembleName, EnsemblePage, Member, MyId, action::ActionKind, ensemble::log_page::LogQuery};
+use menagerie_model::{EnsembleName, Member, MyId, actions::ActionKind};
 use menagerie_routes as routes;
 use menagerie_routes::Href;
+use menagerie_view::ensemble::{logs::LogQuery, page::EnsemblePage};
 
 use crate::{
     adaptations::erased,

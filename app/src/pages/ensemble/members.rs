@@ -2,7 +2,8 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
-use menagerie_model::{EnsemblePage, Member, VoterState};
+use menagerie_model::{Member, VoterState};
+use menagerie_view::ensemble::page::EnsemblePage;
 
 use super::{
     PageState,

@@ -2,11 +2,10 @@
 
 use leptos::{prelude::*, web_sys::Element};
 use menagerie_i18n::number::thousands;
-use menagerie_model::{
-    EnsembleName, EnsemblePage, audit::AuditQuery, operation::page::OperationQuery, time_range::TimeQuery, znode::ZnodeQuery,
-};
+use menagerie_model::{EnsembleName, audit::AuditQuery, operations::query::OperationQuery};
 use menagerie_routes as routes;
 use menagerie_routes::Href;
+use menagerie_view::{ensemble::page::EnsemblePage, timeline::range::TimeQuery, znodes::ZnodeQuery};
 
 use super::PageState;
 use crate::{

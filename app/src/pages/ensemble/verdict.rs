@@ -1,8 +1,9 @@
 //! The verdict at the top of the overview.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsemblePage, Health, ensemble::page::BlockerKind, plan::remedy::lacks_cure};
+use menagerie_model::{Health, actions::remedy::lacks_cure};
 use menagerie_routes as routes;
+use menagerie_view::ensemble::page::{BlockerKind, EnsemblePage};
 
 use super::PageState;
 use crate::{

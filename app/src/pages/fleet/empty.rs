@@ -1,11 +1,11 @@
 //! The fleet's empty states, one for each cause: no role, no clusters, an unreachable cluster, no ensembles or no matches.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    action::create::CreateForm,
+use menagerie_routes as routes;
+use menagerie_view::{
+    actions::create::CreateForm,
     fleet::{FleetPage, FleetQuery},
 };
-use menagerie_routes as routes;
 
 use crate::{
     adaptations::erased,

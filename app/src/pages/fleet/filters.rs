@@ -3,11 +3,9 @@
 use leptos::prelude::*;
 use leptos_router::{NavigateOptions, hooks::use_navigate};
 use menagerie_i18n::number::thousands;
-use menagerie_model::{
-    ensemble::driver::DriverKind,
-    fleet::{Choice, ClusterState, Facets, FleetQuery},
-};
+use menagerie_model::{clusters::ClusterState, ensemble::driver::DriverKind};
 use menagerie_routes as routes;
+use menagerie_view::fleet::{Choice, Facets, FleetQuery};
 
 use crate::{
     i18n::messages,

@@ -4,8 +4,9 @@ use leptos::{
     either::{Either, EitherOf3},
     prelude::*,
 };
-use menagerie_model::{Health, Timestamp, bulk_page::ENSEMBLES_PARAM, fleet::FleetRow};
+use menagerie_model::{Health, Timestamp};
 use menagerie_routes as routes;
+use menagerie_view::{fleet::FleetRow, requests::bulk::page::ENSEMBLES_PARAM};
 
 use super::state::{Row, Summary};
 use crate::{

@@ -4,9 +4,9 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName, Health, Maintenance, Timestamp,
-    fleet::{ClusterState, FleetPage, FleetRow, Tally},
+use menagerie_model::{EnsembleName, Health, Maintenance, Timestamp, clusters::ClusterState};
+use menagerie_view::{
+    fleet::{FleetPage, FleetRow, Tally},
     live::{FleetUpdate, LiveUpdate},
 };
 

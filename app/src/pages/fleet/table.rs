@@ -1,11 +1,9 @@
 //! The fleet table, with its row groups and footer.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    Health,
-    fleet::{FleetQuery, FleetRow, PAGE_ROWS, Sort},
-};
+use menagerie_model::Health;
 use menagerie_routes as routes;
+use menagerie_view::fleet::{FleetQuery, FleetRow, PAGE_ROWS, Sort};
 
 use super::{
     row::RowView,

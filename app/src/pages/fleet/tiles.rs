@@ -2,11 +2,9 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::{
-    Health,
-    fleet::{FleetQuery, Tally},
-};
+use menagerie_model::Health;
 use menagerie_routes as routes;
+use menagerie_view::fleet::{FleetQuery, Tally};
 
 use super::state::Summary;
 use crate::{

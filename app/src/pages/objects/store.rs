@@ -3,12 +3,10 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    backup::{
-        BackupState,
-        stored::{EarlierBackups, StoreOverview, StoreScan},
-    },
+    backups::{BackupState, stored::StoreScan},
 };
 use menagerie_routes as routes;
+use menagerie_view::backups::stored::{EarlierBackups, StoreOverview};
 
 use crate::{
     adaptations::erased,

@@ -1,8 +1,9 @@
 //! Rules that map groups to roles. A new rule grants nothing until it is enforced.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::access::{ANY_GROUP, GroupRule, GroupRuleForm};
+use menagerie_model::access::{ANY_GROUP, GroupRule};
 use menagerie_routes as routes;
+use menagerie_view::access::oidc::GroupRuleForm;
 
 use crate::{
     i18n::messages,

@@ -4,9 +4,13 @@ use leptos::{either::Either, prelude::*};
 use leptos_router::components::Form;
 use menagerie_model::{
     Timestamp,
-    access::{GroupRule, GroupRuleForm, OidcQuery, OidcUser, UsersQuery},
+    access::{GroupRule, OidcUser},
 };
 use menagerie_routes as routes;
+use menagerie_view::access::{
+    account::UsersQuery,
+    oidc::{GroupRuleForm, OidcQuery},
+};
 
 use crate::{
     i18n::messages,

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     OperationId,
-    operation::{ControlRequest, OperationState},
+    operations::{ControlRequest, OperationState},
 };
 use menagerie_routes as routes;
 

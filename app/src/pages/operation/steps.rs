@@ -7,8 +7,9 @@ use leptos::{
 };
 use menagerie_model::{
     Timestamp,
-    operation::{Check, StepRecord, StepState, page::OperationPage},
+    operations::{Check, StepRecord, StepState},
 };
+use menagerie_view::operations::OperationPage;
 
 use super::PageState;
 use crate::{

@@ -1,7 +1,7 @@
 //! The plan of a change to an operator: its effect, its writes and the fields that it removes.
 
 use leptos::prelude::*;
-use menagerie_model::package::operator::{FieldOverride, OperatorPlan};
+use menagerie_model::opensaola::operator::{FieldOverride, OperatorPlan};
 
 use crate::{
     i18n::messages,

@@ -3,8 +3,8 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     EnsembleName,
-    action::create::platform::MissingPrerequisite,
-    package::{ActionRow, ClusterPackages, PackageAction, PackageRow, PackageState},
+    actions::create::platform::MissingPrerequisite,
+    opensaola::{ActionRow, ClusterPackages, PackageAction, PackageRow, PackageState},
 };
 use menagerie_routes as routes;
 

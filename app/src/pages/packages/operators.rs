@@ -1,7 +1,7 @@
 //! The operators that OpenSaola runs in a cluster, with their actions.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::package::{OperatorRow, operator::OperatorAction};
+use menagerie_model::opensaola::{OperatorRow, operator::OperatorAction};
 use menagerie_routes as routes;
 
 use crate::{
@@ -13,8 +13,10 @@ use crate::{
 pub fn Operators(cluster: String, operators: Vec<OperatorRow>, can_manage: bool) -> impl IntoView {
     let text = &messages().package;
     let create = can_manage.then(|| {
-        let href =
-            routes::new_operator(&menagerie_model::package::operator::OperatorForm { cluster: cluster.clone(), ..Default::default() });
+        let href = routes::new_operator(&menagerie_view::opensaola::operator::check::OperatorForm {
+            cluster: cluster.clone(),
+            ..Default::default()
+        });
         view! { <a class="btn s" href=href.to_string()>{messages().operator.link}</a> }
     });
     let table = if operators.is_empty() {

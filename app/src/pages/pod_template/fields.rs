@@ -2,12 +2,10 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{
-        forms::PodTemplatePage,
-        pod_template::{CurrentPodField, PodKey, PodValueFormat, ReadOnlyReason},
-    },
+    actions::pod_template::{PodKey, PodValueFormat, ReadOnlyReason},
     form_field::Field as FieldName,
 };
+use menagerie_view::actions::{pages::PodTemplatePage, pod_template::CurrentPodField};
 
 use super::super::create::field_error;
 use crate::{

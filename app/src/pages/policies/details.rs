@@ -4,10 +4,10 @@ use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
     error::AppError,
-    policy::{Policy, PolicyAction, PolicyField, Rule, StoredPolicy},
-    policy_form::{PolicyPage, PolicyQuery},
+    self_service::policy::{Policy, PolicyAction, PolicyField, Rule, StoredPolicy},
 };
 use menagerie_routes as routes;
+use menagerie_view::self_service::policy_form::{PolicyPage, PolicyQuery};
 
 use super::{
     fields::disclosure,

@@ -1,8 +1,8 @@
 //! The page that adds or edits a policy: first the form, then its review.
 
 use leptos::prelude::*;
-use menagerie_model::policy_form::{PoliciesQuery, PolicyEditorPage, PolicyQuery, parse_scope};
 use menagerie_routes as routes;
+use menagerie_view::self_service::policy_form::{PoliciesQuery, PolicyEditorPage, PolicyQuery, parse_scope};
 
 use super::{fields::policy_form, review::review};
 use crate::{

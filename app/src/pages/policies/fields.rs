@@ -2,13 +2,15 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::create::Preset,
-    capacity::Resource,
+    actions::create::Preset,
     form_field::Field as FieldName,
-    policy::{PolicyAction, PolicyField, Rule},
-    policy_form::{FormState, ceiling_field},
+    self_service::{
+        capacity::Resource,
+        policy::{PolicyAction, PolicyField, Rule},
+    },
 };
 use menagerie_routes::Href;
+use menagerie_view::self_service::policy_form::{FormState, ceiling_field};
 
 use super::review::problem_note;
 use crate::{

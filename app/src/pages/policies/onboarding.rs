@@ -1,14 +1,16 @@
 //! The page that onboards a team: the form, its review, and the passwords of new users.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    access::{OneTimeSecret, Role},
-    fleet::search::NameKind,
-    form_field::Field,
-    onboarding::{COMMON_ROLES, CREATE_ACCOUNTS, Grantee, OTHER_ROLES, OnboardedTeam, OnboardingPage, OnboardingStage, TeamPreview},
-    policy_form::{FormState, PolicyQuery},
-};
+use menagerie_model::{access::Role, form_field::Field};
 use menagerie_routes as routes;
+use menagerie_view::{
+    access::one_time_secret::OneTimeSecret,
+    fleet::search::NameKind,
+    self_service::{
+        onboarding::{COMMON_ROLES, CREATE_ACCOUNTS, Grantee, OTHER_ROLES, OnboardedTeam, OnboardingPage, OnboardingStage, TeamPreview},
+        policy_form::{FormState, PolicyQuery},
+    },
+};
 
 use super::{
     fields::{LIST_ROWS, checkbox, disclosure, policy_form, text_field},

@@ -1,8 +1,9 @@
 //! What saving a policy would change, with the form that confirms it. The input is in hidden fields, so only what was reviewed is saved.
 
 use leptos::prelude::*;
-use menagerie_model::{error::AppError, form_field::Field, policy::PolicyPreview, policy_form::FormState};
+use menagerie_model::{error::AppError, form_field::Field};
 use menagerie_routes::{self as routes, Href};
+use menagerie_view::self_service::{policy_form::FormState, policy_preview::PolicyPreview};
 
 use super::fields::hidden;
 use crate::{

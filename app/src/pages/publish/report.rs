@@ -3,7 +3,7 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     EnsembleName,
-    package::{PackageCheck, PackageError, PreviousPackage},
+    opensaola::{PackageCheck, PackageError, PreviousPackage},
 };
 use menagerie_routes as routes;
 

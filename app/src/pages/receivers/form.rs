@@ -3,11 +3,14 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Language,
-    alert::{Severity, page::ReceiversPage},
+    alerts::{
+        Severity,
+        receiver::{ReceiverKind, Topic},
+    },
     form_field::Field as FieldName,
-    receiver::{ReceiverForm, ReceiverKind, Topic},
 };
 use menagerie_routes as routes;
+use menagerie_view::alerts::{page::ReceiversPage, receiver::ReceiverForm};
 
 use crate::{
     i18n::{language, messages},

@@ -1,11 +1,9 @@
 //! The hosts that console receivers may use.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    form_field::Field as FieldName,
-    receiver::{AllowedHost, HostForm},
-};
+use menagerie_model::{alerts::receiver::AllowedHost, form_field::Field as FieldName};
 use menagerie_routes as routes;
+use menagerie_view::alerts::receiver::HostForm;
 
 use crate::{
     i18n::messages,

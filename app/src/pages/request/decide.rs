@@ -1,11 +1,9 @@
 //! The form that approves, declines, withdraws or overrides a request. The service says which of these the viewer can do.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    error::AppError,
-    request::{RequestAbilities, RequestAction, RequestId},
-};
+use menagerie_model::{error::AppError, requests::RequestId};
 use menagerie_routes as routes;
+use menagerie_view::requests::permissions::{RequestAbilities, RequestAction};
 
 use crate::{
     adaptations::textarea_text,

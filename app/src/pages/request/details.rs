@@ -3,10 +3,10 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Timestamp,
-    bulk::BulkField,
+    actions::{bulk::BulkField, intent::Intent},
     form_field::Field,
-    plan::Intent,
-    request::{ChangeRequest, Decision, RequestState, Subject},
+    requests::{ChangeRequest, Decision, Subject},
+    self_service::request_state::RequestState,
 };
 
 use crate::{

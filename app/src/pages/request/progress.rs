@@ -2,10 +2,11 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    bulk::{BulkItem, BulkProgress, ItemState},
-    operation::{ControlRequest, OperationRow},
+    operations::{ControlRequest, OperationRow},
+    requests::bulk::{BulkItem, ItemState},
 };
 use menagerie_routes as routes;
+use menagerie_view::requests::bulk::page::BulkProgress;
 
 use crate::{
     adaptations::erased,

@@ -3,15 +3,16 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleStatus, QuorumBar, VoterState,
-    action::{
+    actions::{
         ActionKind,
         size::{MAX_SIZE, SIZES, SizeError},
     },
-    ensemble::{driver::ScalingMethod, page::EnsembleSummary},
+    ensemble::driver::ScalingMethod,
     error::AppError,
     form_field::{Field, FieldError},
 };
 use menagerie_routes as routes;
+use menagerie_view::ensemble::page::EnsembleSummary;
 
 use crate::{
     adaptations::erased,

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::security::SecurityField,
+    actions::security::SecurityField,
     form_field::{Field as FieldName, InvalidField},
 };
 

@@ -3,10 +3,11 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    action::security::{PlatformLogin, SecurityFact, SecurityForm},
-    plan::{GuardFact, security::platform},
+    actions::security::{self, SecurityFact},
+    plan::GuardFact,
 };
 use menagerie_routes as routes;
+use menagerie_view::actions::security::{PlatformLogin, form::SecurityForm};
 
 use crate::{
     adaptations::erased,
@@ -27,7 +28,7 @@ pub fn user(name: &EnsembleName, login: &PlatformLogin) -> AnyView {
         })
     };
     let result = (text.platform_login)(login.is_accepted);
-    let rotate = routes::security(name, &SecurityForm::from_change(&platform::rotation())).to_string();
+    let rotate = routes::security(name, &SecurityForm::from_change(&security::rotation())).to_string();
     let limits = GuardFact::Security(SecurityFact::PlatformOnly);
     erased(view! {
         <Panel id="users" title=(text.platform_user)(&login.user)>

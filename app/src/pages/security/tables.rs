@@ -5,13 +5,10 @@ use std::collections::BTreeMap;
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    action::security::SecurityForm,
-    ensemble::{
-        client::Clients,
-        security::{Generation, Overlap, SUPER_USER, Security},
-    },
+    ensemble::security::{Generation, Overlap, SUPER_USER, Security},
 };
 use menagerie_routes as routes;
+use menagerie_view::{actions::security::form::SecurityForm, ensemble::client::Clients};
 
 use crate::{
     adaptations::erased,

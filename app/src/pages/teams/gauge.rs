@@ -2,7 +2,8 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::team::amount;
-use menagerie_model::{capacity::Resource, team::Team};
+use menagerie_model::self_service::capacity::Resource;
+use menagerie_view::self_service::team::Team;
 
 use crate::{
     i18n::messages,

@@ -4,13 +4,16 @@ use leptos::prelude::*;
 use menagerie_i18n::team::amount;
 use menagerie_model::{
     access::Scope,
-    action::create::CreateForm,
-    capacity::Resource,
-    receiver::{ReceiverForm, ReceiverKind, Topic},
-    request::page::{RequestQuery, RequestView, RequestsPage},
-    team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, UsageState},
+    alerts::receiver::{ReceiverKind, Topic},
+    self_service::capacity::Resource,
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    actions::create::CreateForm,
+    alerts::receiver::ReceiverForm,
+    requests::page::{RequestQuery, RequestView, RequestsPage},
+    self_service::team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, UsageState},
+};
 
 use super::{gauge::gauge, pager};
 use crate::{

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::{time::Span, timeline::quantity};
-use menagerie_model::ensemble::series::{Metric, Series};
+use menagerie_model::timeline::series::{Metric, Series};
 
 use super::{MARKERS, PageState, roles::legend_item};
 use crate::{

@@ -3,12 +3,13 @@
 use leptos::{prelude::*, web_sys::Element};
 use menagerie_model::{
     MemberState, MyId, Timestamp,
-    ensemble::{
-        incident::{Incident, headline},
-        timeline::{Entry, Event, MemberEvent, TimelinePage},
-    },
+    timeline::{Entry, Event, MemberEvent},
 };
 use menagerie_routes as routes;
+use menagerie_view::timeline::{
+    TimelinePage,
+    incident::{Incident, headline},
+};
 
 use super::PageState;
 use crate::{

@@ -1,7 +1,7 @@
 //! A lane for each member that shows its role over time.
 
 use leptos::prelude::*;
-use menagerie_model::ensemble::series::{Line, Metric, ROLES};
+use menagerie_model::timeline::series::{Line, Metric, ROLES};
 
 use super::{PageState, entries::describe};
 use crate::{

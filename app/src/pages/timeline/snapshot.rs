@@ -4,15 +4,14 @@ use leptos::prelude::*;
 use menagerie_i18n::timeline::quantity;
 use menagerie_model::{
     Timestamp,
-    ensemble::{
-        log_page::LogQuery,
+    timeline::{
         past::{PastMember, PastState},
         series::{Metric, Series},
-        timeline::PointInTime,
     },
     timestamp::MINUTE,
 };
 use menagerie_routes as routes;
+use menagerie_view::{ensemble::logs::LogQuery, timeline::PointInTime};
 
 use super::{PageState, entries::entry_list};
 use crate::{

@@ -2,13 +2,14 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    action::{ActionKind, forms::UpgradePage},
-    plan::{
-        GuardOutcome,
+    actions::{
+        ActionKind,
         upgrade::{UpgradeChoice, VersionChange},
     },
+    plan::GuardOutcome,
 };
 use menagerie_routes as routes;
+use menagerie_view::actions::pages::UpgradePage;
 
 use crate::{
     components::blocked_action,

@@ -3,10 +3,14 @@
 use leptos::{either::EitherOf7, prelude::*};
 use menagerie_model::{
     form_field::Field as FieldName,
-    znode::{
-        change::{InputFormat, MAX_DATA_BYTES, QuotaLimit, ZnodeAction, ZnodeForm, ZnodeMode},
-        page::ZnodeChangePage,
+    znodes::change::{MAX_DATA_BYTES, QuotaLimit, ZnodeMode},
+};
+use menagerie_view::znodes::{
+    change::{
+        action::ZnodeAction,
+        form::{InputFormat, ZnodeForm},
     },
+    page::ZnodeChangePage,
 };
 
 use super::InvalidField;

@@ -1,7 +1,7 @@
 //! Edits an ACL as rows with check boxes, and submits it in the notation of the plain form.
 
 use leptos::{prelude::*, web_sys::Event};
-use menagerie_model::znode::Acl;
+use menagerie_model::znodes::Acl;
 
 use super::{focus_once_rendered, remounted};
 use crate::{

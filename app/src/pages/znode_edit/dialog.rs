@@ -12,15 +12,14 @@ use leptos::{
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    policy::CheckResult,
-    znode::{
-        ZnodePath,
-        change::{RejectionCause, ZnodeAction},
-        escape_invisible,
-        page::ZnodeChangePage,
-    },
+    self_service::policy::CheckResult,
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::{
+    change::{action::ZnodeAction, reply::RejectionCause},
+    page::ZnodeChangePage,
+};
 
 use super::{
     Draft, Editing,

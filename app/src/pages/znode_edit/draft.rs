@@ -5,9 +5,10 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    znode::{ZnodePath, change::ZnodeForm, escape_invisible},
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::change::form::ZnodeForm;
 
 use super::{Editing, remounted};
 use crate::{adaptations::reactive, i18n::messages};

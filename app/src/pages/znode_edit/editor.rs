@@ -8,14 +8,12 @@ use leptos::{
     prelude::*,
     web_sys::{Element, Event, SubmitEvent},
 };
-use menagerie_model::{
-    EnsembleName,
-    znode::{
-        ZnodePath,
-        change::{InputFormat, ZnodeAction, ZnodeForm},
-    },
-};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_routes as routes;
+use menagerie_view::znodes::change::{
+    action::ZnodeAction,
+    form::{InputFormat, ZnodeForm},
+};
 
 use super::{
     Changed, Draft, Editing, code_mirror, dialog,

@@ -6,17 +6,19 @@ use leptos::{
     wasm_bindgen::JsValue,
     web_sys::{Blob, FormData, js_sys::Array},
 };
-use menagerie_model::{
-    EnsembleName,
-    error::AppError,
-    request::Submitted,
-    znode::{
-        ZnodePath,
-        change::{AppliedReply, RejectionCause, ZnodeAction, ZnodeForm, ZnodeReply},
+use menagerie_model::{EnsembleName, error::AppError, znodes::ZnodePath};
+use menagerie_routes as routes;
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::{
+        change::{
+            action::ZnodeAction,
+            form::ZnodeForm,
+            reply::{AppliedReply, RejectionCause, ZnodeReply},
+        },
         page::ZnodeChangePage,
     },
 };
-use menagerie_routes as routes;
 
 use crate::{
     adaptations::{erased, json},

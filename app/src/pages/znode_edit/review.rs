@@ -3,8 +3,12 @@
 use std::sync::Arc;
 
 use leptos::{prelude::*, wasm_bindgen::JsValue, web_sys::FormData};
-use menagerie_model::znode::{
-    change::{InputFormat, MAX_MERGE_BYTES, ZnodeAction, ZnodeForm},
+use menagerie_model::znodes::change::MAX_MERGE_BYTES;
+use menagerie_view::znodes::{
+    change::{
+        action::ZnodeAction,
+        form::{InputFormat, ZnodeForm},
+    },
     page::ZnodeChangePage,
 };
 

@@ -1,7 +1,8 @@
 //! The deletion of several znodes. Each is a change of its own, with its own preview, confirmation and undo.
 
 use leptos::{prelude::*, wasm_bindgen::JsValue, web_sys::FormData};
-use menagerie_model::znode::{ZnodePath, change::ZnodeAction, escape_invisible, page::ZnodeChangePage};
+use menagerie_model::znodes::{ZnodePath, escape_invisible};
+use menagerie_view::znodes::{change::action::ZnodeAction, page::ZnodeChangePage};
 
 use crate::{adaptations::erased, i18n::messages, pages::znode_change::warnings};
 

@@ -1,10 +1,8 @@
 //! Asks for a new confirmation when a znode has changed while its dialog was open.
 
 use leptos::prelude::*;
-use menagerie_model::znode::{
-    change::{QuotaLimit, ZnodeAction},
-    page::ZnodeChangePage,
-};
+use menagerie_model::znodes::change::QuotaLimit;
+use menagerie_view::znodes::{change::action::ZnodeAction, page::ZnodeChangePage};
 
 use crate::{
     adaptations::erased,

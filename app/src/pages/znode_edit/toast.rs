@@ -3,14 +3,14 @@
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_model::{
     EnsembleName,
-    request::{RequestId, Submitted, page::RequestQuery},
-    znode::{
-        ZnodePath,
-        change::{AppliedReply, ZnodeAction},
-        escape_invisible,
-    },
+    requests::RequestId,
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::{
+    requests::page::{RequestQuery, Submitted},
+    znodes::change::{action::ZnodeAction, reply::AppliedReply},
+};
 
 use super::{Changed, Editing, post::post};
 use crate::{adaptations::erased, components::counters_behind, i18n::messages};

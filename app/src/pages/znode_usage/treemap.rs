@@ -4,11 +4,11 @@
 //! the table, one level at a time.
 
 use leptos::prelude::*;
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     escape_invisible,
     usage::{Branch, Measure},
-    usage_page::UsagePage,
 };
+use menagerie_view::znodes::usage::UsagePage;
 
 use super::{
     branch_url, format_amount, format_change, format_size,

@@ -1,7 +1,7 @@
 //! Posts the form of the bookmarks in the background, because loading the page again would close the tree's branches.
 
 use leptos::{ev::SubmitEvent, prelude::*, server_fn::request::browser::Request, task::spawn_local, web_sys::js_sys::encode_uri_component};
-use menagerie_model::znode::ZnodePath;
+use menagerie_model::znodes::ZnodePath;
 
 use super::{dom::closest, explorer::Explorer};
 

@@ -3,10 +3,11 @@
 use leptos::{ev::SubmitEvent, html, prelude::*};
 use menagerie_model::{
     Timestamp,
-    znode::{
-        ZnodePath, ZnodeQuery, escape_invisible,
-        explorer::{ChildColumn, ChildOrder, ChildRow, ChildTable, TABLE_PAGE_SIZE, TableState},
-    },
+    znodes::{ZnodePath, escape_invisible},
+};
+use menagerie_view::znodes::{
+    ZnodeQuery,
+    explorer::{ChildColumn, ChildOrder, ChildRow, ChildTable, TABLE_PAGE_SIZE, TableState},
 };
 
 use super::{dom::find, explorer::Explorer};

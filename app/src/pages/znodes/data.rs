@@ -5,12 +5,12 @@ mod highlight;
 use leptos::{either::Either, ev::MouseEvent, prelude::*};
 use menagerie_model::{
     EnsembleName, Verb,
-    znode::{
-        DataView, DisplayMode, ZnodePath, ZnodeQuery, change::ZnodeAction, compare::CompareQuery, escape_invisible, page::ZnodePage,
-        search::FindQuery,
-    },
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::{
+    DataView, DisplayMode, ZnodeQuery, change::action::ZnodeAction, compare::CompareQuery, page::ZnodePage, search::FindQuery,
+};
 
 use crate::{
     adaptations::{erased, reactive},

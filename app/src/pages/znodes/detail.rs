@@ -1,11 +1,9 @@
 //! The side of the explorer that shows the selected znode.
 
 use leptos::{ev::SubmitEvent, prelude::*};
-use menagerie_model::{
-    error::AppError,
-    znode::{escape_invisible, page::ZnodePage},
-};
+use menagerie_model::{error::AppError, znodes::escape_invisible};
 use menagerie_routes as routes;
+use menagerie_view::znodes::page::ZnodePage;
 
 use super::{
     children::ChildrenTable,

@@ -12,13 +12,14 @@ use leptos_router::{NavigateOptions, hooks::use_navigate};
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    znode::{
-        AclPermission, ChildrenPage, ZnodePath, ZnodeQuery,
-        explorer::{ChildTable, ExplorerOptions, ExplorerPage, ZnodeDetail, revision},
-        page::ZnodePage,
-    },
+    znodes::{AclPermission, ZnodePath},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::{
+    ChildrenPage, ZnodeQuery,
+    explorer::{ChildTable, ExplorerOptions, ExplorerPage, ZnodeDetail, revision},
+    page::ZnodePage,
+};
 
 use super::{
     backoff::Backoff,

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::znode::{ZnodePath, escape_invisible};
+use menagerie_model::znodes::{ZnodePath, escape_invisible};
 
 use crate::{
     adaptations::erased,

@@ -5,11 +5,9 @@ mod level;
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    znode::{
-        Child, ZnodePath,
-        explorer::{ExplorerPage, ZnodeDetail},
-    },
+    znodes::{Child, ZnodePath},
 };
+use menagerie_view::znodes::explorer::{ExplorerPage, ZnodeDetail};
 
 use self::level::{ChildPager, Entry};
 

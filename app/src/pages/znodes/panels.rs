@@ -4,14 +4,15 @@ use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::thousands;
 use menagerie_model::{
     EnsembleName, Timestamp,
-    znode::{
+    audit::znode_change::ZnodeChangeRecord,
+    znodes::{
         Acl, Stat, ZnodePath,
-        change::{Quota, QuotaLimit, ZnodeChangeRecord},
+        change::{Quota, QuotaLimit},
         escape_invisible,
-        page::{Queue, QueueEntry, SessionOwner, ZnodePage},
     },
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::page::{Queue, QueueEntry, SessionOwner, ZnodePage};
 
 use crate::{
     components::ZxidText,

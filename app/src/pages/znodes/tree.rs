@@ -11,9 +11,8 @@ mod state;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use leptos::{attr::custom::custom_attribute, ev::MouseEvent, prelude::*};
-use menagerie_model::znode::escape_invisible;
+use menagerie_model::znodes::escape_invisible;
 
-pub use self::state::TreeState;
 use self::{
     controls::{Controls, MAX_MARKED},
     menu::ContextMenu,
@@ -29,6 +28,8 @@ use crate::{
     i18n::messages,
     ui::{Icon, IconName},
 };
+
+pub use self::state::TreeState;
 
 #[derive(Clone, PartialEq)]
 struct Row {

@@ -4,10 +4,8 @@
 use std::{cell::RefCell, rc::Rc, time::Duration};
 
 use leptos::{leptos_dom::helpers::IntervalHandle, prelude::*};
-use menagerie_model::{
-    Timestamp,
-    live::{LiveEvent, LiveUpdate},
-};
+use menagerie_model::Timestamp;
+use menagerie_view::live::{LiveEvent, LiveUpdate};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{EventSource, MessageEvent, js_sys::Date};

@@ -3,14 +3,17 @@
 use menagerie_model::{
     EnsembleName, OperationId, Permission,
     access::{Scope, TlsError, Verb},
-    backup::BackupBlocker,
+    backups::BackupBlocker,
     error::AppError,
     form_field::{Field, FieldError},
-    package::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
+    opensaola::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
     plan::GuardFact,
-    policy::{PolicyAction, PolicyCheck, PolicyFact},
-    request::{ApprovalRefusal, MAX_OPEN_PER_ACCOUNT, RequestState},
-    znode::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
+    requests::MAX_OPEN_PER_ACCOUNT,
+    self_service::{
+        policy::{PolicyAction, PolicyCheck, PolicyFact},
+        request_state::{ApprovalRefusal, RequestState},
+    },
+    znodes::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_wire::Problem;
 use utoipa::{

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use menagerie_datadir::{AclId, Change, Lifetime, SnapshotReader, SnapshotWriter, StoredAcl};
-use menagerie_model::znode::Acl;
+use menagerie_model::znodes::Acl;
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::*;

@@ -1,7 +1,7 @@
 //! The backups of deleted ensembles, and scans of the store.
 
 use clap::Args;
-use menagerie_model::znode::escape_invisible;
+use menagerie_model::znodes::escape_invisible;
 use menagerie_wire::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
 
 use super::POLL_INTERVAL;

@@ -1,9 +1,7 @@
 //! Declared roles of accounts and groups.
 
-use menagerie_model::{
-    access::{Role, Scope},
-    onboarding::Grantee,
-};
+use menagerie_model::access::{Role, Scope};
+use menagerie_view::self_service::onboarding::Grantee;
 use menagerie_wire::{self as wire, Account, Created, GroupRule, NewBinding, NewGroupRule, declared::Binding};
 use serde::Deserialize;
 

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use menagerie_model::action::ActionKind;
+use menagerie_model::actions::ActionKind;
 use menagerie_wire::{
     self as wire, ChangeRequest, Operation, OperationRow, Plan, PodTemplate, RequestPreview, Settings,
     declared::{Ensemble, Pods},

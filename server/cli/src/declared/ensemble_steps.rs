@@ -1,19 +1,19 @@
 //! Derives the actions that take an ensemble to its declared state.
 
-use menagerie_model::action::pod_template::check_value;
 use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
-    action::{
+    actions::{
         ActionKind,
         pod_template::{
             DEFAULT_SERVICE_ACCOUNT, LOG_LEVELS, NodeRule, PROBE_TIMINGS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs,
         },
-        setting::{SettingError, SettingKey, SettingsSource},
+        settings::{SettingError, SettingKey, SettingsSource},
     },
     ensemble::driver::{DriverKind, ScalingMethod},
     form_field::{Field, FieldError},
 };
+use menagerie_view::actions::pod_template::value::check_value;
 use menagerie_wire::{
     NewEnsemble, OperationRow, PodField, Setting,
     declared::{Ensemble, Pods},

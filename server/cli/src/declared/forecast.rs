@@ -2,21 +2,23 @@
 //!
 //! What the token can't see counts as absent. The server still decides on each write.
 
-use menagerie_model::capacity::parse_amount;
 use std::collections::BTreeMap;
 
 use menagerie_model::{
     EnsembleName,
-    action::{
+    actions::{
         ActionKind,
         create::{CreateSpec, VolumePolicy},
+        intent::Intent,
         pod_template::{PodChange, PodKey},
     },
-    capacity::{Allocation, CeilingCheck, CeilingResult, Footprint, Resource},
     ensemble::driver::DriverKind,
-    plan::Intent,
-    policy::{CheckResult, EnsembleSize, Policy, PolicyCheck, PolicyFact, ProposedChange},
+    self_service::{
+        capacity::{Allocation, CeilingCheck, CeilingResult, Footprint, Resource},
+        policy::{CheckResult, EnsembleSize, Policy, PolicyCheck, PolicyFact, ProposedChange},
+    },
 };
+use menagerie_view::self_service::policy_check::parse_amount;
 use menagerie_wire::{EnsembleUsage, NewEnsemble, StoredPolicy, declared::Ensemble, language::messages};
 
 use super::{

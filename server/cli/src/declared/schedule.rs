@@ -1,6 +1,6 @@
 //! Declared backup schedules.
 
-use menagerie_model::backup::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
+use menagerie_model::backups::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
 use menagerie_wire::{BackupSchedule, declared::Schedule};
 
 use super::{

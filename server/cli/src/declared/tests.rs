@@ -1,6 +1,6 @@
 use std::path::Path;
 
-use menagerie_model::action::ActionKind;
+use menagerie_model::actions::ActionKind;
 use menagerie_wire::{Policy, Setting};
 use proptest::{prelude::*, test_runner::RngSeed};
 

@@ -1,6 +1,6 @@
 //! Deletes the children of a znode, one batch after another.
 
-use menagerie_model::direct_change::MAX_WRITES;
+use menagerie_model::requests::direct_change::MAX_WRITES;
 use menagerie_wire::{ChildrenCleared, ClearZnode, ZnodeChangeResult};
 use serde_json::json;
 

@@ -6,7 +6,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_datadir::{DataDir, Lifetime, LoadError, Loaded, StoredAcl, Znode, is_snapshot, load_snapshot};
 use menagerie_model::{
     Timestamp,
-    znode::{Acl, ZnodePath, change::MAX_DATA_BYTES},
+    znodes::{Acl, ZnodePath, change::MAX_DATA_BYTES},
 };
 use menagerie_wire::ZnodeRecord;
 

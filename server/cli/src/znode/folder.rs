@@ -11,7 +11,7 @@ use std::{
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znode::{ZnodePath, change::MAX_DATA_BYTES};
+use menagerie_model::znodes::{ZnodePath, change::MAX_DATA_BYTES};
 use menagerie_wire::ZnodeRecord;
 
 use super::{super::Failure, export::Export};

@@ -1,7 +1,7 @@
 //! Imports znodes in batches. Existing znodes are skipped, so an interrupted import can be run again.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znode::{ZnodePath, change::MAX_DATA_BYTES};
+use menagerie_model::znodes::{ZnodePath, change::MAX_DATA_BYTES};
 use menagerie_wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
 use serde_json::json;
 

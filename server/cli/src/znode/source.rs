@@ -2,10 +2,10 @@
 
 use std::{fs::File, io::Read, path::Path};
 
-use menagerie_core::{import_file, import_file::Limits};
+use menagerie_core::import_file::{self, Limits};
 use menagerie_model::{
     form_field::{Field, FieldError},
-    znode::change::ZnodeInputError,
+    znodes::change::ZnodeInputError,
 };
 use menagerie_wire::{ZnodeRecord, language::messages};
 use serde_json::Value;

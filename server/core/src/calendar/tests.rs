@@ -1,4 +1,4 @@
-use menagerie_model::{access::Scope, policy::Freeze, timestamp::HOUR};
+use menagerie_model::{access::Scope, self_service::policy::Freeze, timestamp::HOUR};
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::*;

@@ -6,20 +6,23 @@ use std::{path::PathBuf, sync::Arc};
 
 use jiff::{civil::Time, tz::TimeZone};
 use lettre::message::Mailbox;
-pub use menagerie_model::receiver::ReceiverKind;
 use menagerie_model::{
     Language, Timestamp,
     access::Scope,
-    alert::Severity,
+    alerts::{
+        Severity,
+        receiver::{AllowedHost, Topic},
+    },
     kubernetes::selector::Selector,
     name::check_label,
-    receiver::{AllowedHost, Topic},
 };
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use url::Url;
 
 use super::{ConfigError, oidc, validate::invalid};
+
+pub use menagerie_model::alerts::receiver::ReceiverKind;
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use menagerie_model::{action::create::VersionOffer, ensemble::driver::DriverKind};
+use menagerie_model::{actions::create::VersionOffer, ensemble::driver::DriverKind};
 
 use super::{HistoryConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig, ZnodesConfig};
 

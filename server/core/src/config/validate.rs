@@ -2,7 +2,7 @@
 
 use http::Uri;
 use menagerie_model::{
-    action::create::platform,
+    actions::create::platform,
     ensemble::driver::DriverKind,
     name::{LabelError, check_label},
 };

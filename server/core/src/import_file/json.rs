@@ -1,7 +1,7 @@
 //! JSON: Menagerie's own export, as lines, an array or indented objects, and the exports of ZooNavigator and zk-shell.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     Acl, ZnodePath,
     change::{ImportFileError, ZnodeInputError},
 };

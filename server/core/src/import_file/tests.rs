@@ -29,7 +29,7 @@ fn third_party_exports_are_parsed() {
     assert_eq!(sample("zk-shell-backup.json").unwrap(), shop);
     let mut zoonavigator = sample("zoonavigator-export.gz").unwrap();
     for znode in &mut zoonavigator {
-        znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<menagerie_model::znode::Acl>().unwrap().to_string().into();
+        znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<menagerie_model::znodes::Acl>().unwrap().to_string().into();
     }
     assert_eq!(zoonavigator, shop);
     let zkui = json!([

@@ -3,7 +3,7 @@
 use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
 
 use flate2::read::MultiGzDecoder;
-use menagerie_model::znode::change::{ImportFileError, ZnodeInputError};
+use menagerie_model::znodes::change::{ImportFileError, ZnodeInputError};
 
 use super::{Limits, Result, at_line, too_large};
 

@@ -1,6 +1,6 @@
 //! zkui's export: a line `PARENT=NAME=VALUE` for each leaf, with line feeds written as `\n`.
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     ZnodePath,
     change::{ImportFileError, ZnodeInputError},
 };

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, sync::LazyLock};
 
-use menagerie_model::znode::Acl;
+use menagerie_model::znodes::Acl;
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::*;

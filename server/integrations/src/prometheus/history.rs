@@ -3,7 +3,7 @@
 use futures::future::try_join_all;
 use menagerie_model::{
     MyId, Timestamp,
-    ensemble::series::{Metric, Series},
+    timeline::series::{Metric, Series},
 };
 
 use super::{Prometheus, PrometheusError, parse_finite};

@@ -2,7 +2,7 @@
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use http::Uri;
-use menagerie_model::cluster_connection::ConnectionError;
+use menagerie_model::clusters::ConnectionError;
 use rustls::{
     RootCertStore,
     pki_types::{CertificateDer, pem::PemObject},

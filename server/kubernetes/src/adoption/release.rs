@@ -13,7 +13,7 @@ use kube::{
     api::{ApiResource, DynamicObject},
 };
 use menagerie_model::{
-    action::adoption::{AdoptionFact, RELEASED_ANNOTATION},
+    actions::adoption::{AdoptionFact, RELEASED_ANNOTATION},
     ensemble::deployer::DeployerKind,
 };
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use menagerie_model::action::adoption::{AdoptionFact, Refusal};
+use menagerie_model::actions::adoption::{AdoptionFact, Refusal};
 
 use super::source::Source;
 use crate::{flags, image_config::pod::OriginalPod};

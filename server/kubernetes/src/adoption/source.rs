@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::core::v1::EnvVar;
 use menagerie_core::observed::Directories;
-use menagerie_model::action::adoption::{AdoptionFact, ImageFamily, Refusal};
+use menagerie_model::actions::adoption::{AdoptionFact, ImageFamily, Refusal};
 
 use super::settings::{self, Settings};
 use crate::{

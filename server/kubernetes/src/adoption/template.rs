@@ -3,7 +3,7 @@
 use k8s_openapi::api::core::v1::{Container, VolumeMount};
 use menagerie_model::{
     MyId,
-    action::adoption::{AdoptionFact, ImageFamily, Refusal},
+    actions::adoption::{AdoptionFact, ImageFamily, Refusal},
 };
 use serde_json::{Value, json};
 

@@ -14,7 +14,7 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName, Zxid,
-    action::adoption::{AdoptionFact, AdoptionStage, PodManagement, RELEASED_ANNOTATION},
+    actions::adoption::{AdoptionFact, AdoptionStage, PodManagement, RELEASED_ANNOTATION},
 };
 use serde::Deserialize;
 use serde_json::{Map, Value, json};

@@ -9,7 +9,7 @@ use kube::{
     api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
 };
 use menagerie_core::config::Route;
-use menagerie_model::{EnsembleName, Timestamp, action::create::CreateSpec, plan::Write};
+use menagerie_model::{EnsembleName, Timestamp, actions::create::CreateSpec, plan::Write};
 use secrecy::SecretString;
 
 use super::{Bundle, BundleObject, PollSource, Target, build_objects, needs_secret, opensaola, secret, writes};

@@ -4,9 +4,9 @@
 //! ensemble.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use menagerie_model::action::{
+use menagerie_model::actions::{
     create::CreateSpec,
-    setting::{SettingChange, SettingValues, zoo_cfg},
+    settings::{SettingChange, SettingValues, zoo_cfg},
 };
 use serde_json::{Value, json};
 

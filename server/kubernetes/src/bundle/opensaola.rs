@@ -3,7 +3,7 @@
 //! The package's templates paste values under `necessary` into YAML unescaped, so only validated values go there. Values under `parameters`
 //! are plain data. Defaults that are known to be bad are always overridden.
 
-use menagerie_model::action::create::platform::{BASELINE, cpu_limit, normalize_quantity, repository};
+use menagerie_model::actions::create::platform::{BASELINE, cpu_limit, normalize_quantity, repository};
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 //! Volumes are retained on deletion unless the user chose otherwise. The operator writes defaults for omitted fields back into the object.
 
 use menagerie_model::{
-    action::create::{CreateSpec, VolumePolicy},
+    actions::create::{CreateSpec, VolumePolicy},
     kubernetes::image::split,
 };
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 //! It has one role group and states the operator's defaults explicitly, including TLS. Limits are set as well as requests, because the
 //! default CPU limit may be below the request.
 
-use menagerie_model::action::create::{
+use menagerie_model::actions::create::{
     platform::{cpu_limit, normalize_quantity},
     stackable::{ROLE_GROUP, format_memory},
 };

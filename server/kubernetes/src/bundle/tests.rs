@@ -1,7 +1,7 @@
 //! Tests the bundle as parsed by the Kubernetes types, and as shown for review.
 
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use menagerie_model::action::create::VolumePolicy;
+use menagerie_model::actions::create::VolumePolicy;
 
 use super::*;
 use crate::{driver, prune::Watched as _};
@@ -207,7 +207,7 @@ fn opensaola_spec() -> CreateSpec {
         version: "3.7.2".into(),
         image: "registry:443/middleware/zookeeper:3.7.2".into(),
         storage_class: Some("standard".into()),
-        package: Some(menagerie_model::action::create::platform::Package {
+        package: Some(menagerie_model::actions::create::platform::Package {
             name: "zookeeper-1.3.1".into(),
             version: "1.3.1".into(),
             operator: "zookeeper-operator-standard".into(),
@@ -245,7 +245,7 @@ fn middleware_password_is_not_in_the_review() {
 
 #[test]
 fn pod_settings_are_applied_for_each_driver() {
-    use menagerie_model::action::pod_template::{PodChange, PodKey};
+    use menagerie_model::actions::pod_template::{PodChange, PodKey};
     let set = |key, after: &str| PodChange { key, before: None, after: Some(after.to_owned()) };
     let pods = vec![
         set(PodKey::NodeSelector, "disk=ssd"),

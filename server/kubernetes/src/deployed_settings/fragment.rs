@@ -5,10 +5,10 @@
 use std::collections::BTreeMap;
 
 use kube::core::ObjectMeta;
-use menagerie_model::action::{
+use menagerie_model::actions::{
     adoption::ImageFamily,
     pod_template::is_tuning,
-    setting::{SettingChange, SettingKey, SettingsSource},
+    settings::{SettingChange, SettingKey, SettingsSource},
 };
 use serde_json::json;
 

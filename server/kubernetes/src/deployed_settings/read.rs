@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::EnvVar};
 use menagerie_model::{
-    action::{
+    actions::{
         adoption::{AdoptionFact, ImageFamily, Refusal},
-        setting::{SettingKey, SettingsSource},
+        settings::{SettingKey, SettingsSource},
     },
-    plan::configure::deployed::DeployedSettings,
+    plan::deployed_settings::DeployedSettings,
 };
 use sha2::{Digest, Sha256};
 

@@ -1,8 +1,8 @@
 use std::collections::BTreeMap;
 
-use menagerie_model::action::{
+use menagerie_model::actions::{
     adoption::Refusal,
-    setting::{SettingKey, SettingsSource, zoo_cfg},
+    settings::{SettingKey, SettingsSource, zoo_cfg},
 };
 use proptest::{prelude::*, test_runner::RngSeed};
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 //! Only fields that are passed down unchanged can be compared. Additions to the child are ignored.
 
 use menagerie_model::{
-    action::{
+    actions::{
         create::platform::is_tag_of,
         pod_template::{PodKey, PodObject, PodTemplateSource, PodValues},
     },

@@ -7,7 +7,7 @@ mod directories;
 mod layout;
 mod members;
 mod requirements;
-mod startup;
+pub(super) mod startup;
 mod stopped;
 mod storage;
 

@@ -8,7 +8,7 @@ use k8s_openapi::api::{
 };
 use menagerie_model::{
     Timestamp,
-    action::pod_template::AntiAffinity,
+    actions::pod_template::AntiAffinity,
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         member::PeerType,
@@ -18,13 +18,13 @@ use menagerie_model::{
 use serde::Deserialize;
 
 use super::*;
+use crate::prune::Watched as _;
 
 mod operators;
 mod startup;
 mod stopped;
 mod storage;
 mod wild;
-use crate::prune::Watched as _;
 
 #[derive(Deserialize)]
 struct Fixture {

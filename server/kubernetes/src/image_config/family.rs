@@ -1,6 +1,6 @@
 //! How each known family of images turns variables into a configuration.
 
-use menagerie_model::{action::adoption::ImageFamily, kubernetes::image::split};
+use menagerie_model::{actions::adoption::ImageFamily, kubernetes::image::split};
 
 use super::pod::OriginalPod;
 

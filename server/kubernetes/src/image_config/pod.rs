@@ -6,7 +6,7 @@ use k8s_openapi::api::{
     apps::v1::{StatefulSet, StatefulSetSpec},
     core::v1::{Container, EnvVar, PodSpec, Volume, VolumeMount},
 };
-use menagerie_model::action::adoption::{AdoptionFact, Refusal};
+use menagerie_model::actions::adoption::{AdoptionFact, Refusal};
 
 use crate::driver;
 

@@ -3,7 +3,7 @@
 //! This doesn't interpret the shell. It refuses every word through which a script could reach the configuration: the image's variables, JVM
 //! flags, and files other than the image's scripts and the data directories.
 
-use menagerie_model::action::adoption::{AdoptionFact, Refusal};
+use menagerie_model::actions::adoption::{AdoptionFact, Refusal};
 
 use super::{family::Traits, pod::OriginalPod};
 

@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{
     Permission,
-    action::ActionKind,
+    actions::{ActionKind, restart::RestartBy, restore::EXEC},
     ensemble::driver::DriverKind,
-    plan::{RestartBy, restore::EXEC},
 };
 
 use crate::{

@@ -5,7 +5,7 @@ use k8s_openapi::{
     apimachinery::pkg::apis::meta::v1::{ManagedFieldsEntry, ObjectMeta},
 };
 use kube::Api;
-use menagerie_model::package::operator::{EnabledPackage, InstalledCrd, OperatorFacts};
+use menagerie_model::opensaola::operator::{EnabledPackage, InstalledCrd, OperatorFacts};
 
 use super::{PACKAGE_NAME, label, packages::namespace_and_name};
 use crate::{

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
-use menagerie_model::{Permission, action::create::platform::ReadyOperator, package::OperatorRow};
+use menagerie_model::{Permission, actions::create::platform::ReadyOperator, opensaola::OperatorRow};
 
 use crate::{Cluster, write::with_timeout};
 

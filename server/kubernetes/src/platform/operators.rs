@@ -3,7 +3,7 @@
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
     EnsembleName,
-    package::{ActionRow, OperatorRow, operator::parse_watch_namespaces},
+    opensaola::{ActionRow, OperatorRow, operator::parse_watch_namespaces},
 };
 use serde_json::Value;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use menagerie_model::{
     EnsembleName,
-    package::{ClusterPackages, PackageRow, PackageState},
+    opensaola::{ClusterPackages, PackageRow, PackageState},
 };
 use serde_json::Value;
 

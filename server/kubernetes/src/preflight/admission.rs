@@ -16,7 +16,7 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName, Permission,
-    action::{
+    actions::{
         create::CreateSpec,
         pod_template::{PodChange, PodKey, PodObject},
     },

@@ -7,7 +7,7 @@ use k8s_openapi::api::core::v1::{NodeSelectorRequirement, NodeSelectorTerm, Pers
 use kube::Api;
 use menagerie_core::observed::ObservedMember;
 use menagerie_model::{
-    action::pod_template::AntiAffinity,
+    actions::pod_template::AntiAffinity,
     kubernetes::node::{Node, NodeTerms, PodRequirements, Requirement},
 };
 

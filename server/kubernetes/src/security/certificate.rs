@@ -6,7 +6,7 @@ use k8s_openapi::api::core::v1::{ConfigMap, Secret};
 use kube::{Api, api::DynamicObject};
 use menagerie_model::{
     EnsembleName, Timestamp,
-    action::security::{CertificateProblem, SecurityFact},
+    actions::security::{CertificateProblem, SecurityFact},
     ensemble::{
         diagnostics::Validity,
         security::{CertificateSource, tls_service},

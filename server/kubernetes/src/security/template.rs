@@ -179,7 +179,7 @@ pub(super) fn diff(ensemble: &str, from: &Security, to: &Security) -> Vec<DiffLi
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::action::security::SecurityForm;
+    use menagerie_view::actions::security::form::SecurityForm;
 
     use super::*;
 

@@ -13,7 +13,7 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject, Patch, PatchParams, PropagationPolicy},
 };
-use menagerie_model::{EnsembleName, kubernetes::manifest::ObjectRef};
+use menagerie_model::{EnsembleName, kubernetes::object::ObjectRef};
 use serde_json::json;
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};

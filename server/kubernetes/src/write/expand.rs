@@ -5,7 +5,7 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
-use menagerie_model::{kubernetes::quantity::Quantity, plan::expand_volumes::GrowingClaim};
+use menagerie_model::{actions::expand_volumes::GrowingClaim, kubernetes::quantity::Quantity};
 use serde_json::json;
 
 use super::{WriteError, with_timeout};

@@ -8,7 +8,7 @@ use kube::{
 };
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
-    action::create::platform::image_parameters,
+    actions::create::platform::image_parameters,
     ensemble::driver::{DriverKind, ScalingMethod},
     kubernetes::image::{may_stand_for, split},
 };

@@ -7,15 +7,14 @@ use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams},
 };
-use menagerie_model::package::operator::{EnabledPackage, OperatorSpec};
+use menagerie_model::opensaola::operator::{EnabledPackage, OperatorSpec};
 use serde_json::{Value, json};
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
 use crate::{
     Cluster,
     custom::{Custom, CustomKind, MiddlewareOperator, WATCH_NAMESPACE_VAR},
-    mark,
-    mark::SAVED_DEPLOYMENT,
+    mark::{self, SAVED_DEPLOYMENT},
     platform::{COMPONENT, PACKAGE_NAME, PACKAGE_VERSION, UPDATE},
 };
 
@@ -127,7 +126,7 @@ fn title(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::package::operator::Topology;
+    use menagerie_model::opensaola::operator::Topology;
 
     use super::*;
 

@@ -7,7 +7,7 @@ use kube::{
     Api,
     api::{Patch, PatchParams, PostParams},
 };
-use menagerie_model::{EnsembleName, ensemble::driver::DriverKind, package::PackageCheck};
+use menagerie_model::{EnsembleName, ensemble::driver::DriverKind, opensaola::PackageCheck};
 use serde_json::{Value, json};
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};

@@ -8,8 +8,8 @@ use kube::{
     api::{ApiResource, ObjectMeta, Patch, PostParams},
 };
 use menagerie_model::{
+    actions::security::rotation_secret,
     ensemble::{driver::DriverKind, security::SUPER_USER},
-    plan::security::platform::rotation_secret,
 };
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;

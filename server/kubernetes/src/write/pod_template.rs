@@ -13,19 +13,20 @@ use k8s_openapi::api::{
 };
 use kube::{Api, api::Patch};
 use menagerie_model::{
-    action::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
+    actions::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
     ensemble::{driver::DriverKind, release},
     kubernetes::image::tag,
 };
 use serde_json::Value;
 
-pub(crate) use self::{patch::build as pod_template_patch, read::is_effective};
 use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,
     bundle::config_map::{JSON_LOG, JSON_LOG_KEY, add_probes},
     driver::server_container,
 };
+
+pub(crate) use self::{patch::build as pod_template_patch, read::is_effective};
 
 /// The variable that a start script reads if it supports setting the log level.
 const LOG_LEVEL: &str = "LOG_LEVEL";

@@ -8,7 +8,7 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions},
 };
-use menagerie_model::action::adoption::PodManagement;
+use menagerie_model::actions::adoption::PodManagement;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -7,9 +7,9 @@ use kube::{
     api::{DynamicObject, ListParams, Patch, PatchParams},
 };
 use menagerie_model::{
-    action::setting::SettingChange,
-    kubernetes::{image::split, manifest::ObjectRef},
-    plan::{DiffLine, last_good::LastGoodUpdate},
+    actions::{last_good::LastGoodUpdate, settings::SettingChange},
+    kubernetes::{image::split, object::ObjectRef},
+    plan::DiffLine,
 };
 use serde_json::{Value, json};
 

@@ -10,7 +10,7 @@ use kube::{
 };
 use menagerie_model::{
     Timestamp,
-    action::setting::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, zoo_cfg},
+    actions::settings::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, zoo_cfg},
 };
 use serde_json::{Map, Value, json};
 

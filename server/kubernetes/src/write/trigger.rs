@@ -14,8 +14,8 @@ use kube::{
 };
 use menagerie_model::{
     Timestamp,
+    actions::restart::{RestartTrigger, is_shell_safe},
     ensemble::driver::DriverKind,
-    plan::{RestartTrigger, is_shell_safe},
 };
 use serde_json::{Value, json};
 

@@ -5,11 +5,12 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountId, Binding, BindingId, BindingRow, RoleForm, TemporaryBinding, Verb},
+    access::{AccountId, Binding, BindingId, BindingRow, TemporaryBinding, Verb},
     audit::AuditAction,
     error::AppError,
 };
 use menagerie_store::AccessChange;
+use menagerie_view::access::temporary::RoleForm;
 use serde_json::json;
 use uuid::Uuid;
 

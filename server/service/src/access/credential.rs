@@ -15,13 +15,14 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    access::{Credential, CredentialForm, CredentialId, CredentialRow, CredentialsPage, Scheme, Scope, Verb},
+    access::{Credential, CredentialId, Scheme, Scope, Verb},
     audit::AuditAction,
-    backup::rehearsal::is_temporary,
     error::AppError,
     form_field::{Field, FieldError},
+    name::is_temporary,
 };
 use menagerie_store::{AuditIntent, EncryptedCredential};
+use menagerie_view::access::credential::{CredentialForm, CredentialRow, CredentialsPage};
 use menagerie_zookeeper::certificates::Certificates;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;

@@ -1,7 +1,8 @@
 //! Explains why a user has or lacks a permission.
 
 use menagerie_core::context::RequestContext;
-use menagerie_model::access::{AccessExplanation, AccessQuery, AccountKind, Role, RoleMatch, Scope, Verb};
+use menagerie_model::access::{AccountKind, Role, RoleMatch, Scope, Verb};
+use menagerie_view::access::explain::{AccessExplanation, AccessQuery};
 
 use super::Services;
 

@@ -5,11 +5,12 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{Binding, GroupRule, GroupRuleForm, GroupRuleId, OidcPage, OidcQuery, Provider, Verb},
+    access::{Binding, GroupRule, GroupRuleId, Verb},
     audit::AuditAction,
     error::AppError,
 };
 use menagerie_store::AccessChange;
+use menagerie_view::access::oidc::{GroupRuleForm, OidcPage, OidcQuery, Provider};
 use serde_json::{Value, json};
 use uuid::Uuid;
 

@@ -2,9 +2,13 @@
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    access::{RoleForm, RoleRequest, RolesPage, Verb},
+    access::{RoleRequest, Verb},
     form_field::{Field, FieldError},
-    request::{RequestId, may_request_role},
+    requests::RequestId,
+};
+use menagerie_view::{
+    access::temporary::{RoleForm, RolesPage},
+    requests::permissions::may_request_role,
 };
 
 use super::{Services, validate};

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     access::{Scope, Verb},
-    fleet::search::NameKind,
     form_field::{Field, FieldError},
 };
+use menagerie_view::fleet::search::NameKind;
 
 use super::{super::operation::invalid, Services};
 

@@ -5,11 +5,12 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountId, SessionRow, SessionsPage, Verb},
+    access::{AccountId, Verb},
     audit::AuditAction,
     error::AppError,
 };
 use menagerie_store::AccessChange;
+use menagerie_view::access::account::{SessionRow, SessionsPage};
 use serde_json::json;
 use uuid::Uuid;
 

@@ -5,12 +5,16 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{OneTimeSecret, Scope, TokenForm, TokenId, TokensPage, Verb},
+    access::{Scope, TokenId, Verb},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
 };
 use menagerie_store::{AccessChange, NewToken};
+use menagerie_view::access::{
+    one_time_secret::OneTimeSecret,
+    token::{TokenForm, TokensPage},
+};
 use serde_json::json;
 use uuid::Uuid;
 

@@ -5,11 +5,15 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    access::{AccountForm, AccountId, AccountKind, AccountRow, OneTimeSecret, Rights, Scope, UsersPage, UsersQuery, Verb},
+    access::{AccountId, AccountKind, AccountRow, Rights, Scope, Verb},
     audit::AuditAction,
     error::AppError,
 };
 use menagerie_store::AccessChange;
+use menagerie_view::access::{
+    account::{AccountForm, UsersPage, UsersQuery},
+    one_time_secret::OneTimeSecret,
+};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 use uuid::Uuid;

@@ -9,7 +9,7 @@ use menagerie_core::{
     context::{Access, AuthMethod, RequestContext},
     error::{Error, Result},
 };
-use menagerie_model::{error::AppError, request::SubmitOptions};
+use menagerie_model::{error::AppError, requests::SubmitOptions};
 use tower_sessions::session::Id;
 use uuid::Uuid;
 

@@ -7,13 +7,14 @@ use menagerie_core::{
 use menagerie_model::{
     Verb,
     access::Scope,
-    alert::{AlertEvent, Mute, MuteForm, Rule},
+    alerts::{AlertEvent, Mute, Rule},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
     timestamp::HOUR,
 };
 use menagerie_store::{AlertChange, AuditIntent, TimelineRow};
+use menagerie_view::alerts::forms::MuteForm;
 use serde_json::{Value, json};
 use uuid::Uuid;
 

@@ -4,12 +4,14 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     MyId, Verb,
     access::Scope,
-    alert::{
-        Alert, Evidence, Rule,
+    alerts::{Alert, Evidence, Rule},
+};
+use menagerie_view::{
+    alerts::{
         list::{AlertList, AlertQuery, BY_ENSEMBLE, Grouping},
         page::{AlertRow, AlertsPage},
     },
-    time_range::TimeQuery,
+    timeline::range::TimeQuery,
 };
 
 use super::visible_scopes;

@@ -4,15 +4,16 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
     access::Scope,
-    alert::{
-        Rule, RuleSettings, Threshold, ThresholdForm,
-        page::{RuleRow, RulesPage},
-    },
+    alerts::{Rule, RuleSettings, Threshold},
     audit::AuditAction,
     form_field::{Field, FieldError},
     kubernetes::selector::Selector,
 };
 use menagerie_store::AlertChange;
+use menagerie_view::alerts::{
+    forms::ThresholdForm,
+    page::{RuleRow, RulesPage},
+};
 use serde_json::{Value, json};
 use uuid::Uuid;
 

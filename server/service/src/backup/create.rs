@@ -16,7 +16,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Verb,
     audit::AuditAction,
-    backup::{Backup, BackupBlocker, BackupState},
+    backups::{Backup, BackupBlocker, BackupState},
 };
 use menagerie_store::{AuditIntent, AuditOutcome, BackupClaim};
 use tokio::time::Instant;

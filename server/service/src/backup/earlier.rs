@@ -8,13 +8,13 @@ use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
     audit::AuditAction,
-    backup::{
+    backups::{
         Backup, BackupBlocker, BackupState,
         exact::{BackupCause, ExactBackup, Ownership},
-        stored::{EarlierBackups, StoreOverview},
     },
 };
 use menagerie_store::{AuditIntent, AuditOutcome, BackupGroup};
+use menagerie_view::backups::stored::{EarlierBackups, StoreOverview};
 use serde_json::json;
 
 use super::{archive_key, blocked};

@@ -34,29 +34,32 @@ use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Rights,
+    actions::restore::EXEC,
     audit::AuditAction,
-    backup::{
+    backups::{
         BackupBlocker,
-        exact::{ExactBackup, ExactBackups, Ownership, file_name},
-        rehearsal::is_temporary,
+        exact::{ExactBackup, Ownership, file_name},
     },
-    plan::restore::{EXEC, MAX_ZNODES_WHEN_EMPTY},
+    name::is_temporary,
 };
+use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
 use menagerie_state::metrics::LastExactBackup;
 use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::backups::page::ExactBackups;
 use parking_lot::Mutex;
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
 use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
+use super::{Download, blocked, file::unreadable};
+use crate::{Services, ownership::may_see_deleted, time_param::parse_time};
+
 pub use self::{
     restore::{RestoreMember, Saved},
     stage::Staged,
     upload::Upload,
 };
-use super::{Download, blocked, file::unreadable};
-use crate::{Services, ownership::may_see_deleted, time_param::parse_time};
 
 /// Each read of a backup takes a core, and up to 256 MiB.
 const PARALLEL_READS: usize = 2;

@@ -7,7 +7,7 @@ use flate2::write::GzDecoder;
 use futures::TryStreamExt;
 use menagerie_core::error::Error;
 use menagerie_integrations::archive::Content;
-use menagerie_model::{backup::BackupBlocker, error::AppError};
+use menagerie_model::{backups::BackupBlocker, error::AppError};
 
 use crate::znode::Record;
 
@@ -69,7 +69,7 @@ pub fn unreadable(error: io::Error) -> Error {
 mod tests {
     use flate2::{Compression, write::GzEncoder};
     use futures::{StreamExt, stream};
-    use menagerie_model::znode::ZnodePath;
+    use menagerie_model::znodes::ZnodePath;
 
     use super::*;
 

@@ -17,14 +17,17 @@ use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
     audit::AuditAction,
-    backup::{Backup, BackupBlocker, BackupState, Restore, RestoreForm, RestoreGaps},
-    direct_change::{DirectPreview, Effect},
+    backups::{Backup, BackupBlocker, BackupState, Restore, RestoreGaps},
     error::AppError,
-    plan::restore::MAX_ZNODES_WHEN_EMPTY,
-    request::Submitted,
-    znode::Acl,
+    requests::direct_change::Effect,
+    znodes::Acl,
 };
+use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
 use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::{
+    backups::page::RestoreForm,
+    requests::{direct_change::DirectPreview, page::Submitted},
+};
 use serde_json::{Value, json};
 use tokio::time::timeout;
 

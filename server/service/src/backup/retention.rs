@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use menagerie_model::{
     Timestamp,
-    backup::{Backup, BackupState},
+    backups::{Backup, BackupState},
 };
 
 /// Smaller files vary too much for their size to mean anything.

@@ -11,13 +11,14 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     audit::AuditAction,
-    backup::{
+    backups::{
         Backup, BackupBlocker, BackupState,
-        schedule::{BackupSchedule, MAX_EVERY_HOURS, MAX_KEEP, ScheduleForm, SchedulePlan, ScheduleSettings},
+        schedule::{BackupSchedule, MAX_EVERY_HOURS, MAX_KEEP},
     },
     form_field::Field,
 };
 use menagerie_store::AuditIntent;
+use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan, ScheduleSettings};
 use serde_json::{Value, json};
 
 use super::{HOUR_MS, blocked, retention};

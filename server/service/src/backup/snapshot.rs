@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_kubernetes::PodPort;
-use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backup::BackupBlocker, ensemble::release::parse_version};
+use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backups::BackupBlocker, ensemble::release::parse_version};
 use menagerie_store::{AuditIntent, AuditOutcome};
 use menagerie_zookeeper::admin_server::{SnapshotError, snapshot};
 use serde_json::json;

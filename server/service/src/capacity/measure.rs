@@ -4,11 +4,14 @@ use menagerie_core::observed::{ObservedEnsemble, ObservedMember};
 use menagerie_model::{
     EnsembleName,
     access::Scope,
-    action::create::CreateSpec,
-    capacity::{Allocation, Allocations},
+    actions::create::CreateSpec,
     ensemble::member::Volume,
     kubernetes::quantity::Quantity,
-    plan::{Growth, Plan, Step},
+    plan::{Plan, Step},
+    self_service::{
+        capacity::{Allocation, Allocations},
+        requirements::Growth,
+    },
 };
 
 use crate::Services;

@@ -5,7 +5,7 @@
 
 use std::{collections::HashMap, hash::Hash, sync::Arc};
 
-use menagerie_model::{Timestamp, access::Scope, fleet::ClusterState};
+use menagerie_model::{Timestamp, access::Scope, clusters::ClusterState};
 use menagerie_state::Revision;
 use parking_lot::Mutex;
 

@@ -5,11 +5,9 @@ use std::ops::Range;
 use menagerie_core::error::Result;
 use menagerie_model::{
     Timestamp,
-    ensemble::{
-        log::{LogEntry, LogLevel},
-        log_page::LogQuery,
-    },
+    ensemble::log::{LogEntry, LogLevel},
 };
+use menagerie_view::ensemble::logs::LogQuery;
 use menagerie_zookeeper::log::is_from_probe;
 use regex::bytes::Regex;
 

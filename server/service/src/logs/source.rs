@@ -7,10 +7,8 @@ use futures::{
     stream::{BoxStream, Fuse},
 };
 use menagerie_kubernetes::{Cluster, LogRequest};
-use menagerie_model::{
-    Member,
-    ensemble::{log::LogEntry, log_page::LogPage},
-};
+use menagerie_model::{Member, ensemble::log::LogEntry};
+use menagerie_view::ensemble::logs::LogPage;
 use menagerie_zookeeper::log::EntryParser;
 
 use super::filter::Filter;

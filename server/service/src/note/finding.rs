@@ -4,14 +4,9 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{
-    EnsembleName, Verb,
-    audit::AuditAction,
-    error::AppError,
-    fleet::findings::{AcceptForm, Acceptance, FindingsPage},
-    timestamp::DAY,
-};
+use menagerie_model::{EnsembleName, Verb, audit::AuditAction, ensemble::finding::acceptance::Acceptance, error::AppError, timestamp::DAY};
 use menagerie_store::AuditIntent;
+use menagerie_view::fleet::findings::{AcceptForm, FindingsPage};
 use serde_json::json;
 
 use crate::{Services, access::validate::days, operation::validate_reason};
@@ -25,7 +20,7 @@ impl Services {
         let accepted = self.notes.accepted.borrow().clone();
         let is_open = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
         let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
-        let mut groups = menagerie_state::finding_groups::group_by_kind(&statuses, is_open, may_accept);
+        let mut groups = super::finding_groups::group_by_kind(&statuses, is_open, may_accept);
         for row in groups.iter_mut().flat_map(|group| &mut group.rows) {
             row.remedies = self.remedies(&rights, &row.ensemble, &row.finding);
         }

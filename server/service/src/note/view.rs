@@ -5,12 +5,13 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    SavedView, Verb,
+    Verb,
     error::AppError,
     form_field::{Field, FieldError},
 };
 use menagerie_routes as routes;
 use menagerie_store::StoredView;
+use menagerie_view::access::viewer::SavedView;
 use uuid::Uuid;
 
 use crate::{Services, access::validate, operation::invalid};

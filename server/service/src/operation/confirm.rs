@@ -7,13 +7,14 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId,
+    actions::intent::Intent,
     error::AppError,
     form_field::{Field, FieldError},
-    plan::{GuardFact, Intent, Plan},
-    policy::{PolicyDecision, PolicyFact},
-    request::Submitted,
+    plan::{GuardFact, Plan},
+    self_service::policy::{PolicyDecision, PolicyFact},
 };
 use menagerie_store::{AuditedNotice, BeginError, BeginOptions, NewOperation};
+use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
 use crate::{Services, request::Admission};

@@ -1,8 +1,9 @@
 //! Audits refused requests with the kind of refusal. A failure to audit never replaces the original error.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, OperationId, action::ActionKind, error::AppError, plan::Plan, request::Submitted};
+use menagerie_model::{EnsembleName, OperationId, actions::ActionKind, error::AppError, plan::Plan};
 use menagerie_store::AuditIntent;
+use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 use tracing::error;
 

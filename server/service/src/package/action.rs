@@ -12,7 +12,7 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
-    package::{PackageAction, PackagePlan},
+    opensaola::{PackageAction, PackagePlan},
 };
 use serde_json::json;
 

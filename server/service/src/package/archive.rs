@@ -5,7 +5,7 @@
 use std::{collections::BTreeMap, io::Read};
 
 use flate2::read::MultiGzDecoder;
-use menagerie_model::package::{PackageError, PackageErrorKind};
+use menagerie_model::opensaola::{PackageError, PackageErrorKind};
 use ruzstd::{
     decoding::StreamingDecoder,
     encoding::{CompressionLevel, compress_to_vec},

@@ -5,11 +5,11 @@
 mod metadata;
 mod objects;
 
-use menagerie_model::package::{PackageCheck, PackageError, PackageErrorKind};
-use objects::Object;
+use menagerie_model::opensaola::{PackageCheck, PackageError, PackageErrorKind};
 use sha2::{Digest, Sha256};
 
 use super::archive::{self, Files};
+use objects::Object;
 
 /// A Secret holds 1 MiB, and its names need a little of that.
 const MAX_SECRET_BYTES: usize = 1_000_000;

@@ -6,7 +6,7 @@ use std::{
 };
 
 use menagerie_kubernetes::Cluster;
-use menagerie_model::{EnsembleName, package::ActionRow};
+use menagerie_model::{EnsembleName, opensaola::ActionRow};
 use parking_lot::RwLock;
 
 use crate::Services;

@@ -13,12 +13,16 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, LiveOperator, WriteError};
 use menagerie_model::{
-    action::create::platform::repository,
+    actions::create::platform::repository,
     audit::AuditAction,
     ensemble::driver::DriverKind,
     error::AppError,
     form_field::{Field, FieldError},
-    package::operator::{OperatorAction, OperatorForm, OperatorPage, OperatorPlan, OperatorSpec, check},
+    opensaola::operator::{OperatorAction, OperatorPlan, OperatorSpec},
+};
+use menagerie_view::opensaola::operator::{
+    OperatorPage,
+    check::{OperatorForm, check},
 };
 use serde_json::json;
 

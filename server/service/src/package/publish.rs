@@ -11,8 +11,9 @@ use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     audit::AuditAction,
     error::AppError,
-    package::{CheckedUpload, PackageCheck, PackageError, PackageErrorKind, PackageState, PreviousPackage, PublishPage},
+    opensaola::{PackageCheck, PackageError, PackageErrorKind, PackageState, PreviousPackage},
 };
+use menagerie_view::opensaola::{CheckedUpload, PublishPage};
 use serde_json::json;
 
 use super::{

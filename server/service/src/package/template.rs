@@ -1,6 +1,6 @@
 //! Checks the syntax of Go templates: every action is closed and every block has its `end`. Only OpenSaola can evaluate them.
 
-use menagerie_model::package::TemplateError;
+use menagerie_model::opensaola::TemplateError;
 
 const BLOCKS: [&str; 5] = ["if", "range", "with", "define", "block"];
 /// The number of characters quoted from an unclosed action.

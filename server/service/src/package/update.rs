@@ -7,9 +7,8 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_kubernetes::Cluster;
-use menagerie_model::{
-    EnsembleName, Verb, audit::AuditAction, direct_change::Effect, error::AppError, package::PackageUpdate, request::Submitted,
-};
+use menagerie_model::{EnsembleName, Verb, audit::AuditAction, error::AppError, opensaola::PackageUpdate, requests::direct_change::Effect};
+use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
 use super::{ChangeOutcome, map_write_error, wait};

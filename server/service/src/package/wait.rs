@@ -7,7 +7,7 @@ use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    package::{OperatorRow, PackageRow, PackageState, operator::EnabledPackage},
+    opensaola::{OperatorRow, PackageRow, PackageState, operator::EnabledPackage},
 };
 use serde_json::json;
 use tokio::time::{Instant, sleep};

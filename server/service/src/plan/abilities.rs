@@ -1,13 +1,15 @@
 //! Lists the actions on an ensemble, each with its first blocker.
 
-use menagerie_model::plan::parent_blocker;
 use menagerie_model::{
     EnsembleName, EnsembleStatus,
-    action::{ActionKind, AppliesTo},
-    ensemble::page::ActionAvailability,
-    plan,
-    plan::{GuardFact, Plan, PlanContext},
+    actions::{ActionKind, AppliesTo},
+    plan::GuardFact,
 };
+use menagerie_planner::{
+    adopt, configure, context::PlanContext, delete, expand_volumes, outage, parent_blocker, pod_template, repair, replace, restart,
+    restore, scale, security, upgrade,
+};
+use menagerie_view::ensemble::page::ActionAvailability;
 
 use crate::Services;
 
@@ -29,18 +31,18 @@ impl Services {
         let context = self.plan_context(status, &observed, None, &[]);
         // Offer Repair and Replace only when needed, since they would otherwise alarm users.
         let is_listed = |action: &ActionKind| match action {
-            ActionKind::Repair => plan::repair::is_needed(&context),
-            ActionKind::Adopt => plan::adopt::is_adoptable(status),
-            ActionKind::Security => plan::security::is_offered(status),
-            ActionKind::UndoAdoption => plan::adopt::can_undo(&context),
+            ActionKind::Repair => repair::is_needed(&context),
+            ActionKind::Adopt => adopt::is_adoptable(status),
+            ActionKind::Security => security::is_offered(status),
+            ActionKind::UndoAdoption => adopt::can_undo(&context),
             ActionKind::Restore => !self.config.backup.exact.ensembles.is_empty() && status.is_native(),
-            ActionKind::Recover => self.archive.is_some() && running.is_none() && plan::restore::is_recovery_offered(&context),
-            ActionKind::Replace => running.is_none() && plan::replace::candidate(&context).is_some(),
+            ActionKind::Recover => self.archive.is_some() && running.is_none() && restore::is_recovery_offered(&context),
+            ActionKind::Replace => running.is_none() && replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),
         };
         let ability = |action: ActionKind| {
             let is_applicable = match action.descriptor().applies_to {
-                AppliesTo::Running => !stopped || plan::outage::allows_while_stopped(&context, action),
+                AppliesTo::Running => !stopped || outage::allows_while_stopped(&context, action),
                 AppliesTo::Stopped => stopped,
                 AppliesTo::Any => true,
             };
@@ -64,17 +66,17 @@ impl Services {
     /// Returns what blocks an action before the user has chosen its parameters.
     fn action_blocker(&self, context: &PlanContext<'_>, action: ActionKind) -> Option<GuardFact> {
         match action {
-            ActionKind::Scale => plan::scale::blocker(context),
-            ActionKind::Restart => plan::restart::blocker(context),
-            ActionKind::Upgrade => plan::upgrade::blocker(context),
-            ActionKind::Configure => plan::outage::blocker(context, plan::configure::blocker(context)),
-            ActionKind::PodTemplate => plan::outage::blocker(context, plan::pod_template::blocker(context)),
-            ActionKind::Security => plan::security::blocker(context),
-            ActionKind::Delete => plan::delete::blocker(context),
-            ActionKind::Restore => plan::restore::blocker(context, self.archive.is_some()),
-            ActionKind::Recover => plan::restore::recovery_blocker(context, self.archive.is_some()),
-            ActionKind::Replace => plan::replace::blocker(context, plan::replace::candidate(context)?),
-            ActionKind::ExpandVolumes => plan::expand_volumes::blocker(context, &self.member_claims(context.status)),
+            ActionKind::Scale => scale::blocker(context),
+            ActionKind::Restart => restart::blocker(context),
+            ActionKind::Upgrade => upgrade::blocker(context),
+            ActionKind::Configure => outage::blocker(context, configure::blocker(context)),
+            ActionKind::PodTemplate => outage::blocker(context, pod_template::blocker(context)),
+            ActionKind::Security => security::blocker(context),
+            ActionKind::Delete => delete::blocker(context),
+            ActionKind::Restore => restore::blocker(context, self.archive.is_some()),
+            ActionKind::Recover => restore::recovery_blocker(context, self.archive.is_some()),
+            ActionKind::Replace => replace::blocker(context, replace::candidate(context)?),
+            ActionKind::ExpandVolumes => expand_volumes::blocker(context, &self.member_claims(context.status)),
             _ => self.intent_blocker(context, action.descriptor().simple?.intent),
         }
     }

@@ -3,8 +3,9 @@
 use menagerie_kubernetes::PodsChange;
 use menagerie_model::{
     EnsembleStatus,
+    actions::intent::Intent,
     plan::{
-        Guard, Intent, Plan, Step,
+        Guard, Plan, Step,
         admission::{AdmissionFact, guard},
     },
 };

@@ -7,14 +7,14 @@ use menagerie_kubernetes::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, Zxid,
-    action::adoption::{AdoptionFact, AdoptionStage, Refusal},
-    error::AppError,
-    plan::{
-        Intent,
-        adopt::{self, AdoptionInputs},
+    actions::{
+        adoption::{AdoptionFact, AdoptionStage, Refusal},
+        intent::Intent,
         upgrade::VersionChange,
     },
+    error::AppError,
 };
+use menagerie_planner::adopt::{self, AdoptionInputs};
 use menagerie_zookeeper::config::read_committed;
 
 use super::dry_run_guard;

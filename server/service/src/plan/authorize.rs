@@ -1,11 +1,7 @@
 //! Checks the roles that an intent requires. Every plan passes here, also when it is confirmed and when its request starts.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName,
-    access::Scope,
-    plan::{Intent, Requirements},
-};
+use menagerie_model::{EnsembleName, access::Scope, actions::intent::Intent, self_service::requirements::Requirements};
 
 use crate::Services;
 

@@ -4,12 +4,9 @@ use menagerie_core::error::Result;
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
     EnsembleName,
-    action::setting::SettingChange,
-    plan::{
-        configure::deployed::{self, DeployedInputs},
-        deployment::DeploymentFact,
-    },
+    actions::{deployment::DeploymentFact, settings::SettingChange},
 };
+use menagerie_planner::configure::deployed::{self, DeployedInputs};
 
 use super::inputs::ignore_refusal;
 use crate::Services;

@@ -2,20 +2,17 @@
 
 use futures::future::try_join_all;
 use menagerie_core::error::Result;
-use menagerie_kubernetes::metrics_switch;
-use menagerie_kubernetes::{ImageTarget, RestartRequest, StopCommand, StopTarget, WriteError};
-use menagerie_model::plan::Write;
+use menagerie_kubernetes::{ImageTarget, RestartRequest, StopCommand, StopTarget, WriteError, metrics_switch};
 use menagerie_model::{
-    action::{
-        pod_template::{PodChange, PodObject},
-        setting::{SettingChange, SettingsObject},
-    },
-    kubernetes::manifest::ObjectRef,
-    plan::{
-        Guard, GuardFact, Intent, Plan, RestartTrigger, Step,
-        configure::{SettingRisk, check_timing},
+    actions::{
         expand_volumes::GrowingClaim,
+        intent::Intent,
+        pod_template::{PodChange, PodObject},
+        restart::RestartTrigger,
+        settings::{SettingChange, SettingRisk, SettingsObject},
     },
+    kubernetes::object::ObjectRef,
+    plan::{Guard, GuardFact, Plan, Step, Write, setting_timing::check_timing},
 };
 
 use crate::Services;

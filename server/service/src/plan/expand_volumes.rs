@@ -4,17 +4,19 @@ use menagerie_core::{context::RequestContext, error::Result, observed::ObservedE
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Member, OperationId,
-    action::{
+    actions::{
         ActionKind,
-        expand_volumes::{ClaimState, ExpandForm, ExpandPage, VolumePurpose},
+        expand_volumes::{ClaimState, VolumePurpose},
+        intent::Intent,
     },
     form_field::InvalidField,
     kubernetes::quantity::Quantity,
-    plan::{
-        Intent, Plan,
-        expand_volumes::{self, DATA_TEMPLATE, ExpansionInputs, TemplateState},
-    },
-    request::Submitted,
+    plan::Plan,
+};
+use menagerie_planner::expand_volumes::{self, DATA_TEMPLATE, ExpansionInputs, TemplateState};
+use menagerie_view::{
+    actions::expand_volumes::{ExpandForm, ExpandPage},
+    requests::page::Submitted,
 };
 
 use crate::{Services, operation::invalid};

@@ -9,25 +9,24 @@ use menagerie_core::{
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, MyId,
-    action::{
+    actions::{
         ActionKind,
-        setting::{SettingChange, SettingsObject, SettingsSource},
+        deployment::DeploymentFact,
+        intent::Intent,
+        replace::PlannedClaim,
+        settings::{SettingChange, SettingsObject, SettingsSource},
     },
     error::AppError,
-    operation::OperationState,
-    plan::{
-        Intent,
-        adopt::AdoptionInputs,
-        configure::deployed::DeployedInputs,
-        deployment::DeploymentFact,
-        expand_volumes::ExpansionInputs,
-        repair,
-        repair::RollbackTarget,
-        replace,
-        replace::{MemberResources, PlannedClaim, VolumeFate},
-        restore::RestoreInputs,
-        security::SecurityInputs,
-    },
+    operations::OperationState,
+};
+use menagerie_planner::{
+    adopt::AdoptionInputs,
+    configure::deployed::DeployedInputs,
+    expand_volumes::ExpansionInputs,
+    repair::{self, RollbackTarget},
+    replace::{self, MemberResources, VolumeFate},
+    restore::RestoreInputs,
+    security::SecurityInputs,
 };
 
 use crate::Services;

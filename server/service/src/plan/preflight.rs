@@ -6,11 +6,11 @@ use menagerie_core::observed::ObservedEnsemble;
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
-    action::pod_template::PodKey,
+    actions::{intent::Intent, pod_template::PodKey},
     ensemble::driver::DriverKind,
-    plan,
-    plan::{DiffLine, Guard, GuardFact, Intent, Plan, Step, Write, preflight::Preflight},
+    plan::{DiffLine, Guard, GuardFact, Plan, Step, Write, preflight::Preflight},
 };
+use menagerie_planner::{preflight, restart};
 
 use super::inputs::PlanInputs;
 use crate::Services;
@@ -31,7 +31,7 @@ impl Services {
             self.warn_of_deployed_settings(plan, inputs).await;
         }
         let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else { return };
-        for guard in plan::preflight::guards(&preflight) {
+        for guard in preflight::guards(&preflight) {
             plan.add_guard(guard);
         }
         for pod in preflight.pods {
@@ -102,7 +102,7 @@ impl Services {
         let has_rounds = intent.action().has_rounds();
         let mut preflight = self.run_preflight(observed, if has_rounds { &Intent::RESTART } else { intent }, &[pod.to_owned()]).await?;
         preflight.owns_template |= has_rounds;
-        Guard::first_blocker(plan::preflight::guards(&preflight))
+        Guard::first_blocker(preflight::guards(&preflight))
     }
 
     /// Reads what the pods would be recreated from, and what could prevent it.
@@ -143,7 +143,7 @@ fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
     let is_by_owner = |step: &Step| matches!(step, Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. });
     if pods.is_empty() && plan.steps.iter().any(|planned| is_by_owner(&planned.step)) {
         // A member that fails to start goes first, or the others would wait for it.
-        let first = plan::restart::first_member(plan);
+        let first = restart::first_member(plan);
         let mut all: Vec<&Member> = status.members.iter().rev().filter(|member| member.facts.is_some()).collect();
         all.sort_by_key(|member| Some(member.myid) != first);
         return all.into_iter().map(|member| member.pod.clone()).collect();

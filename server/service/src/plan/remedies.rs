@@ -3,14 +3,14 @@
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
     access::{Rights, Scope},
-    alert::{Alert, Evidence},
-    ensemble::{explanation::Diagnosis, finding::Finding},
-    plan::{
-        Intent, PlanContext,
-        remedy::{self, Purpose, Remedy},
-        replace::MemberResources,
+    actions::{
+        intent::Intent,
+        remedy::{Diagnosis, Purpose, Remedy},
     },
+    alerts::{Alert, Evidence},
+    ensemble::finding::Finding,
 };
+use menagerie_planner::{context::PlanContext, remedy, replace::MemberResources};
 
 use super::inputs::PlanInputs;
 use crate::Services;

@@ -4,18 +4,19 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp, Zxid,
     access::Scope,
-    action::{
+    actions::{
         ActionKind,
-        restore::{RestorePage, RestorePointForm},
-        setting::{SettingValues, SettingsObject},
+        intent::Intent,
+        settings::{SettingValues, SettingsObject},
     },
-    backup::exact::ExactBackups,
     error::AppError,
-    plan::{
-        Intent, Plan,
-        restore::{self, RestoreInputs},
-    },
-    request::Submitted,
+    plan::Plan,
+};
+use menagerie_planner::restore::{self, RestoreInputs};
+use menagerie_view::{
+    actions::restore::{RestorePage, RestorePointForm},
+    backups::page::ExactBackups,
+    requests::page::Submitted,
 };
 
 use super::inputs::ignore_refusal;

@@ -4,13 +4,11 @@ use menagerie_core::error::Result;
 use menagerie_kubernetes::{Cluster, MANAGE_CERTIFICATES};
 use menagerie_model::{
     EnsembleName,
-    action::security::{SecurityChange, SecurityFact},
+    actions::security::{SecurityChange, SecurityFact},
     ensemble::security::CertificateSource,
-    plan::{
-        Guard, GuardFact, GuardOutcome,
-        security::{self, SecurityInputs},
-    },
+    plan::{Guard, GuardFact, GuardOutcome},
 };
+use menagerie_planner::security::{self, SecurityInputs};
 
 use super::{dry_run_guard, inputs::ignore_refusal};
 use crate::Services;

@@ -4,12 +4,14 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
     access::Rights,
-    action::{ActionKind, create::VersionOffer, forms::UpgradePage, setting::SettingsObject},
-    plan::{
-        GuardFact, remedy, upgrade,
-        upgrade::{Target, UpgradeChoice, deployed},
-    },
+    actions::{ActionKind, create::VersionOffer, settings::SettingsObject},
+    plan::GuardFact,
 };
+use menagerie_planner::{
+    remedy,
+    upgrade::{self, Target, deployed},
+};
+use menagerie_view::actions::pages::UpgradePage;
 
 use super::inputs::ignore_refusal;
 use crate::Services;

@@ -6,12 +6,14 @@ use menagerie_core::{calendar, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
-    capacity::CeilingCheck,
     error::AppError,
     plan::Plan,
-    policy::{
-        CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing, check_granted,
-        enclosing_scopes,
+    self_service::{
+        capacity::CeilingCheck,
+        policy::{
+            CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing,
+            check_granted, enclosing_scopes,
+        },
     },
 };
 use menagerie_store::{PolicyEntry, UnreadablePolicy};

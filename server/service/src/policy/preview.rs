@@ -6,12 +6,13 @@ use menagerie_core::{calendar, context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
-    policy::{
-        AffectedRequest, CheckResult, FieldChange, OverCeiling, Policy, PolicyCheck, PolicyPreview, ProposedChange, RuleChange, Sample,
-        StoredPolicy, TimeLimits, Timing, enclosing_scopes,
+    requests::{ChangeRequest, Subject},
+    self_service::{
+        policy::{CheckResult, Policy, PolicyCheck, ProposedChange, StoredPolicy, TimeLimits, Timing, enclosing_scopes},
+        request_state::RequestState,
     },
-    request::{ChangeRequest, RequestState, Subject},
 };
+use menagerie_view::self_service::policy_preview::{AffectedRequest, FieldChange, OverCeiling, PolicyPreview, RuleChange, Sample};
 
 use super::{
     decide::{all_readable, checks_at},

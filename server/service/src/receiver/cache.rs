@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use menagerie_core::{cipher::Cipher, config::ReceiverConfig, error::Result};
-use menagerie_integrations::notify::check_url;
-use menagerie_model::{
-    alert::DeliveryError,
+use menagerie_model::alerts::{
+    DeliveryError,
     receiver::{AllowedHost, Topic},
 };
+use menagerie_notify::check_url;
 use menagerie_store::StoredReceiver;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::watch;

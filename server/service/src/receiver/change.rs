@@ -7,13 +7,16 @@ use menagerie_core::{
 use menagerie_model::{
     Verb,
     access::Scope,
-    alert::page::Receiver,
+    alerts::receiver::{ReceiverError, ReceiverSettings, Topic},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
-    receiver::{ReceiverError, ReceiverForm, ReceiverPreview, ReceiverSettings, Topic},
 };
 use menagerie_store::{AuditIntent, ReceiverChange, StoredReceiver};
+use menagerie_view::alerts::{
+    page::Receiver,
+    receiver::{ReceiverForm, ReceiverPreview},
+};
 use serde_json::{Value, json};
 use uuid::Uuid;
 

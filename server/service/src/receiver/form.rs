@@ -6,16 +6,19 @@ use menagerie_core::{
     cipher::Cipher,
     error::{Error, Result},
 };
-use menagerie_integrations::notify::{check_url, signing_key};
 use menagerie_model::{
     Language,
     access::Scope,
-    alert::Severity,
+    alerts::{
+        Severity,
+        receiver::{AllowedHost, ReceiverError, ReceiverKind, ReceiverSettings, Topic},
+    },
     form_field::{Field, FieldError},
     name::check_label,
-    receiver::{AllowedHost, ReceiverError, ReceiverForm, ReceiverKind, ReceiverSettings, Topic},
 };
+use menagerie_notify::{check_url, signing_key};
 use menagerie_store::StoredReceiver;
+use menagerie_view::alerts::receiver::ReceiverForm;
 use secrecy::{ExposeSecret, SecretString};
 
 use crate::{access::validate::not_offered, operation::invalid};

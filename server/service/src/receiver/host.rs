@@ -4,11 +4,12 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
     access::Scope,
+    alerts::receiver::{AllowedHost, HostPattern, ReceiverError},
     audit::AuditAction,
     form_field::{Field, FieldError},
-    receiver::{AllowedHost, HostForm, HostPattern, ReceiverError},
 };
 use menagerie_store::{AuditIntent, ReceiverChange};
+use menagerie_view::alerts::receiver::HostForm;
 use serde_json::{Value, json};
 
 use super::form::rejected;

@@ -8,8 +8,8 @@ use menagerie_model::{
     Timestamp,
     error::AppError,
     form_field::{Field, FieldError},
-    policy::{PolicyDecision, Timing},
-    request::{MAX_DAYS_AHEAD, StartTime, SubmitOptions},
+    requests::{MAX_DAYS_AHEAD, StartTime, SubmitOptions},
+    self_service::policy::{PolicyDecision, Timing},
     timestamp::DAY,
 };
 

@@ -9,20 +9,24 @@ use menagerie_core::{
 };
 use menagerie_model::{
     audit::AuditAction,
-    bulk::{BulkChange, BulkForm, BulkProgress, BulkSpec},
     error::AppError,
     form_field::InvalidField,
-    operation::{ControlRequest, OperationRow},
-    policy::PolicyDecision,
-    request::{Cause, Decision, RequestId, RequestState, Subject, SubmitOptions},
+    operations::{ControlRequest, OperationRow},
+    requests::{Cause, Decision, RequestId, Subject, SubmitOptions, bulk::BulkChange},
+    self_service::{policy::PolicyDecision, request_state::RequestState},
 };
 use menagerie_store::{AuditIntent, StoredRequest};
+use menagerie_view::requests::bulk::{
+    form::{BulkForm, BulkSpec},
+    page::BulkProgress,
+};
 use serde_json::json;
 use tracing::error;
 
-pub(super) use self::plan::warnings_fingerprint;
 use super::file::{ensure_schedulable, schedule};
 use crate::{Services, operation::invalid};
+
+pub(super) use self::plan::warnings_fingerprint;
 
 /// How often a control is tried again if the bulk change advanced meanwhile.
 const MAX_CONTROL_ATTEMPTS: usize = 20;

@@ -5,13 +5,14 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
+    alerts::notice::NoticeKind,
     audit::AuditAction,
     error::AppError,
-    notice::NoticeKind,
-    policy::Timing,
-    request::{Cause, ChangeRequest, Decision, RequestAction, RequestId, RequestState, Subject},
+    requests::{Cause, ChangeRequest, Decision, RequestId, Subject},
+    self_service::{policy::Timing, request_state::RequestState},
 };
 use menagerie_store::{AuditIntent, RequestEffect, RequestError, StoredRequest};
+use menagerie_view::requests::permissions::RequestAction;
 use tracing::error;
 
 use super::{

@@ -4,9 +4,9 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
+    alerts::notice::{Notice, NoticeKind},
     audit::AuditAction,
-    notice::{Notice, NoticeKind},
-    request::{Cause, ChangeRequest, Subject},
+    requests::{Cause, ChangeRequest, Subject},
 };
 use menagerie_store::{AuditIntent, AuditedNotice};
 use serde_json::json;

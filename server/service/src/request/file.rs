@@ -7,12 +7,14 @@ use menagerie_core::{
 use menagerie_model::{
     Timestamp,
     access::RoleRequest,
-    direct_change::DirectChange,
+    alerts::notice::NoticeKind,
     error::AppError,
-    notice::NoticeKind,
     plan::Plan,
-    policy::{PolicyDecision, Timing},
-    request::{Cause, ChangeRequest, Decision, RequestId, RequestState, StartTime, Subject, SubmitOptions},
+    requests::{Cause, ChangeRequest, Decision, RequestId, StartTime, Subject, SubmitOptions, direct_change::DirectChange},
+    self_service::{
+        policy::{PolicyDecision, Timing},
+        request_state::RequestState,
+    },
 };
 use menagerie_store::{NewRequest, Principal, RequestEffect, StoredRequest};
 use uuid::Uuid;

@@ -4,8 +4,8 @@ use menagerie_model::{
     Timestamp,
     access::Scope,
     plan::GuardFact,
-    policy::PolicyDecision,
-    request::{Cause, ChangeRequest},
+    requests::{Cause, ChangeRequest},
+    self_service::policy::PolicyDecision,
     timestamp::DAY,
 };
 use menagerie_store::StoredRequest;

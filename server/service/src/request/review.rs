@@ -6,14 +6,18 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    action::{create::CreateSpec, pod_template::PodForm, setting::ConfigureForm},
+    actions::{create::CreateSpec, intent::Intent},
     error::AppError,
     form_field::InvalidField,
-    plan::{GuardFact, Intent, Plan},
-    policy::PolicyDecision,
-    request::{Cause, Subject, page::Preview, warnings},
+    plan::{GuardFact, Plan},
+    requests::{Cause, Subject, warnings},
+    self_service::policy::PolicyDecision,
 };
 use menagerie_store::StoredRequest;
+use menagerie_view::{
+    actions::{pod_template::form::PodForm, settings::form::ConfigureForm},
+    requests::page::Preview,
+};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use tracing::warn;

@@ -5,11 +5,12 @@ use std::{convert::Infallible, sync::Arc, time::Duration};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Health,
-    direct_change::DirectChange,
+    actions::intent::Intent,
+    alerts::notice::NoticeKind,
     error::AppError,
-    notice::NoticeKind,
-    plan::{GuardFact, Intent, Plan},
-    request::{Cause, ChangeRequest, RequestState, Subject},
+    plan::{GuardFact, Plan},
+    requests::{Cause, ChangeRequest, Subject, direct_change::DirectChange},
+    self_service::request_state::RequestState,
     timestamp::MINUTE,
 };
 use menagerie_store::{BeginOptions, RequestError, StoredRequest};

@@ -3,12 +3,9 @@
 use futures::future::join_all;
 use menagerie_core::error::{Error, Result};
 use menagerie_kubernetes::{Cluster, LiveLogin, WriteError};
-use menagerie_model::{
-    EnsembleName, Permission,
-    action::security::{PlatformLogin, SecurityOverview},
-    error::AppError,
-    plan::security::{SecurityInputs, platform::PasswordState},
-};
+use menagerie_model::{EnsembleName, Permission, error::AppError};
+use menagerie_planner::security::{SecurityInputs, platform::PasswordState};
+use menagerie_view::actions::security::{PlatformLogin, SecurityOverview};
 use menagerie_zookeeper::login;
 use secrecy::SecretString;
 

@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeAction};
+use menagerie_model::znodes::{Acl, ZnodePath};
+use menagerie_view::znodes::change::action::ZnodeAction;
 use menagerie_zookeeper::{
     decode::as_text,
     session::Session,

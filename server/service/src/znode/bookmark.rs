@@ -1,7 +1,7 @@
 //! A user's bookmarks in an ensemble. They outlive their znodes, because an ephemeral znode may come back.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, Verb, znode::ZnodePath};
+use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
 use tokio::time::timeout;
 
 use super::{DATABASE_TIMEOUT, parse_path};

@@ -32,23 +32,30 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
-    request::Submitted,
-    znode::{
+    znodes::{
         Acl, ZnodePath,
-        change::{ClearOutcome, MAX_ZNODES, NoUndo, ObservedZxids, ZnodeBlocker, ZnodeChange, ZnodeMode},
+        change::{MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode},
     },
 };
 use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::change::{
+        ZnodeChange,
+        summary::{ClearOutcome, ObservedZxids},
+    },
+};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, Write},
 };
-pub use prepare::{is_client_znode, is_forbidden};
 use serde_json::Value;
 
 use self::inverse::Inverse;
 use super::{ZnodeAccessError, counters};
 use crate::{Services, operation::validate_reason};
+
+pub use prepare::{is_client_znode, is_forbidden};
 
 /// The maximum number of znodes in one change.
 const MAX_CHANGED_ZNODES: usize = MAX_ZNODES as usize;

@@ -8,10 +8,11 @@ use std::{ops::Range, time::Duration};
 
 use menagerie_model::{
     Timestamp,
-    znode::{
-        Stat, ZnodePath, ZnodeQuery,
-        explorer::{ChildColumn, ChildOrder, ChildRow, ChildTable, TABLE_PAGE_SIZE, TableState},
-    },
+    znodes::{Stat, ZnodePath},
+};
+use menagerie_view::znodes::{
+    ZnodeQuery,
+    explorer::{ChildColumn, ChildOrder, ChildRow, ChildTable, TABLE_PAGE_SIZE, TableState},
 };
 use menagerie_zookeeper::{
     name_list::NameList,

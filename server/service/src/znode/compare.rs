@@ -10,12 +10,11 @@ use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
     error::AppError,
-    request::Submitted,
-    znode::{
-        ZnodePath,
-        change::ZnodeBlocker,
-        compare::{ComparePage, CompareQuery, Difference},
-    },
+    znodes::{ZnodePath, change::ZnodeBlocker},
+};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::compare::{ComparePage, CompareQuery, Difference},
 };
 use menagerie_zookeeper::{
     session::Session,

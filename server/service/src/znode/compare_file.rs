@@ -3,11 +3,8 @@
 use std::{collections::HashSet, sync::Arc};
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName, Verb,
-    request::Submitted,
-    znode::{ZnodePath, compare::Difference},
-};
+use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
+use menagerie_view::{requests::page::Submitted, znodes::compare::Difference};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, ReadOutcome, Step, Walk},

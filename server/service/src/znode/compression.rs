@@ -3,7 +3,7 @@
 use std::io::Read;
 
 use flate2::read::{GzDecoder, ZlibDecoder};
-use menagerie_model::znode::DataCompression;
+use menagerie_view::znodes::DataCompression;
 
 const MAX_DECOMPRESSED_BYTES: u64 = 8 << 20;
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use menagerie_model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, WalkEntry, Write},

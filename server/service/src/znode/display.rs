@@ -1,6 +1,7 @@
 //! Prepares a znode's data for display, decoding it if it has the format of a known application.
 
-use menagerie_model::znode::{DataFormat, DataView, DisplayMode};
+use menagerie_model::znodes::DataFormat;
+use menagerie_view::znodes::{DataView, DisplayMode};
 use menagerie_zookeeper::decode::decode;
 
 use super::{compression::decompress, view};

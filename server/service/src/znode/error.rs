@@ -3,7 +3,7 @@ use menagerie_model::{
     EnsembleName,
     error::AppError,
     form_field::{Field, FieldError},
-    znode::{
+    znodes::{
         AclPermission, ZnodePath,
         change::{ZnodeBlocker, ZnodeInputError},
     },

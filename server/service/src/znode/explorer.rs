@@ -5,12 +5,13 @@ use std::{ops::Range, sync::Arc};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
-    znode::{
-        CHILDREN_PAGE_SIZE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery,
-        change::ZnodeAction,
-        explorer::{ChildRow, ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
-        page::ZnodePage,
-    },
+    znodes::{Child, Stat, ZnodePath},
+};
+use menagerie_view::znodes::{
+    CHILDREN_PAGE_SIZE, ChildrenPage, ZnodeQuery,
+    change::action::ZnodeAction,
+    explorer::{ChildRow, ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
+    page::ZnodePage,
 };
 use menagerie_zookeeper::{
     name_list::NameList,

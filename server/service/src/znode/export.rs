@@ -6,7 +6,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Rights,
-    znode::{Acl, ZnodePath},
+    znodes::{Acl, ZnodePath},
 };
 use menagerie_zookeeper::{session::Session, znodes::Walk};
 use tokio::time::sleep;

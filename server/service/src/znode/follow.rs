@@ -7,9 +7,9 @@
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
-    live::{ZnodeRowChange, ZnodeState},
-    znode::{ZnodePath, ZnodeQuery},
+    znodes::{ZnodePath, ZnodeRowChange},
 };
+use menagerie_view::{live::ZnodeState, znodes::ZnodeQuery};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, Watches},

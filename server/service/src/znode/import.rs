@@ -14,11 +14,16 @@ use menagerie_model::{
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
-    policy::PolicyDecision,
-    request::Submitted,
-    znode::{
+    self_service::policy::PolicyDecision,
+    znodes::{
         Acl, AclPermission, ZnodePath,
-        change::{ZnodeAction, ZnodeBlocker, ZnodeInputError, ZnodeMode, parse_acl},
+        change::{ZnodeBlocker, ZnodeInputError, ZnodeMode},
+    },
+};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::{
+        change::{acl_text::parse_acl, action::ZnodeAction},
         import::ImportPage,
     },
 };

@@ -5,8 +5,9 @@ use std::{collections::BTreeSet, ops::Range, sync::Arc};
 use futures::future::try_join_all;
 use menagerie_model::{
     EnsembleName,
-    znode::{CHILDREN_PAGE_SIZE, Child, ChildrenPage, Stat, ZnodePath, ZnodeQuery},
+    znodes::{Child, Stat, ZnodePath},
 };
+use menagerie_view::znodes::{CHILDREN_PAGE_SIZE, ChildrenPage, ZnodeQuery};
 use menagerie_zookeeper::{
     name_list::NameList,
     session::Session,

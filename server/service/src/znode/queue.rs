@@ -6,13 +6,8 @@
 use std::collections::BTreeSet;
 
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    EnsembleName,
-    znode::{
-        ZnodePath,
-        page::{Queue, QueueEntry, QueueKind, ZnodePage},
-    },
-};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
+use menagerie_view::znodes::page::{Queue, QueueEntry, QueueKind, ZnodePage};
 use menagerie_zookeeper::{name_list::NameList, znodes::StatResult};
 
 use crate::Services;

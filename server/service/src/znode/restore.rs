@@ -14,7 +14,7 @@ use menagerie_model::{
     access::{Credential, CredentialId, Scheme, Scope},
     audit::AuditAction,
     error::AppError,
-    znode::{
+    znodes::{
         Acl, ZnodePath,
         change::{ZnodeBlocker, ZnodeMode},
     },

@@ -13,7 +13,7 @@ use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, CredentialId, Rights, Role, Scheme, Scope},
     ensemble::{driver::DriverKind, release::parse_version, security::SUPER_USER},
-    znode::ZnodePath,
+    znodes::ZnodePath,
 };
 use menagerie_store::EncryptedCredential;
 use menagerie_zookeeper::{

@@ -5,10 +5,8 @@
 use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName, Verb,
-    znode::search::{FindPage, FindQuery, Hit},
-};
+use menagerie_model::{EnsembleName, Verb};
+use menagerie_view::znodes::search::{FindPage, FindQuery, Hit};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Step, Walk, WalkEntry},

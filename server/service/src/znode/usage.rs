@@ -4,12 +4,12 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Role,
-    znode::{
+    znodes::{
         ZnodePath,
         usage::{Usage, UsageDetail},
-        usage_page::UsagePage,
     },
 };
+use menagerie_view::znodes::usage::UsagePage;
 use menagerie_zookeeper::session::Session;
 use tokio::time::timeout;
 

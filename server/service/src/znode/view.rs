@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use menagerie_model::znode::{DataCompression, DataView, DisplayMode};
+use menagerie_view::znodes::{DataCompression, DataView, DisplayMode};
 use menagerie_zookeeper::decode::{as_text, is_json};
 
 use super::indent;

@@ -7,8 +7,9 @@ use axum::{
 };
 use menagerie_api::caller::Caller;
 use menagerie_core::context::RequestContext;
-use menagerie_model::access::{AccountId, RoleForm, TokenForm, TokenId};
+use menagerie_model::access::{AccountId, TokenId};
 use menagerie_routes as routes;
+use menagerie_view::access::{temporary::RoleForm, token::TokenForm};
 use secrecy::SecretString;
 use serde::Deserialize;
 

@@ -10,11 +10,13 @@ use axum::response::{
 };
 use menagerie_api::problem;
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    EnsembleName, EnsemblePage, Viewer,
+use menagerie_model::EnsembleName;
+use menagerie_service::Services;
+use menagerie_view::{
+    access::viewer::Viewer,
+    ensemble::page::EnsemblePage,
     live::{LiveEvent, LiveUpdate},
 };
-use menagerie_service::Services;
 use serde::Serialize;
 use tokio::time::{Instant, sleep_until};
 

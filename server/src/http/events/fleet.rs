@@ -9,10 +9,11 @@ use std::{
 };
 
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    EnsembleName, Shared,
+use menagerie_model::EnsembleName;
+use menagerie_view::{
     fleet::{FleetPage, FleetQuery, FleetRow},
     live::{FleetUpdate, LiveUpdate},
+    shared::Shared,
 };
 use parking_lot::Mutex;
 use tokio::time::Instant;

@@ -3,12 +3,12 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    OperationId,
-    live::LiveUpdate,
-    operation::page::{OperationPage, OperationQuery, OperationsPage},
-};
+use menagerie_model::{OperationId, operations::query::OperationQuery};
 use menagerie_service::Services;
+use menagerie_view::{
+    live::LiveUpdate,
+    operations::{OperationPage, OperationsPage},
+};
 use tokio::time::Instant;
 
 use super::feed::Feed;

@@ -5,10 +5,10 @@ use std::{sync::Arc, time::Duration};
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, Verb,
-    live::{LiveUpdate, ZnodeRowChange, ZnodeState, ZnodeUpdate},
-    znode::ZnodePath,
+    znodes::{ZnodePath, ZnodeRowChange},
 };
 use menagerie_service::{Services, znode::ZnodeSubscription};
+use menagerie_view::live::{LiveUpdate, ZnodeState, ZnodeUpdate};
 use tokio::time::{Instant, timeout};
 
 use super::feed::Feed;

@@ -6,13 +6,16 @@ use axum::{
     response::Response,
 };
 use menagerie_api::caller::Caller;
-use menagerie_model::{
-    alert::{MuteForm, ThresholdForm, list::AlertQuery},
-    receiver::{HostForm, ReceiverForm},
-    time_range::TimeQuery,
-};
 use menagerie_routes as routes;
 use menagerie_service::receiver::ReceiverSecrets;
+use menagerie_view::{
+    alerts::{
+        forms::{MuteForm, ThresholdForm},
+        list::AlertQuery,
+        receiver::{HostForm, ReceiverForm},
+    },
+    timeline::range::TimeQuery,
+};
 
 use crate::http::access::{redirect, redirect_with_reason};
 

@@ -10,12 +10,12 @@ use menagerie_api::{
     problem,
 };
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName,
-    backup::{RestoreForm, rehearsal::RehearsalForm, schedule::ScheduleForm},
-    request::Submitted,
-};
+use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
+use menagerie_view::{
+    backups::{page::RestoreForm, rehearsal::RehearsalForm, schedule::ScheduleForm},
+    requests::page::Submitted,
+};
 use serde::Deserialize;
 
 use super::submit::{WithSubmit, submit_context};

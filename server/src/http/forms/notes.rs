@@ -7,12 +7,9 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use menagerie_api::caller::{Caller, EnsemblePath};
-use menagerie_model::{
-    EnsembleName,
-    access::Scope,
-    fleet::{FleetQuery, findings::AcceptForm},
-};
+use menagerie_model::{EnsembleName, access::Scope};
 use menagerie_routes as routes;
+use menagerie_view::fleet::{FleetQuery, findings::AcceptForm};
 use serde::Deserialize;
 
 use super::form_field;

@@ -8,8 +8,9 @@ use menagerie_api::{
     caller::Caller,
     problem::{self, problem},
 };
-use menagerie_model::{EnsembleName, error::AppError, fleet::object_action::ObjectAction, request::Submitted};
+use menagerie_model::{EnsembleName, error::AppError};
 use menagerie_routes as routes;
+use menagerie_view::{fleet::object_action::ObjectAction, requests::page::Submitted};
 
 use super::{
     ConfirmForm,

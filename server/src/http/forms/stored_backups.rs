@@ -17,9 +17,10 @@ use axum::{
 use futures::{StreamExt, TryStreamExt};
 use menagerie_api::caller::{Caller, EnsemblePath};
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, backup::stored::DeleteEarlierForm};
+use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
 use menagerie_service::Services;
+use menagerie_view::backups::stored::DeleteEarlierForm;
 use serde::Deserialize;
 
 use crate::http::{

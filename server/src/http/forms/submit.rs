@@ -15,7 +15,7 @@ use menagerie_model::{
     Timestamp,
     error::AppError,
     form_field::{Field, FieldError},
-    request::{StartTime, SubmitOptions},
+    requests::{StartTime, SubmitOptions},
 };
 use menagerie_routes::SubmitForm;
 use serde::de::DeserializeOwned;

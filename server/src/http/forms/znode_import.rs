@@ -17,18 +17,14 @@ use menagerie_api::{caller::EnsemblePath, problem};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
-    import_file,
-    import_file::Limits,
+    import_file::{self, Limits},
 };
 use menagerie_model::{
     EnsembleName,
-    backup::past::PastQuery,
     form_field::{Field, FieldError},
-    request::Submitted,
-    znode::{
+    znodes::{
         ZnodePath,
         change::{ImportFileError, ZnodeInputError},
-        import::ImportPreview,
     },
 };
 use menagerie_routes as routes;
@@ -36,6 +32,7 @@ use menagerie_service::{
     Services,
     znode::{ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
 };
+use menagerie_view::{backups::past::PastQuery, requests::page::Submitted, znodes::import::ImportPreview};
 
 use super::{
     submit::submit_context,

@@ -20,16 +20,23 @@ use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    request::{RequestId, Submitted},
-    znode::{
-        ZnodePath,
-        change::{AppliedReply, RejectionCause, ZnodeAction, ZnodeBlocker, ZnodeForm, ZnodeReply},
+    requests::RequestId,
+    znodes::{ZnodePath, change::ZnodeBlocker},
+};
+use menagerie_routes as routes;
+use menagerie_service::znode::{AppliedChange, Confirmation, invalid};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::{
+        change::{
+            action::ZnodeAction,
+            form::ZnodeForm,
+            reply::{AppliedReply, RejectionCause, ZnodeReply},
+        },
         compare::CompareQuery,
         page::ZnodeChangePage,
     },
 };
-use menagerie_routes as routes;
-use menagerie_service::znode::{AppliedChange, Confirmation, invalid};
 
 use super::{
     form_field,

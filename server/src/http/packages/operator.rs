@@ -6,12 +6,10 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{caller::Caller, problem::problem};
-use menagerie_model::{
-    error::AppError,
-    package::operator::{OperatorAction, OperatorForm},
-};
+use menagerie_model::{error::AppError, opensaola::operator::OperatorAction};
 use menagerie_routes as routes;
 use menagerie_service::package::{ChangeOutcome, Confirmation, OperatorRequest};
+use menagerie_view::opensaola::operator::check::OperatorForm;
 use serde::Deserialize;
 
 use super::{ConfirmForm, redirect_with_error, redirect_with_input};

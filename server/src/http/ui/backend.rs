@@ -10,42 +10,62 @@ use async_trait::async_trait;
 use menagerie_api::problem;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsemblePage, Language, MyId, OperationId, Shared, Viewer,
-    access::{
-        AccessExplanation, AccessQuery, CredentialsPage, OidcPage, OidcQuery, OneTimeSecret, RolesPage, SessionsPage, TokensPage,
-        UsersPage, UsersQuery,
+    EnsembleName, Language, MyId, OperationId,
+    actions::{ActionKind, intent::Intent, restart::RestartBy},
+    audit::AuditQuery,
+    error::AppError,
+    opensaola::{
+        PackageAction, PackagePlan, PackageUpdate,
+        operator::{OperatorAction, OperatorPlan},
     },
-    action::{
-        ActionKind,
+    operations::query::OperationQuery,
+    plan::Plan,
+    requests::RequestId,
+    timeline::series::Series,
+    znodes::ZnodePath,
+};
+use menagerie_routes as routes;
+use menagerie_service::{
+    Services,
+    package::{OperatorRequest, PackageRequest},
+};
+use menagerie_view::{
+    access::{
+        account::{SessionsPage, UsersPage, UsersQuery},
+        credential::CredentialsPage,
+        explain::{AccessExplanation, AccessQuery},
+        oidc::{OidcPage, OidcQuery},
+        one_time_secret::OneTimeSecret,
+        temporary::RolesPage,
+        token::TokensPage,
+        viewer::Viewer,
+    },
+    actions::{
         create::CreateForm,
         expand_volumes::{ExpandForm, ExpandPage},
-        forms::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
-        pod_template::PodForm,
+        pages::{ConfigurePage, CreatePage, PodTemplatePage, RestartPage, UpgradePage},
+        pod_template::form::PodForm,
         restore::{RecoverQuery, RestorePage, RestorePointForm},
-        security::{SecurityForm, SecurityPage},
-        setting::ConfigureForm,
+        security::{SecurityPage, form::SecurityForm},
+        settings::form::ConfigureForm,
     },
-    alert::{
+    alerts::{
         list::AlertQuery,
         page::{AlertsPage, ReceiversPage, RulesPage},
     },
-    audit::{AuditPage, AuditQuery},
-    backup::{
+    audit::AuditPage,
+    backups::{
         page::BackupsPage,
         past::{PastPage, PastQuery},
     },
-    bulk::BulkProgress,
-    bulk_page::{BulkPage, BulkQuery},
-    cluster_connection::ConnectionsPage,
+    clusters::ConnectionsPage,
     ensemble::{
         client::Clients,
-        log_page::{LogPage, LogQuery, LogsInRange},
-        page::EnsembleSummary,
-        series::Series,
+        logs::{LogPage, LogQuery, LogsInRange},
+        manifest::{Manifest, ManifestQuery},
+        page::{EnsemblePage, EnsembleSummary},
         status_link::StatusLinksPage,
-        timeline::{TimelinePage, TimelineQuery},
     },
-    error::AppError,
     fleet::{
         FleetPage, FleetQuery,
         findings::FindingsPage,
@@ -54,37 +74,33 @@ use menagerie_model::{
         search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
-    kubernetes::manifest::{Manifest, ManifestQuery},
-    onboarding::OnboardingPage,
-    operation::page::{OperationPage, OperationQuery, OperationsPage},
-    package::{
-        CheckedUpload, PackageAction, PackagePlan, PackageQuery, PackageUpdate, PackagesPage, PublishPage,
-        operator::{OperatorAction, OperatorForm, OperatorPage, OperatorPlan, OperatorQuery},
+    opensaola::{
+        CheckedUpload, PackageQuery, PackagesPage, PublishPage,
+        operator::{OperatorPage, OperatorQuery, check::OperatorForm},
     },
-    plan::{Intent, Plan, RestartBy},
-    policy_form::{PoliciesPage, PolicyEditorPage, PolicyForm, PolicyPage},
-    request::{
-        RequestId,
+    operations::{OperationPage, OperationsPage},
+    requests::{
+        bulk::page::{BulkPage, BulkProgress, BulkQuery},
         page::{RequestPage, RequestQuery, RequestsPage},
     },
-    team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
-    time_range::TimeQuery,
-    znode::{
-        ChildrenPage, ZnodePath, ZnodeQuery,
-        change::{ZnodeAction, ZnodeForm},
+    self_service::{
+        onboarding::OnboardingPage,
+        policy_form::{PoliciesPage, PolicyEditorPage, PolicyForm, PolicyPage},
+        team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
+    },
+    shared::Shared,
+    timeline::{TimelinePage, TimelineQuery, range::TimeQuery},
+    znodes::{
+        ChildrenPage, ZnodeQuery,
+        change::{action::ZnodeAction, form::ZnodeForm},
         compare::{ComparePage, CompareQuery},
         explorer::{ExplorerOptions, ExplorerPage, WindowQuery},
-        extract_path,
         import::{ImportPage, ImportPreview},
         page::ZnodeChangePage,
+        pasted::extract_path,
         search::{FindPage, FindQuery},
-        usage_page::UsagePage,
+        usage::UsagePage,
     },
-};
-use menagerie_routes as routes;
-use menagerie_service::{
-    Services,
-    package::{OperatorRequest, PackageRequest},
 };
 use tokio::time::sleep;
 

@@ -5,7 +5,7 @@
 
 use menagerie_model::{
     Timestamp,
-    alert::{Alert, AlertEvent, DeliveryError},
+    alerts::{Alert, AlertEvent, DeliveryError},
     timestamp::DAY,
 };
 

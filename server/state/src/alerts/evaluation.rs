@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use menagerie_model::{
     EnsembleStatus, Health, MemberState, Timestamp,
-    alert::{Evidence, Rule, RuleSettings},
+    alerts::{Evidence, Rule, RuleSettings},
+    clusters::ClusterState,
     ensemble::gauge::Gauge,
-    fleet::ClusterState,
 };
 
 /// The result of evaluating a rule once.

@@ -3,15 +3,15 @@ use std::{sync::Arc, time::Duration};
 use menagerie_model::{
     EnsembleStatus, Maintenance,
     access::Scope,
-    alert::{Alert, Evidence, Rule, RuleSettings, Threshold},
+    alerts::{Alert, Evidence, Rule, RuleSettings, Threshold},
+    clusters::ClusterState,
     ensemble::finding::Finding,
-    fleet::ClusterState,
     kubernetes::selector::Labels,
     timestamp::{DAY, HOUR},
 };
 
 use super::*;
-use crate::fixtures::{EnsembleFixture, ensemble};
+use crate::projection::fixtures::{EnsembleFixture, ensemble};
 
 fn three_voters() -> EnsembleFixture {
     ensemble("orders").voters(3).leader(1)

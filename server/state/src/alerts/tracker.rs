@@ -8,7 +8,7 @@ use std::{
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    alert::{Alert, AlertEvent, Evidence, Rule, RuleSettings},
+    alerts::{Alert, AlertEvent, Evidence, Rule, RuleSettings},
 };
 use uuid::Uuid;
 

@@ -1,6 +1,6 @@
 //! Forecasts problems from current trends. Each is reported once, for the worst member, when it passes the limit of its alert rule.
 
-use menagerie_model::{Member, Timestamp, alert::Rule, ensemble::finding::Finding};
+use menagerie_model::{Member, Timestamp, alerts::Rule, ensemble::finding::Finding};
 
 use crate::projection::MemberView;
 
@@ -40,7 +40,7 @@ mod tests {
     };
 
     use super::*;
-    use crate::fixtures::ensemble;
+    use crate::projection::fixtures::ensemble;
 
     fn finding_kinds(diagnostics: impl FnOnce(Timestamp) -> Diagnostics) -> Vec<&'static str> {
         let fixture = ensemble("orders").voters(3).leader(1).srvr(2, |srvr| srvr.connections = 200);

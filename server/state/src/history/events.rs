@@ -2,11 +2,10 @@
 
 use menagerie_model::{
     MyId,
-    ensemble::{
-        diagnostics::REPORTED_SETTINGS,
-        finding::Finding,
+    ensemble::{diagnostics::REPORTED_SETTINGS, finding::Finding},
+    timeline::{
+        Event, MemberEvent,
         past::{PastMember, PastState},
-        timeline::{Event, MemberEvent},
     },
 };
 

@@ -5,10 +5,8 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
-    ensemble::{
-        past::{PastMember, PastState},
-        status::KubeEvent,
-    },
+    ensemble::status::KubeEvent,
+    timeline::past::{PastMember, PastState},
     timestamp::HOUR,
 };
 

@@ -2,10 +2,8 @@
 
 use menagerie_model::{
     EnsembleStatus, Member, MyId, Timestamp,
-    ensemble::{
-        member::{Mntr, Observation},
-        series::{Metric, ROLES, Series},
-    },
+    ensemble::member::{Mntr, Observation},
+    timeline::series::{Metric, ROLES, Series},
     timestamp::MINUTE,
 };
 

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     EnsembleStatus, Member,
-    ensemble::past::{PastMember, PastState},
+    timeline::past::{PastMember, PastState},
 };
 
 /// Moves the status's times back to those of the last recorded state, where nothing shows that anything has happened in between.

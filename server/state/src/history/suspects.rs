@@ -5,9 +5,9 @@ use std::cmp::Reverse;
 
 use menagerie_model::{
     MemberState, Timestamp,
-    ensemble::{
+    timeline::{
+        Entry, Event, MemberEvent,
         series::{Line, Metric, Series},
-        timeline::{Entry, Event, MemberEvent},
     },
     timestamp::MINUTE,
 };

@@ -1,16 +1,16 @@
 use menagerie_core::observed::ProbeState;
 use menagerie_model::{
     Health, MemberState, Timestamp,
-    ensemble::{
-        member::{Load, Mntr, Observation, Source, Timing},
+    ensemble::member::{Load, Mntr, Observation, Source, Timing},
+    timeline::{
+        Event, MemberEvent,
         series::{Metric, Series},
-        timeline::{Event, MemberEvent},
     },
     timestamp::{HOUR, MINUTE},
 };
 
 use super::*;
-use crate::fixtures::{EnsembleFixture, ensemble};
+use crate::projection::fixtures::{EnsembleFixture, ensemble};
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
 

@@ -1,7 +1,7 @@
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::observed::Mode;
-use menagerie_model::{Health, Maintenance, Timestamp, VoterState, action::ActionKind, operation::OperationState};
+use menagerie_model::{Health, Maintenance, Timestamp, VoterState, actions::ActionKind, operations::OperationState};
 
 use crate::{
     FleetState,

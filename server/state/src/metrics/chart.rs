@@ -3,7 +3,7 @@
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
-    alert::Rule,
+    alerts::Rule,
     ensemble::gauge::{Gauge, Unit},
 };
 use serde_json::{Value, json};

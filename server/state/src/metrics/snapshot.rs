@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, fleet::ClusterState};
+use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, clusters::ClusterState};
 use prometheus_client::{encoding::prometheus_text, metrics::gauge::Gauge, registry::Registry};
 
 use super::{Gauges, Labels, Metrics, members};

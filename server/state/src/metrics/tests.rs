@@ -5,18 +5,18 @@ use std::{sync::Arc, time::Duration};
 
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Maintenance, Permission, Timestamp,
-    action::ActionKind,
+    actions::ActionKind,
+    clusters::ClusterState,
     ensemble::{
         diagnostics::{ConnectionUsage, Diagnostics, Usage, Validity, VolumeGrowth},
         member::{Load, Mntr, Source},
     },
-    fleet::ClusterState,
-    operation::OperationState,
+    operations::OperationState,
 };
 
 use self::reference_page::{assert_current, code, table};
 use super::{LastBackup, LastExactBackup, Metrics, Snapshot};
-use crate::fixtures::ensemble;
+use crate::projection::fixtures::ensemble;
 
 /// Returns metrics with one sample in every family.
 fn sample_metrics() -> Metrics {

@@ -10,7 +10,7 @@ use menagerie_core::observed::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Maintenance, MyId, OperationId, Timestamp, Votes, Zxid,
-    action::ActionKind,
+    actions::ActionKind,
     ensemble::{
         agreement::Comparison,
         diagnostics::Diagnostics,
@@ -19,7 +19,7 @@ use menagerie_model::{
         member::{Mntr, Observation, PeerType, PodFacts, Source, Srvr, Volume},
         stopped::Stopped,
     },
-    operation::{OperationRow, OperationState},
+    operations::{OperationRow, OperationState},
 };
 
 use super::project;

@@ -1,13 +1,13 @@
 use menagerie_core::observed::{Mode, ProbeOutcome, Startup};
 use menagerie_model::{
     Health, VoterState, Votes, Zxid,
-    action::security::SecurityForm,
     ensemble::{
         finding::{DownCause, Finding},
         member::{Mntr, Source},
         security::SecurityState,
     },
 };
+use menagerie_view::actions::security::form::SecurityForm;
 
 use super::{
     fixtures::{EnsembleFixture, ZXID, ensemble},

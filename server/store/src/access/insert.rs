@@ -3,7 +3,7 @@
 use menagerie_model::{
     Timestamp,
     access::{AccountKind, Binding, Role, Scope},
-    znode::ZnodePath,
+    znodes::ZnodePath,
 };
 use sqlx::{PgConnection, types::Uuid};
 

@@ -4,7 +4,7 @@ use menagerie_model::{
     Timestamp,
     access::{RoleRequest, TemporaryBinding},
     audit::AuditAction,
-    znode::ZnodePath,
+    znodes::ZnodePath,
 };
 use serde_json::json;
 use sqlx::{PgConnection, types::Uuid};

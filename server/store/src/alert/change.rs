@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use menagerie_model::{
     Timestamp,
-    alert::{Mute, Threshold},
+    alerts::{Mute, Threshold},
 };
 use serde_json::json;
 

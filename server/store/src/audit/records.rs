@@ -3,7 +3,7 @@
 use menagerie_model::{
     EnsembleName, OperationId,
     access::Scope,
-    receiver::{AuditRecord, Topic},
+    alerts::receiver::{AuditRecord, Topic},
 };
 
 use crate::{Result, Store, SubscriptionLease, error::run_query, scopes::ScopeColumns};

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
-    backup::exact::{BackupCause, Contents, ExactBackup, Ownership},
+    backups::exact::{BackupCause, Contents, ExactBackup, Ownership},
 };
 use serde_json::json;
 

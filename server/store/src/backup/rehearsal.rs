@@ -2,8 +2,8 @@
 
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
-    backup::rehearsal::{Proof, Rehearsal, RehearsalSchedule, RehearsalStage},
-    request::Cause,
+    rehearsal::{Proof, Rehearsal, RehearsalSchedule, RehearsalStage},
+    requests::Cause,
 };
 use serde_json::{Value, json};
 use time::OffsetDateTime;

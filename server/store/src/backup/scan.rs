@@ -1,6 +1,6 @@
 //! The progress and the results of scans of the backup store.
 
-use menagerie_model::{Timestamp, backup::stored::StoreScan};
+use menagerie_model::{Timestamp, backups::stored::StoreScan};
 
 use super::parse_state;
 use crate::{Error, Result, Store, error::run_query, sanitize_text};

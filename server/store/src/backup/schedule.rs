@@ -1,6 +1,6 @@
 //! The backup schedules that were set for single ensembles.
 
-use menagerie_model::{EnsembleName, backup::schedule::BackupSchedule};
+use menagerie_model::{EnsembleName, backups::schedule::BackupSchedule};
 
 use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query};
 

@@ -8,7 +8,7 @@ use flate2::{
 };
 use menagerie_model::{
     MyId, Timestamp,
-    ensemble::series::{Line, Metric, Series},
+    timeline::series::{Line, Metric, Series},
 };
 use rmp::decode::{read_array_len, read_int};
 

@@ -10,7 +10,7 @@ use std::fmt::Display;
 
 use menagerie_model::{
     EnsembleName, Timestamp,
-    ensemble::series::Series,
+    timeline::series::Series,
     timestamp::{DAY, HOUR, MINUTE},
 };
 use time::OffsetDateTime;

@@ -5,13 +5,9 @@ use std::{collections::HashMap, ops::Range};
 use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
-    alert::{AlertEvent, Rule},
-    ensemble::{
-        finding::Finding,
-        past::PastState,
-        status::KubeEvent,
-        timeline::{Entry, Event},
-    },
+    alerts::{AlertEvent, Rule},
+    ensemble::{finding::Finding, status::KubeEvent},
+    timeline::{Entry, Event, past::PastState},
 };
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -2,8 +2,9 @@
 
 use menagerie_model::{
     OperationId,
-    operation::{StepRecord, StepState},
-    plan::{Intent, Plan},
+    actions::intent::Intent,
+    operations::{StepRecord, StepState},
+    plan::Plan,
 };
 use sqlx::{
     PgConnection,

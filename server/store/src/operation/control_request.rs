@@ -1,6 +1,6 @@
 //! Requests to pause, continue or abort an open operation. The engine acts on them between steps.
 
-use menagerie_model::{OperationId, operation::ControlRequest};
+use menagerie_model::{OperationId, operations::ControlRequest};
 use sqlx::{PgConnection, types::Uuid};
 
 use super::{ControlOutcome, lease::parse_uuid};

@@ -9,7 +9,7 @@
 
 use std::time::Duration;
 
-use menagerie_model::{Operation, OperationId, Timestamp, operation::FailureReason};
+use menagerie_model::{Operation, OperationId, Timestamp, operations::FailureReason};
 use sqlx::types::{Json, Uuid};
 
 use super::{Lease, Progress, record};

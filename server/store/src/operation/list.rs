@@ -3,10 +3,10 @@
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
     access::Scope,
-    action::ActionKind,
-    ensemble::timeline::{Entry, Event},
-    operation::{OperationRow, OperationState, page::OperationQuery},
+    actions::ActionKind,
+    operations::{OperationRow, OperationState, query::OperationQuery},
     plan::LastRun,
+    timeline::{Entry, Event},
 };
 use sqlx::types::Uuid;
 

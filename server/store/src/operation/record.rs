@@ -2,8 +2,8 @@
 
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
-    action::ActionKind,
-    operation::{ControlRequest, FailureReason, OperationRow, OperationState, StepRecord},
+    actions::ActionKind,
+    operations::{ControlRequest, FailureReason, OperationRow, OperationState, StepRecord},
     plan::Plan,
 };
 use sqlx::types::{Json, Uuid, time::OffsetDateTime};

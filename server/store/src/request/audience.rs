@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_model::{Verb, access::Scope, policy::enclosing_scopes, request::Subject};
+use menagerie_model::{Verb, access::Scope, requests::Subject, self_service::policy::enclosing_scopes};
 use uuid::Uuid;
 
 use super::StoredRequest;

@@ -1,6 +1,6 @@
 //! Shares the due requests among replicas. A claim only avoids duplicate work; the revision decides who starts a request.
 
-use menagerie_model::{Timestamp, request::Cause};
+use menagerie_model::{Timestamp, requests::Cause};
 use serde_json::json;
 use uuid::Uuid;
 

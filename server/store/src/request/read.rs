@@ -3,7 +3,8 @@
 use menagerie_model::{
     OperationId, Timestamp, Verb,
     access::Scope,
-    request::{ChangeRequest, RequestId, RequestState, Subject},
+    requests::{ChangeRequest, RequestId, Subject},
+    self_service::request_state::RequestState,
 };
 use serde_json::{Value, from_value};
 use sqlx::{PgConnection, PgExecutor};

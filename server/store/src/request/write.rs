@@ -3,8 +3,8 @@
 use menagerie_model::{
     Timestamp,
     access::RoleRequest,
-    capacity::CapacityClaim,
-    request::{Decision, MAX_OPEN_PER_ACCOUNT},
+    requests::{Decision, MAX_OPEN_PER_ACCOUNT},
+    self_service::capacity::CapacityClaim,
 };
 use serde_json::{Value, json};
 use sqlx::PgConnection;

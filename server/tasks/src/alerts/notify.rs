@@ -7,12 +7,11 @@ use std::{
 
 use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_integrations::notify::{Content, Message};
 use menagerie_model::{
     access::Scope,
-    alert::{Alert, Delivery, Severity},
-    receiver::Topic,
+    alerts::{Alert, Delivery, Severity, receiver::Topic},
 };
+use menagerie_notify::{Content, Message};
 use menagerie_service::Services;
 use tokio::{sync::Mutex, time::sleep};
 use tracing::{info, warn};

@@ -5,10 +5,13 @@
 use menagerie_kubernetes::adoption::{LiveSet, Transition};
 use menagerie_model::{
     Zxid,
-    action::adoption::{AdoptionFact, AdoptionStage, AdoptionStep},
+    actions::{
+        adoption::{AdoptionFact, AdoptionStage, AdoptionStep},
+        intent::Intent,
+    },
     ensemble::{driver::ScalingMethod, member::PodFacts},
-    operation::{Condition, FailureReason},
-    plan::{GuardFact, Intent, Step},
+    operations::{Condition, FailureReason},
+    plan::{GuardFact, Step},
 };
 
 use super::{

@@ -6,8 +6,8 @@
 use menagerie_kubernetes::{LeaseHolder, LeaseState, lease_name};
 use menagerie_model::{
     EnsembleName, OperationId,
-    action::ActionKind,
-    operation::{Condition, FailureReason},
+    actions::ActionKind,
+    operations::{Condition, FailureReason},
     plan::GuardFact,
 };
 use menagerie_service::Services;

@@ -4,7 +4,7 @@
 use menagerie_model::{
     Member, MyId, Timestamp, Zxid,
     ensemble::member::{MemberState, Mntr, PodFacts},
-    operation::{Check, Condition},
+    operations::{Check, Condition},
 };
 
 use super::snapshot::{LeaderCounts, Snapshot, serving_srvr};

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use menagerie_model::{
+    actions::intent::Intent,
     ensemble::driver::DriverKind,
-    operation::{Check, Condition, FailureReason},
-    plan::Intent,
+    operations::{Check, Condition, FailureReason},
 };
 use menagerie_zookeeper::reconfig::{ReconfigError, SuperUser};
 use tokio::time::{Instant, sleep};

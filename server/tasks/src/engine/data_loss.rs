@@ -9,9 +9,9 @@
 
 use menagerie_model::{
     Member, MyId, Zxid,
-    action::ActionKind,
+    actions::ActionKind,
     ensemble::member::Srvr,
-    operation::{Check, Condition, DataWatermark, FailureReason, OperationState},
+    operations::{Check, Condition, DataWatermark, FailureReason, OperationState},
 };
 use tracing::warn;
 

@@ -6,8 +6,8 @@
 use menagerie_kubernetes::{DeleteOutcome, WriteError};
 use menagerie_model::{
     Timestamp,
-    kubernetes::manifest::ObjectRef,
-    operation::{Check, Condition, FailureReason},
+    kubernetes::object::ObjectRef,
+    operations::{Check, Condition, FailureReason},
     plan::{PlannedStep, Step},
 };
 use tokio::time::Instant;

@@ -5,13 +5,16 @@ mod settings;
 use std::collections::BTreeSet;
 
 use menagerie_model::{
-    operation::{Condition, FailureReason},
-    plan::{Guard, GuardFact, Intent, deployment::DeploymentFact, preflight, upgrade::deployed},
+    actions::{deployment::DeploymentFact, intent::Intent},
+    operations::{Condition, FailureReason},
+    plan::{Guard, GuardFact},
 };
-pub(super) use settings::await_settings;
+use menagerie_planner::{preflight, upgrade::deployed};
 use tokio::time::Instant;
 
 use super::{conditions::check, halt::Halt, run::Run, snapshot::Snapshot};
+
+pub(super) use settings::await_settings;
 
 /// Pauses if the version doesn't arrive in time. Also pauses once for each revision that has other changes; continuing accepts them.
 pub(super) async fn await_deployment(run: &mut Run<'_>, version: &str, replicas: u16) -> Result<(), Halt> {

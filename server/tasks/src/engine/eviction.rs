@@ -9,7 +9,7 @@ use std::time::Duration;
 use menagerie_kubernetes::EvictOutcome;
 use menagerie_model::{
     MyId,
-    operation::{Condition, FailureReason},
+    operations::{Condition, FailureReason},
     plan::Step,
 };
 use tokio::time::Instant;

@@ -5,8 +5,8 @@ use std::time::Duration;
 use menagerie_kubernetes::Expansion;
 use menagerie_model::{
     Member,
-    operation::{Check, Condition, FailureReason},
-    plan::{PlannedPod, expand_volumes::GrowingClaim},
+    actions::{expand_volumes::GrowingClaim, restart::PlannedPod},
+    operations::{Check, Condition, FailureReason},
 };
 
 use super::{

@@ -7,9 +7,10 @@ use std::time::Duration;
 
 use menagerie_model::{
     MemberState, MyId,
-    operation::{Condition, FailureReason},
-    plan::{GuardFact, restart},
+    operations::{Condition, FailureReason},
+    plan::GuardFact,
 };
+use menagerie_planner::restart;
 use tokio::time::Instant;
 
 use super::{

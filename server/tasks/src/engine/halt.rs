@@ -3,7 +3,7 @@
 use std::fmt;
 
 use menagerie_kubernetes::WriteError;
-use menagerie_model::operation::FailureReason;
+use menagerie_model::operations::FailureReason;
 
 /// The reason why the engine stops working on an operation.
 #[derive(Debug)]

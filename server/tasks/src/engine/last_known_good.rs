@@ -3,7 +3,10 @@
 //! A refused write doesn't fail the step. The values are then known only while some member is serving.
 
 use menagerie_kubernetes::WriteError;
-use menagerie_model::{action::setting::SettingChange, kubernetes::manifest::ObjectRef, plan::last_good::LastGoodUpdate};
+use menagerie_model::{
+    actions::{last_good::LastGoodUpdate, settings::SettingChange},
+    kubernetes::object::ObjectRef,
+};
 
 use super::{halt::Halt, run::Run, snapshot::Snapshot};
 

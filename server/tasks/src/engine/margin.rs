@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use menagerie_model::{
     Member, MemberState, MyId,
-    action::security::SecurityStep,
+    actions::security::SecurityStep,
     ensemble::member::PodFacts,
-    operation::FailureReason,
-    plan,
+    operations::FailureReason,
     plan::{GuardFact, Step},
 };
+use menagerie_planner::scale;
 use tokio::time::Instant;
 
 use super::{halt::Halt, run::Run, snapshot::Snapshot};
@@ -88,7 +88,7 @@ impl Run<'_> {
 
     /// Returns the voters that are down and that this operation removes or brings back, if it is a scaling.
     pub fn healed_voters(&self, snapshot: &Snapshot) -> Vec<MyId> {
-        self.plan.intent.target_voters().map(|to| plan::scale::fixed_by_scaling(&snapshot.status, to)).unwrap_or_default()
+        self.plan.intent.target_voters().map(|to| scale::fixed_by_scaling(&snapshot.status, to)).unwrap_or_default()
     }
 
     /// Pauses the operation for a user to investigate if another voter is down and isn't recovering.
@@ -132,9 +132,11 @@ fn should_give_up(member: &Member, since: &mut Option<Instant>, deadline: Instan
 mod tests {
     use std::sync::Arc;
 
-    use MemberState::{Down, Follower, NotServing, Starting, Unknown};
-
-    use super::{super::conditions::tests::snapshot, *};
+    use super::{
+        super::conditions::tests::snapshot,
+        MemberState::{Down, Follower, NotServing, Starting, Unknown},
+        *,
+    };
 
     /// Returns the second of a 300 s step at which the wait for a voter ends. Each phase starts with its duration in seconds.
     fn given_up_after(phases: &[(u64, MemberState, &PodFacts)]) -> Option<u64> {

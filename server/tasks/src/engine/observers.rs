@@ -9,9 +9,10 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{
     MemberState, MyId,
+    actions::intent::Intent,
     ensemble::member::PeerType,
-    operation::{Check, Condition, FailureReason},
-    plan::{GuardFact, Intent, Step},
+    operations::{Check, Condition, FailureReason},
+    plan::{GuardFact, Step},
 };
 use menagerie_zookeeper::{config::EnsembleConfig, reconfig::ReconfigError};
 

@@ -9,7 +9,7 @@ use menagerie_kubernetes::{LiveSize, WriteError};
 use menagerie_model::{
     Member, MyId,
     ensemble::driver::{DriverKind, OwnerSize},
-    operation::{Check, Condition, FailureReason},
+    operations::{Check, Condition, FailureReason},
 };
 use tokio::time::Instant;
 

@@ -5,10 +5,11 @@ use std::time::Duration;
 use menagerie_kubernetes::{LiveStopState, StopCommand};
 use menagerie_model::{
     Member, MyId,
-    action::setting::SettingsObject,
-    operation::{Condition, FailureReason},
-    plan::{GuardFact, PlannedPod, outage},
+    actions::{restart::PlannedPod, settings::SettingsObject},
+    operations::{Condition, FailureReason},
+    plan::GuardFact,
 };
+use menagerie_planner::outage;
 use tokio::time::Instant;
 
 use super::{

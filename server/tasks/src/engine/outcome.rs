@@ -1,6 +1,6 @@
 //! Records how the work on an operation stopped. Completed work is never reported as failed just because recording it was delayed.
 
-use menagerie_model::operation::{OperationState, StepState};
+use menagerie_model::operations::{OperationState, StepState};
 use menagerie_store::{Lease, OperationOutcome};
 use tokio::time::sleep;
 use tracing::warn;

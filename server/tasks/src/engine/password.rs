@@ -4,10 +4,14 @@ use std::time::Duration;
 
 use menagerie_kubernetes::{LiveLogin, WriteError};
 use menagerie_model::{
-    action::security::SecurityStep,
-    operation::{Condition, FailureReason},
-    plan::{GuardFact, Intent, Step, security::platform},
+    actions::{
+        intent::Intent,
+        security::{self, SecurityStep},
+    },
+    operations::{Condition, FailureReason},
+    plan::{GuardFact, Step},
 };
+use menagerie_planner::security::platform;
 
 use super::{
     conditions::{self, check},
@@ -63,7 +67,7 @@ pub(super) async fn await_logins(run: &mut Run<'_>, pods: &[String]) -> Result<(
 
 async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
-    let is_new = run.plan.intent == Intent::Security(platform::rotation().into());
+    let is_new = run.plan.intent == Intent::Security(security::rotation().into());
     loop {
         let login = fetch_login(run).await?;
         let rotation = run.with_retry(|| cluster.fetch_rotation(&login)).await?;

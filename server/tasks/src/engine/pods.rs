@@ -10,13 +10,15 @@ mod rollout;
 pub(super) use direct::{is_up_to_date, skip_restart, verify_new_pod};
 use menagerie_kubernetes::{LivePodTemplate, WriteError};
 use menagerie_model::{
-    action::pod_template::{PodChange, PodObject, PodTemplateSource, PodValues},
-    operation::{Condition, FailureReason},
-    plan::Intent,
+    actions::{
+        intent::Intent,
+        pod_template::{PodChange, PodObject, PodTemplateSource, PodValues},
+    },
+    operations::{Condition, FailureReason},
 };
-pub(super) use rollout::await_pods;
 
 use super::{conditions::check, guard, halt::Halt, last_known_good, run::Run};
+pub(super) use rollout::await_pods;
 
 /// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the changed fields.
 const MAX_ATTEMPTS: usize = 8;

@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use menagerie_model::operation::{Condition, FailureReason};
+use menagerie_model::operations::{Condition, FailureReason};
 use tokio::time::Instant;
 
 use super::{conditions::check, halt::Halt, run::Run};

@@ -12,8 +12,8 @@ use std::time::Duration;
 use menagerie_core::recreation::Recreation;
 use menagerie_kubernetes::{FullStatefulSet, WriteError};
 use menagerie_model::{
-    action::adoption::PodManagement,
-    operation::{Condition, FailureReason},
+    actions::adoption::PodManagement,
+    operations::{Condition, FailureReason},
 };
 use tracing::warn;
 use uuid::Uuid;

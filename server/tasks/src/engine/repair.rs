@@ -6,7 +6,7 @@
 use menagerie_kubernetes::{ImageTarget, WriteError};
 use menagerie_model::{
     kubernetes::image::may_stand_for,
-    operation::{Condition, FailureReason},
+    operations::{Condition, FailureReason},
 };
 
 use super::{conditions::check, guard, halt::Halt, run::Run, upgrade::image_target};

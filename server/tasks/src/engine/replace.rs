@@ -11,12 +11,11 @@ use std::time::Duration;
 
 use menagerie_model::{
     Member, MyId, Zxid,
-    operation::{Condition, FailureReason},
-    plan::{
-        Guard, GuardFact, LostMember, Step,
-        replace::{AgreementFact, MemberResources, Safeguard},
-    },
+    actions::replace::{AgreementFact, LostMember},
+    operations::{Condition, FailureReason},
+    plan::{Guard, GuardFact, Step},
 };
+use menagerie_planner::replace::{MemberResources, Safeguard};
 use tokio::time::timeout;
 use tracing::{debug, info};
 

@@ -2,12 +2,7 @@
 //!
 //! The current leader always goes last, regardless of which member led at planning time.
 
-use menagerie_model::{
-    MyId, Zxid,
-    ensemble::member::PodFacts,
-    operation,
-    plan::{Intent, Step},
-};
+use menagerie_model::{MyId, Zxid, actions::intent::Intent, ensemble::member::PodFacts, operations, plan::Step};
 
 use super::{
     adopt,
@@ -30,7 +25,7 @@ pub(super) fn put_leader_last(run: &mut Run<'_>) {
     if let Some(leader) = leader {
         let steps = &mut run.progress.steps[run.step_index..];
         let round = steps.iter().take_while(|record| !matches!(record.step, Step::Adoption(_) | Step::Security(_))).count();
-        operation::move_leader_last(&mut steps[..round], leader);
+        operations::move_leader_last(&mut steps[..round], leader);
     }
 }
 

@@ -13,13 +13,17 @@ use futures::future::join_all;
 use menagerie_core::error::Error;
 use menagerie_model::{
     Member, MyId, Zxid,
-    action::restore::{RestoreFact, RestoreStep},
-    operation::{Condition, ControlRequest, DataWatermark, FailureReason, StepRecord, StepState},
-    plan::{
-        GuardFact, Intent, LostMember, Step,
-        replace::MemberResources,
-        restore::{check_settings, is_available, promised_write},
+    actions::{
+        intent::Intent,
+        replace::LostMember,
+        restore::{RestoreFact, RestoreStep},
     },
+    operations::{Condition, ControlRequest, DataWatermark, FailureReason, StepRecord, StepState},
+    plan::{GuardFact, Step},
+};
+use menagerie_planner::{
+    replace::MemberResources,
+    restore::{check_settings, is_available, promised_write},
 };
 use menagerie_service::backup::{RestoreMember, Staged};
 use tokio::time::{Instant, timeout};

@@ -5,9 +5,11 @@
 
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
-    action::setting::{SettingChange, SettingsObject},
-    operation::{Condition, FailureReason},
-    plan::PlannedPod,
+    actions::{
+        restart::PlannedPod,
+        settings::{SettingChange, SettingsObject},
+    },
+    operations::{Condition, FailureReason},
 };
 
 use super::{conditions::check, guard, halt::Halt, run::Run, scale::stateful_set, settings, snapshot::Snapshot};

@@ -4,8 +4,8 @@
 
 use menagerie_model::{
     Member,
-    operation::{Check, Condition, FailureReason},
-    plan::Intent,
+    actions::intent::Intent,
+    operations::{Check, Condition, FailureReason},
 };
 
 use super::{

@@ -6,8 +6,8 @@ use menagerie_core::{clock::Clock, span};
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp,
-    action::{adoption::AdoptionStep, restore::RestoreStep},
-    operation::{Condition, ControlRequest, FailureReason, StepState},
+    actions::{adoption::AdoptionStep, restore::RestoreStep},
+    operations::{Condition, ControlRequest, FailureReason, StepState},
     plan::{Plan, Step},
 };
 use menagerie_service::Services;

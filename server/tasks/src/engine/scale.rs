@@ -5,9 +5,8 @@ mod volume;
 
 use menagerie_model::{
     MyId,
-    operation::{Check, Condition, FailureReason},
+    operations::{Check, Condition, FailureReason},
 };
-pub(super) use volume::delete_volume;
 
 use super::{
     conditions::{self, check},
@@ -18,6 +17,7 @@ use super::{
     snapshot::{LeaderCounts, Snapshot, serving_srvr},
     votes,
 };
+pub(super) use volume::delete_volume;
 
 /// The limit on attempts to write `spec.replicas`. While pods come and go, status updates cause conflicts that are unrelated to the spec.
 const MAX_ATTEMPTS: usize = 8;

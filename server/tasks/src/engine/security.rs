@@ -4,11 +4,12 @@
 
 use menagerie_kubernetes::LiveSecurity;
 use menagerie_model::{
-    action::security::{CertificateProblem, SecurityFact, SecurityStep},
+    actions::security::{CertificateProblem, SecurityFact, SecurityStep},
     ensemble::security::{Security, SecurityState},
-    operation::{Condition, FailureReason},
-    plan::{GuardFact, Step, security::current_state},
+    operations::{Condition, FailureReason},
+    plan::{GuardFact, Step},
 };
+use menagerie_planner::security::current_state;
 use tokio::time::Instant;
 
 use super::{

@@ -12,10 +12,13 @@ pub(super) mod trial;
 use menagerie_kubernetes::{LiveSettings, WriteError, metrics_switch};
 use menagerie_model::{
     Timestamp,
-    action::setting::{SettingChange, SettingValues, SettingsObject, SettingsSource},
+    actions::{
+        intent::Intent,
+        settings::{SettingChange, SettingValues, SettingsObject, SettingsSource},
+    },
     ensemble::operator_problem::{OperatorProblem, UnappliedChange},
-    operation::{Check, Condition, FailureReason},
-    plan::{Intent, Step},
+    operations::{Check, Condition, FailureReason},
+    plan::Step,
 };
 
 use super::{

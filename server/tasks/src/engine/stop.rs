@@ -5,7 +5,7 @@
 use menagerie_kubernetes::{LiveStopState, StopCommand, StopTarget, WriteError};
 use menagerie_model::{
     ensemble::member::Volume,
-    operation::{Check, Condition, FailureReason},
+    operations::{Check, Condition, FailureReason},
 };
 
 use super::{conditions::check, data_loss, guard, halt::Halt, last_known_good, run::Run, snapshot::Snapshot};

@@ -6,9 +6,9 @@
 use menagerie_kubernetes::{LiveTrigger, RestartRequest, WriteError};
 use menagerie_model::{
     Member, Timestamp,
+    actions::restart::{PlannedPod, RestartTrigger},
     ensemble::operator_problem::OperatorProblem,
-    operation::{Check, Condition, FailureReason},
-    plan::{PlannedPod, RestartTrigger},
+    operations::{Check, Condition, FailureReason},
 };
 
 use super::{

@@ -6,11 +6,13 @@
 use menagerie_kubernetes::{ImageTarget, LiveImage, WriteError};
 use menagerie_model::{
     Member,
+    actions::{deployment::DeploymentFact, intent::Intent},
     ensemble::member::PodFacts,
     kubernetes::image::may_stand_for,
-    operation::{Check, Condition, FailureReason},
-    plan::{GuardFact, Intent, Step, deployment::DeploymentFact, upgrade::deployed},
+    operations::{Check, Condition, FailureReason},
+    plan::{GuardFact, Step},
 };
+use menagerie_planner::upgrade::deployed;
 
 use super::{
     conditions::check,

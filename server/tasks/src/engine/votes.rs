@@ -7,7 +7,7 @@
 use menagerie_model::{
     MyId,
     ensemble::driver::ScalingMethod,
-    operation::{Check, Condition, FailureReason, StepRecord},
+    operations::{Check, Condition, FailureReason, StepRecord},
 };
 use menagerie_zookeeper::{
     config::EnsembleConfig,

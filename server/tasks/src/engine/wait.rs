@@ -8,12 +8,12 @@ use std::time::Duration;
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
     Timestamp,
-    action::{
+    actions::{
         security::SecurityStep,
-        setting::{SettingKey, SettingValues, SettingsObject},
+        settings::{SettingKey, SettingValues, SettingsObject},
     },
     ensemble::operator_problem::OperatorProblem,
-    operation::{Check, Condition, FailureReason},
+    operations::{Check, Condition, FailureReason},
     plan::Step,
 };
 use tokio::time::{Instant, sleep};

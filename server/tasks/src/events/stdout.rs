@@ -9,7 +9,7 @@ use std::{
 use menagerie_core::error::Result;
 use menagerie_model::{
     access::Scope,
-    receiver::{Event, Topic},
+    alerts::receiver::{Event, Topic},
 };
 use menagerie_service::Services;
 use menagerie_store::Subscription;

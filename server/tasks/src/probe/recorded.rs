@@ -9,7 +9,7 @@ use menagerie_model::{
         member::Source,
     },
 };
-use menagerie_state::fixtures::{EnsembleFixture, ensemble};
+use menagerie_state::projection::fixtures::{EnsembleFixture, ensemble};
 use menagerie_zookeeper::{mntr, srvr};
 
 const SRVR: &str = include_str!("../../../zookeeper/src/fixtures/3.9.4-leader.srvr.txt");

@@ -1,10 +1,7 @@
 //! The package's version, pod parameters and monitoring objects, checked on the pods with kubectl.
 
-use menagerie_model::{
-    action::create::VersionOffer,
-    kubernetes::manifest::{ManifestQuery, Presence},
-    operation::FailureReason,
-};
+use menagerie_model::{actions::create::VersionOffer, kubernetes::object::Presence, operations::FailureReason};
+use menagerie_view::ensemble::manifest::ManifestQuery;
 
 use super::*;
 use crate::support::{

@@ -6,9 +6,9 @@ use std::{cell::Cell, time::Duration};
 
 use k8s_openapi::api::core::v1::Secret;
 use menagerie_model::{
-    action::security::SecurityFact,
-    operation::{ControlRequest, FailureReason},
-    plan::{GuardFact, security::platform::rotation},
+    actions::security::{SecurityFact, rotation},
+    operations::{ControlRequest, FailureReason},
+    plan::GuardFact,
 };
 
 use super::*;

@@ -2,7 +2,7 @@
 
 use std::process::Stdio;
 
-use menagerie_model::{action::restore::RestoreFact, backup::exact::Application, plan::GuardFact};
+use menagerie_model::{actions::restore::RestoreFact, backups::exact::Application, plan::GuardFact};
 use tokio::{
     io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines},
     process::{Child, ChildStdout, Command},

@@ -1,6 +1,6 @@
 //! Backups and restores while one member has other data than the rest.
 
-use menagerie_model::{action::restore::RestoreFact, backup::exact::BackupCause, ensemble::finding::Finding, plan::GuardFact};
+use menagerie_model::{actions::restore::RestoreFact, backups::exact::BackupCause, ensemble::finding::Finding, plan::GuardFact};
 
 use super::*;
 use crate::support::node;

@@ -1,6 +1,6 @@
 //! Backups of other layouts and releases, and restores into other kinds of Menagerie's own ensembles.
 
-use menagerie_model::{action::restore::RestoreFact, plan::GuardFact};
+use menagerie_model::{actions::restore::RestoreFact, plan::GuardFact};
 
 use super::*;
 use crate::support::{bucket::TestBucket, packages::lock_platform};

@@ -3,9 +3,9 @@
 use std::fs;
 
 use menagerie_model::{
-    action::restore::RestoreStep,
-    backup::exact::file_name,
-    operation::{ControlRequest, FailureReason, OperationState, StepState},
+    actions::restore::RestoreStep,
+    backups::exact::file_name,
+    operations::{ControlRequest, FailureReason, OperationState, StepState},
     plan::Step,
 };
 

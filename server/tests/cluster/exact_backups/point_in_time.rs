@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use menagerie_model::backup::exact::{BackupCause, file_name};
+use menagerie_model::backups::exact::{BackupCause, file_name};
 use reqwest::StatusCode;
 use zookeeper_client::{Client, SessionState, Stat};
 

@@ -7,7 +7,7 @@ use kube::{
 };
 use menagerie_model::{
     MyId,
-    action::restore::{RestoreFact, VolumeContent},
+    actions::restore::{RestoreFact, VolumeContent},
     plan::GuardFact,
 };
 use serde_json::json;

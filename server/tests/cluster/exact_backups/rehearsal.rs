@@ -5,12 +5,10 @@ use std::fs;
 use kube::api::ListParams;
 use menagerie_model::{
     audit::AuditAction,
-    backup::{
-        exact::file_name,
-        rehearsal::{Rehearsal, RehearsalSchedule, RehearsalStage},
-    },
-    policy::{Policy, PolicyAction, Rule},
-    request::Cause,
+    backups::exact::file_name,
+    rehearsal::{Rehearsal, RehearsalSchedule, RehearsalStage},
+    requests::Cause,
+    self_service::policy::{Policy, PolicyAction, Rule},
 };
 use menagerie_store::{AuditIntent, RehearsalOwner};
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use menagerie_model::{Zxid, backup::exact::file_name};
+use menagerie_model::{Zxid, backups::exact::file_name};
 use menagerie_store::{LogChain, LogSegment};
 
 use super::*;

@@ -2,7 +2,7 @@
 
 use std::{fs, process::Command};
 
-use menagerie_model::{action::restore::RestoreFact, operation::FailureReason, plan::GuardFact};
+use menagerie_model::{actions::restore::RestoreFact, operations::FailureReason, plan::GuardFact};
 
 use super::*;
 use crate::support::{environment::repository, standalone::write_unreadable_snapshot};

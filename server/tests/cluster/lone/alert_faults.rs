@@ -8,7 +8,8 @@ use menagerie_core::{
     config::{AlertsConfig, ReceiverKind},
 };
 use menagerie_i18n::ENGLISH;
-use menagerie_model::{alert::Rule, ensemble::timeline::TimelineQuery};
+use menagerie_model::alerts::Rule;
+use menagerie_view::timeline::TimelineQuery;
 use tokio::sync::Mutex;
 
 use crate::support::{

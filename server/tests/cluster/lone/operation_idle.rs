@@ -12,18 +12,15 @@ use kube::{
 };
 use menagerie_model::{
     Operation,
-    action::{
-        pod_template::PodKey,
-        setting::{ConfigureForm, SettingInput, SettingKey},
-    },
+    actions::{intent::Intent, pod_template::PodKey, restart::RestartBy, settings::SettingKey},
     ensemble::{
         finding::Finding,
         operator_problem::{OperatorProblem, UnappliedChange},
     },
-    operation::{Condition, FailureReason},
-    plan::{Intent, RestartBy},
+    operations::{Condition, FailureReason},
 };
 use menagerie_service::Services;
+use menagerie_view::actions::settings::form::{ConfigureForm, SettingInput};
 use serde_json::json;
 
 use crate::{

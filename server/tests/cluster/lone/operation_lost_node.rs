@@ -5,10 +5,7 @@ use kube::{
     Api,
     api::{DeleteParams, Patch, PatchParams, PostParams},
 };
-use menagerie_model::{
-    MemberState,
-    plan::{Intent, Step},
-};
+use menagerie_model::{MemberState, actions::intent::Intent, plan::Step};
 use serde_json::json;
 
 use crate::support::{

@@ -1,8 +1,9 @@
 //! The alternative to an adoption: Helm deploys a version or settings, and Menagerie restarts the members.
 
 use menagerie_model::{
+    actions::{deployment::DeploymentFact, settings::SettingRisk},
     ensemble::finding::Finding,
-    plan::{Guard, configure::SettingRisk, deployment::DeploymentFact},
+    plan::Guard,
 };
 use serde_json::Value;
 

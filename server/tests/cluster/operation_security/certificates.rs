@@ -6,15 +6,14 @@ use std::process::Stdio;
 
 use menagerie_model::{
     Timestamp,
-    action::{
+    actions::{
         security::CertificateProblem,
-        setting::{PROMETHEUS_PROVIDER, SettingChange, SettingKey},
+        settings::{PROMETHEUS_PROVIDER, SettingChange, SettingKey},
     },
 };
 
 use super::*;
-use crate::support::installed::install_kind;
-use crate::support::{authority::Authority, environment::program, operations::wait_for_state};
+use crate::support::{authority::Authority, environment::program, installed::install_kind, operations::wait_for_state};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 

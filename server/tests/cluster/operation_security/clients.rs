@@ -2,7 +2,7 @@
 
 use std::{fs, process::Command};
 
-use menagerie_model::ensemble::connect::{Authentication, ClientAccess, Snippet};
+use menagerie_view::ensemble::connect::{Authentication, ClientAccess, Snippet};
 use tempfile::TempDir;
 
 use super::Fixture;

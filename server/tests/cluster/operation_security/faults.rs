@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     Operation,
-    operation::{ControlRequest, OperationState},
+    operations::{ControlRequest, OperationState},
     plan::Step,
 };
 

@@ -13,10 +13,11 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName,
+    actions::intent::Intent,
     audit::{AuditAction, AuditQuery, AuditResult},
     form_field::{Field, FieldError, InvalidField},
-    operation::{FailureReason, OperationState},
-    plan::{GuardFact, GuardOutcome, Intent},
+    operations::{FailureReason, OperationState},
+    plan::{GuardFact, GuardOutcome},
 };
 use reqwest::StatusCode;
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! Creating an ensemble and scaling it up and down while a client keeps writing.
 
 use kube::api::ListParams;
-use menagerie_model::{EnsembleName, operation::Operation, plan::Intent};
+use menagerie_model::{EnsembleName, actions::intent::Intent, operations::Operation};
 use menagerie_service::Services;
 
 use crate::support::{

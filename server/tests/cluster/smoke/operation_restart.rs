@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_model::{
-    MemberState, MyId,
-    plan::{Intent, Step},
-};
+use menagerie_model::{MemberState, MyId, actions::intent::Intent, plan::Step};
 
 use crate::support::{
     ensemble::TestEnsemble,

@@ -5,10 +5,14 @@ use std::cell::Cell;
 use menagerie_core::config::{ClusterConfig, Config};
 use menagerie_model::{
     EnsembleName,
-    access::{AccountForm, AccountId, Role, Scope, TokenForm, UsersQuery},
-    plan::Intent,
-    policy::{Policy, PolicyAction, Rule},
+    access::{AccountId, Role, Scope},
+    actions::intent::Intent,
+    self_service::policy::{Policy, PolicyAction, Rule},
     timestamp::DAY,
+};
+use menagerie_view::access::{
+    account::{AccountForm, UsersQuery},
+    token::TokenForm,
 };
 use reqwest::{Client, Method, Response, redirect};
 use serde_json::Value;

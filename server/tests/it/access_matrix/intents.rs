@@ -6,12 +6,14 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{
     EnsembleName,
-    access::{AccountId, BindingId, RoleForm, TokenForm},
-    action::ActionKind,
-    request::{Cause, ChangeRequest, RequestId, RequestState, StartTime, Subject},
+    access::{AccountId, BindingId},
+    actions::ActionKind,
+    requests::{Cause, ChangeRequest, RequestId, StartTime, Subject},
+    self_service::request_state::RequestState,
     timestamp::DAY,
 };
 use menagerie_store::{NewRequest, Principal, StoredRequest};
+use menagerie_view::access::{temporary::RoleForm, token::TokenForm};
 use serde_json::json;
 use uuid::Uuid;
 

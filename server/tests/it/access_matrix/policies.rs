@@ -12,10 +12,10 @@ use kube::{
 use menagerie_core::config::BackupConfig;
 use menagerie_model::{
     access::Role,
-    action::create::VersionOffer,
-    backup::BackupState,
-    plan::{Intent, Step},
-    policy::{PolicyAction, Rule},
+    actions::{create::VersionOffer, intent::Intent},
+    backups::BackupState,
+    plan::Step,
+    self_service::policy::{PolicyAction, Rule},
 };
 use serde_json::{Value, json};
 use zookeeper_client::{Acls, Client, CreateMode};

@@ -4,8 +4,10 @@
 
 use menagerie_model::{
     Role,
-    policy::{PolicyAction, Rule},
-    request::RequestState::{self, Approved, Pending, Started},
+    self_service::{
+        policy::{PolicyAction, Rule},
+        request_state::RequestState::{self, Approved, Pending, Started},
+    },
 };
 use sqlx::Executor;
 

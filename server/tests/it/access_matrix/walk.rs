@@ -6,8 +6,8 @@ use leptos::server_fn::axum::server_fn_paths;
 use menagerie_model::{
     OperationId,
     access::{Role, Scope, Verb},
-    plan::Intent,
-    policy::{PolicyAction, Rule},
+    actions::intent::Intent,
+    self_service::policy::{PolicyAction, Rule},
 };
 use server::http::{simple_action_routes, ui::page_routes};
 

@@ -15,11 +15,7 @@ use menagerie_core::{
     config::Config,
     observed::{Mode, ProbeOutcome},
 };
-use menagerie_model::{
-    EnsembleStatus, MyId,
-    ensemble::finding::Finding,
-    plan::{Intent, Plan},
-};
+use menagerie_model::{EnsembleStatus, MyId, actions::intent::Intent, ensemble::finding::Finding, plan::Plan};
 use menagerie_service::Services;
 use serde_json::Value;
 use tempfile::TempDir;

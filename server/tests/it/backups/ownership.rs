@@ -2,7 +2,7 @@
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::{DeleteParams, ObjectMeta, PostParams};
-use menagerie_model::fleet::findings::AcceptForm;
+use menagerie_view::fleet::findings::AcceptForm;
 use reqwest::Client;
 
 use super::*;

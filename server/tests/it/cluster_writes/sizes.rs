@@ -1,7 +1,10 @@
 //! Sizes that are stored twice: resources in both a pod and its template, and the member count that the operator also records in a znode.
 
 use kube::api::{Patch, PatchParams};
-use menagerie_model::plan::{Guard, GuardFact, Intent};
+use menagerie_model::{
+    actions::intent::Intent,
+    plan::{Guard, GuardFact},
+};
 use menagerie_zookeeper::reconfig::SuperUser;
 use serde_json::json;
 

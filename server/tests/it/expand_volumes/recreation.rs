@@ -6,10 +6,11 @@ use kube::{
     api::{DeleteParams, Patch, PatchParams, PostParams},
 };
 use menagerie_model::{
-    ensemble::status_link::StatusLinkForm,
-    operation::{ControlRequest, FailureReason},
-    plan::{GuardFact, Step, expand_volumes::ExpansionFact},
+    actions::expand_volumes::ExpansionFact,
+    operations::{ControlRequest, FailureReason},
+    plan::{GuardFact, Step},
 };
+use menagerie_view::ensemble::status_link::StatusLinkForm;
 use serde_json::{Value, json};
 use sqlx::{Connection, PgConnection};
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
-use menagerie_model::alert::Severity;
+use menagerie_model::alerts::Severity;
 use serde_json::json;
 use tokio::{process::Command, time::sleep};
 

@@ -5,10 +5,12 @@ use std::fmt::Write;
 use menagerie_core::{clock::Clock, config::PrometheusConfig};
 use menagerie_model::{
     Health,
-    alert::Rule,
-    ensemble::{finding::Finding, series::Metric, timeline::TimelineQuery},
+    alerts::Rule,
+    ensemble::finding::Finding,
+    timeline::series::Metric,
     timestamp::{DAY, MINUTE},
 };
+use menagerie_view::timeline::TimelineQuery;
 
 use crate::support::{
     authority::Authority,

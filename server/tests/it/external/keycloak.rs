@@ -1,7 +1,7 @@
 //! Sign-in with a real Keycloak, configured as docs/install/single-sign-on.md describes it.
 
 use menagerie_core::config::Config;
-use menagerie_model::access::{GroupRuleForm, OidcQuery};
+use menagerie_view::access::oidc::{GroupRuleForm, OidcQuery};
 use serde_json::json;
 
 use crate::support::{

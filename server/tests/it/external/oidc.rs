@@ -7,7 +7,11 @@ use menagerie_core::{
     config::{Config, OidcConfig},
 };
 use menagerie_integrations::oidc::OidcProvider;
-use menagerie_model::access::{AccountId, GroupRuleForm, OidcQuery, UsersQuery};
+use menagerie_model::access::AccountId;
+use menagerie_view::access::{
+    account::UsersQuery,
+    oidc::{GroupRuleForm, OidcQuery},
+};
 
 use crate::support::{
     actor,
@@ -92,7 +96,8 @@ async fn oidc_sign_in_is_bound_to_browser_and_own_account() {
     let (server, _provider, _database) = start_server(600).await;
     let services = &server.app.services;
     let admin = actor::admin("admin");
-    let local = menagerie_model::access::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
+    let local =
+        menagerie_view::access::account::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
     services.add_account(&admin, &local).await.unwrap();
     let mei = Browser::new(&server.url);
     let other = Browser::new(&server.url);

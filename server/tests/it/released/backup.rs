@@ -7,7 +7,7 @@ use flate2::read::GzDecoder;
 use menagerie_core::{clock::Clock, config::BackupConfig};
 use menagerie_model::{
     EnsembleName,
-    backup::{Backup, BackupState},
+    backups::{Backup, BackupState},
 };
 use menagerie_store::BackupClaim;
 use serde_json::Value;

@@ -7,11 +7,12 @@ use flate2::read::GzDecoder;
 use menagerie_core::{clock::Clock, config::BackupConfig};
 use menagerie_model::{
     EnsembleName, Timestamp,
-    ensemble::{series::Series, timeline::TimelineQuery},
+    timeline::series::Series,
     timestamp::HOUR,
-    znode::{ZnodePath, usage::Usage},
+    znodes::{ZnodePath, usage::Usage},
 };
 use menagerie_store::Incarnation;
+use menagerie_view::timeline::TimelineQuery;
 use menagerie_zookeeper::znodes::Write;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

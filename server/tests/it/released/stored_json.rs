@@ -9,23 +9,23 @@ use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
     Role, Verb,
     access::{AccountKind, Scheme},
-    action::ActionKind,
-    alert::{Alert, Delivery, Mute, Threshold},
+    actions::ActionKind,
+    alerts::{Alert, Delivery, Mute, Threshold, notice::Notice, receiver::ReceiverSettings},
     audit::{AuditAction, AuditResult},
-    backup::BackupState,
-    bulk::BulkChange,
-    ensemble::{
+    backups::BackupState,
+    operations::{ControlRequest, FailureReason, OperationState, StepRecord},
+    plan::Plan,
+    requests::{Cause, Decision, StartTime, Subject, bulk::BulkChange},
+    self_service::{
+        policy::{Policy, PolicyDecision},
+        request_state::RequestState,
+    },
+    timeline::{
+        Event,
         past::PastState,
         series::{Metric, ROLES},
-        timeline::Event,
     },
-    notice::Notice,
-    operation::{ControlRequest, FailureReason, OperationState, StepRecord},
-    plan::Plan,
-    policy::{Policy, PolicyDecision},
-    receiver::ReceiverSettings,
-    request::{Cause, Decision, RequestState, StartTime, Subject},
-    znode::usage::Usage,
+    znodes::usage::Usage,
 };
 use menagerie_zookeeper::znodes::Write;
 use serde::{Serialize, de::DeserializeOwned};

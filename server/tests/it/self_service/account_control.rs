@@ -2,10 +2,11 @@
 
 use menagerie_core::clock::Clock;
 use menagerie_model::{
-    access::{AccountForm, AccountId, TokenForm},
+    access::AccountId,
     audit::AuditAction::{AddAccount, CreateToken, SetPassword},
 };
 use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::access::{account::AccountForm, token::TokenForm};
 use serde_json::json;
 use sqlx::{Executor, PgPool, migrate::Migrator};
 

@@ -3,8 +3,8 @@
 use menagerie_model::{
     EnsembleName,
     access::Scope,
-    plan::Intent,
-    policy::{Policy, PolicyAction, Rule},
+    actions::intent::Intent,
+    self_service::policy::{Policy, PolicyAction, Rule},
     timestamp::DAY,
 };
 use serde_json::json;

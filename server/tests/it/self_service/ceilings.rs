@@ -4,11 +4,14 @@ use futures::{FutureExt, StreamExt, stream::FuturesUnordered};
 use kube::api::PostParams;
 use menagerie_model::{
     access::{Binding, Role, Scope},
-    action::create::{CreateForm, Preset},
-    capacity::{CeilingResult, Ceilings, Resource},
-    plan::{Intent, Plan},
-    policy::{Policy, PolicyFact},
+    actions::{create::Preset, intent::Intent},
+    plan::Plan,
+    self_service::{
+        capacity::{CeilingResult, Ceilings, Resource},
+        policy::{Policy, PolicyFact},
+    },
 };
+use menagerie_view::actions::create::CreateForm;
 use serde_json::{Value, from_value, json};
 
 use crate::support::{

@@ -8,8 +8,10 @@ use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
 use menagerie_core::config::{BackupConfig, Config};
 use menagerie_model::{
     access::Scope,
-    capacity::Ceilings,
-    policy::{Policy, PolicyAction, Rule},
+    self_service::{
+        capacity::Ceilings,
+        policy::{Policy, PolicyAction, Rule},
+    },
 };
 use serde_json::{Value, from_value, json};
 use zookeeper_client::{Acls, Client, CreateMode};

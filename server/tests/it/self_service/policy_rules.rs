@@ -4,11 +4,15 @@ use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, Role, Verb,
     access::Binding,
-    capacity::{Ceilings, Resource},
+    actions::intent::Intent,
     error::AppError,
-    plan::{GuardFact, Intent, Plan},
-    policy::{OverCeiling, Policy, PolicyAction, PolicyCheck, PolicyFact, Rule, StoredPolicy, Timing},
+    plan::{GuardFact, Plan},
+    self_service::{
+        capacity::{Ceilings, Resource},
+        policy::{Policy, PolicyAction, PolicyCheck, PolicyFact, Rule, StoredPolicy, Timing},
+    },
 };
+use menagerie_view::self_service::policy_preview::OverCeiling;
 
 use crate::support::{
     actor,

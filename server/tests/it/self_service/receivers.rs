@@ -7,7 +7,13 @@ use std::{process::Stdio, sync::atomic::Ordering, time::Duration};
 use axum::{Router, response::Redirect};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_core::{clock::Clock, config::ReceiverKind};
-use menagerie_model::{EnsembleName, audit::AuditAction, notice::NoticeKind, plan::Intent, policy::Policy, receiver::Topic};
+use menagerie_model::{
+    EnsembleName,
+    actions::intent::Intent,
+    alerts::{notice::NoticeKind, receiver::Topic},
+    audit::AuditAction,
+    self_service::policy::Policy,
+};
 use menagerie_store::{AuditIntent, AuditOutcome, Subscription};
 use serde_json::{Value, json};
 use tokio::{

@@ -1,8 +1,8 @@
 //! Requests as people meet them: through forms, REST and the command.
 
 use menagerie_model::{
-    plan::Intent,
-    policy::{Policy, PolicyAction, Rule},
+    actions::intent::Intent,
+    self_service::policy::{Policy, PolicyAction, Rule},
 };
 
 use crate::support::{

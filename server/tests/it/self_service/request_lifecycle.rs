@@ -8,14 +8,21 @@ use futures::future::join_all;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
     EnsembleName, Role,
-    access::{AccountForm, AccountId, Binding, TokenForm},
-    action::ActionKind,
+    access::{AccountId, Binding},
+    actions::ActionKind,
     plan::GuardFact,
-    policy::{Policy, Rule},
-    request::{Cause, RequestId, RequestState, page::RequestQuery},
+    requests::{Cause, RequestId},
+    self_service::{
+        policy::{Policy, Rule},
+        request_state::RequestState,
+    },
     timestamp::DAY,
 };
 use menagerie_store::{AuditIntent, BeginError, BeginOptions, NewOperation};
+use menagerie_view::{
+    access::{account::AccountForm, token::TokenForm},
+    requests::page::RequestQuery,
+};
 use serde_json::{Value, json};
 use sqlx::Executor;
 

@@ -3,10 +3,8 @@
 use std::time::Duration;
 
 use menagerie_core::clock::Clock;
-use menagerie_model::{
-    Timestamp,
-    access::{AccountForm, GroupRuleForm, RoleForm, TokenForm},
-};
+use menagerie_model::Timestamp;
+use menagerie_view::access::{account::AccountForm, oidc::GroupRuleForm, temporary::RoleForm, token::TokenForm};
 use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;
 

@@ -1,6 +1,6 @@
 //! The reads of the znode explorer.
 
-use menagerie_model::znode::explorer::ExplorerPage;
+use menagerie_view::znodes::explorer::ExplorerPage;
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Changes to packages.
 
-use menagerie_model::{error::AppError, package};
+use menagerie_model::{error::AppError, opensaola};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -57,12 +57,12 @@ impl PackageChange {
     }
 }
 
-impl From<package::PackagePlan> for PackageChange {
-    fn from(plan: package::PackagePlan) -> Self {
-        let write = |write: package::PackageWrite| match write {
-            package::PackageWrite::Delete { secret } => PackageWrite { secret, delete: true, annotate: None },
-            package::PackageWrite::Annotate { secret, annotation } => PackageWrite { secret, delete: false, annotate: Some(annotation) },
-            package::PackageWrite::CancelInstall { secret } => {
+impl From<opensaola::PackagePlan> for PackageChange {
+    fn from(plan: opensaola::PackagePlan) -> Self {
+        let write = |write: opensaola::PackageWrite| match write {
+            opensaola::PackageWrite::Delete { secret } => PackageWrite { secret, delete: true, annotate: None },
+            opensaola::PackageWrite::Annotate { secret, annotation } => PackageWrite { secret, delete: false, annotate: Some(annotation) },
+            opensaola::PackageWrite::CancelInstall { secret } => {
                 PackageWrite { secret, delete: false, annotate: Some("middleware.cn/install-".into()) }
             }
         };

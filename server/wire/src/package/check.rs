@@ -1,6 +1,6 @@
 //! The validation of package archives.
 
-use menagerie_model::package;
+use menagerie_model::opensaola;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -65,15 +65,15 @@ pub struct PackageError {
     pub detail: String,
 }
 
-impl From<package::PackageCheck> for PackageCheck {
-    fn from(check: package::PackageCheck) -> Self {
-        let error = |error: package::PackageError| PackageError {
+impl From<opensaola::PackageCheck> for PackageCheck {
+    fn from(check: opensaola::PackageCheck) -> Self {
+        let error = |error: opensaola::PackageError| PackageError {
             detail: (messages().publish.describe_error)(&error.kind),
             kind: error.kind.key().into(),
             file: error.file,
         };
         let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
-        let replaced = |old: package::PreviousPackage| ReplacedPackage {
+        let replaced = |old: opensaola::PreviousPackage| ReplacedPackage {
             name: old.name,
             users: old.users.into_iter().map(user).collect(),
             lacks: old.missing_baselines,

@@ -2,11 +2,9 @@
 
 use menagerie_model::{
     error::AppError,
-    package::{
-        operator,
-        operator::{OperatorAction, OperatorForm},
-    },
+    opensaola::operator::{self, OperatorAction},
 };
+use menagerie_view::opensaola::operator::check::OperatorForm;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

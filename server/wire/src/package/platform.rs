@@ -1,6 +1,6 @@
 //! The operators and actions that OpenSaola runs.
 
-use menagerie_model::package;
+use menagerie_model::opensaola;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -58,7 +58,7 @@ pub struct PlatformAction {
 }
 
 impl PlatformOperator {
-    pub fn from_row(cluster: &str, row: package::OperatorRow) -> Self {
+    pub fn from_row(cluster: &str, row: opensaola::OperatorRow) -> Self {
         Self {
             cluster: cluster.to_owned(),
             namespace: row.namespace,
@@ -76,9 +76,9 @@ impl PlatformOperator {
     }
 }
 
-impl From<package::ActionRow> for PlatformAction {
-    fn from(row: package::ActionRow) -> Self {
-        let package::ActionRow { uid: _, ensemble, name, baseline, at, state, messages, is_collected: collected } = row;
+impl From<opensaola::ActionRow> for PlatformAction {
+    fn from(row: opensaola::ActionRow) -> Self {
+        let opensaola::ActionRow { uid: _, ensemble, name, baseline, at, state, messages, is_collected: collected } = row;
         let at = at.map(|at| at.rfc3339());
         Self {
             cluster: ensemble.cluster,

@@ -1,6 +1,6 @@
 //! Updates of an ensemble's package.
 
-use menagerie_model::{error::AppError, package};
+use menagerie_model::{error::AppError, opensaola};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -33,7 +33,7 @@ pub struct PackageUpdate {
 }
 
 impl PackageUpdate {
-    pub fn new(update: package::PackageUpdate, state: &str) -> Self {
+    pub fn new(update: opensaola::PackageUpdate, state: &str) -> Self {
         let blocked_by = update.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
         Self {
             from: update.from,

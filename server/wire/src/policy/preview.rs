@@ -1,6 +1,6 @@
 //! What saving a policy would change.
 
-use menagerie_model::policy;
+use menagerie_view::self_service::policy_preview;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -34,8 +34,8 @@ pub struct PolicyDifference {
     pub after: String,
 }
 
-impl From<policy::PolicyPreview> for PolicyPreview {
-    fn from(preview: policy::PolicyPreview) -> Self {
+impl From<policy_preview::PolicyPreview> for PolicyPreview {
+    fn from(preview: policy_preview::PolicyPreview) -> Self {
         let text = &messages().policy;
         let fields = preview.fields.iter().map(|change| PolicyDifference {
             field: Policy::path_of(change.field).to_owned(),

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use menagerie_model::znode::join_surrogates;
+use menagerie_model::znodes::join_surrogates;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
 
 use super::{REPLY_HEADER_BYTES, int_at};

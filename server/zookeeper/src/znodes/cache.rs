@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_model::{EnsembleName, znode::ZnodePath};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use moka::future::Cache;
 use tokio::time::Instant;
 

@@ -13,7 +13,7 @@ use std::cmp::Ordering;
 use futures::future::try_join_all;
 use menagerie_model::{
     Timestamp, Zxid,
-    znode::{Stat, ZnodePath},
+    znodes::{Stat, ZnodePath},
 };
 
 use super::{ReadError, Step, Walk, with_timeout};

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     Timestamp, Zxid,
-    znode::{Acl, Stat},
+    znodes::{Acl, Stat},
 };
 use zookeeper_client::{Acl as ClientAcl, AuthId, Permission, Stat as ClientStat};
 

@@ -6,15 +6,14 @@ use futures::{
     FutureExt, TryFutureExt,
     future::{OptionFuture, join_all, ready, try_join_all},
 };
-use menagerie_model::znode::{Stat, ZnodePath};
+use menagerie_model::znodes::{Stat, ZnodePath};
 use tokio::time::timeout;
 use zookeeper_client::{Error, MultiReadResult};
 
 use super::{ReadError, StatResult, convert, map_error};
 use crate::{
     name_list::{NameList, NameRange},
-    relay,
-    relay::DataBudget,
+    relay::{self, DataBudget},
     session::Session,
 };
 

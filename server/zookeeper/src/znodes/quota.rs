@@ -1,6 +1,6 @@
 //! ZooKeeper's quota format. A znode's path is mirrored under `/zookeeper/quota`, with one record for its limits and one for its usage.
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     ZnodePath,
     change::{Quota, QuotaLimit, QuotaLimits},
 };

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use menagerie_model::znode::ZnodePath;
+use menagerie_model::znodes::ZnodePath;
 use tokio::time::timeout;
 use zookeeper_client::{Acls, CreateMode, Error};
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_model::znode::ZnodePath;
+use menagerie_model::znodes::ZnodePath;
 use tokio::time::{Instant, sleep};
 
 use super::ReadError;

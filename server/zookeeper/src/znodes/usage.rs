@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use menagerie_model::{
     Timestamp,
-    znode::{
+    znodes::{
         ZnodePath,
         usage::{Usage, UsageDetail},
     },

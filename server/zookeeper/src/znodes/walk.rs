@@ -10,7 +10,7 @@ mod frontier;
 
 use std::{collections::VecDeque, time::Duration, vec};
 
-use menagerie_model::znode::{Stat, ZnodePath};
+use menagerie_model::znodes::{Stat, ZnodePath};
 use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 

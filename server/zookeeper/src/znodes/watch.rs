@@ -9,7 +9,10 @@ use futures::{
     FutureExt,
     future::{BoxFuture, join_all},
 };
-use menagerie_model::{Zxid, live::ZnodeRowChange, znode::ZnodePath};
+use menagerie_model::{
+    Zxid,
+    znodes::{ZnodePath, ZnodeRowChange},
+};
 use tokio::task::unconstrained;
 use zookeeper_client::SessionId;
 

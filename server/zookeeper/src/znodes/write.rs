@@ -7,15 +7,16 @@ use std::{iter::once, sync::Arc, time::Duration};
 
 use menagerie_model::{
     Zxid,
-    znode::{Acl, ZnodePath, change::ZnodeMode},
+    znodes::{Acl, ZnodePath, change::ZnodeMode},
 };
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
 
-pub use self::clear::SkippedDelete;
 use super::{ReadError, base64_text, convert, map_error};
 use crate::{relay::to_wire, session::Session};
+
+pub use self::clear::SkippedDelete;
 
 const WRITE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The limits of one transaction, even if the ensemble accepts more.

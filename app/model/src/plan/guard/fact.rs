@@ -1,19 +1,29 @@
 //! The facts that guards establish. Their messages are in the catalogue.
 
-use crate::action::{restore::RestoreFact, security::SecurityFact};
 use serde::{Deserialize, Serialize};
 
-use crate::plan::{
-    TriggerBlocker, Unverified, admission::AdmissionFact, configure::SettingRisk, data_loss::DataAtRisk, deployment::DeploymentFact,
-    expand_volumes::ExpansionFact, outage::OutageFact, replace::AgreementFact, scale::StaticListRisk, upgrade::VersionChange,
-};
 use crate::{
     MyId, OperationId, Permission, ServerFault,
     access::Verb,
-    action::{adoption::AdoptionFact, create::VolumePolicy, setting::SettingKey, size::SizeError},
-    ensemble::{deployer::Deployer, driver::DriverKind, finding::DownCause, operator_problem::OperatorProblem},
+    actions::{
+        adoption::AdoptionFact,
+        create::VolumePolicy,
+        deployment::DeploymentFact,
+        expand_volumes::ExpansionFact,
+        last_good::Unverified,
+        outage::OutageFact,
+        replace::AgreementFact,
+        restart::TriggerBlocker,
+        restore::RestoreFact,
+        security::SecurityFact,
+        settings::{SettingKey, SettingRisk},
+        size::{SizeError, StaticListRisk},
+        upgrade::VersionChange,
+    },
+    ensemble::{deployer::Deployer, driver::DriverKind, finding::DownCause, operator_problem::OperatorProblem, storage::DataAtRisk},
     kubernetes::node::NodeFit,
-    policy::PolicyCheck,
+    plan::admission::AdmissionFact,
+    self_service::policy::PolicyCheck,
 };
 
 /// The fact that a guard established.

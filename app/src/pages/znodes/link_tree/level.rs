@@ -3,9 +3,10 @@
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    znode::{CHILDREN_PAGE_SIZE, ChildrenPage, ZnodePath, ZnodeQuery, escape_invisible},
+    znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
+use menagerie_view::znodes::{CHILDREN_PAGE_SIZE, ChildrenPage, ZnodeQuery};
 
 use crate::{
     i18n::messages,

@@ -5,7 +5,8 @@ use leptos::{
     prelude::*,
     task::spawn_local,
 };
-use menagerie_model::znode::{CHILDREN_PAGE_SIZE, ZnodePath, change::ZnodeAction};
+use menagerie_model::znodes::ZnodePath;
+use menagerie_view::znodes::{CHILDREN_PAGE_SIZE, change::action::ZnodeAction};
 
 use super::{
     TreeState,

@@ -7,8 +7,9 @@ use leptos::{
     wasm_bindgen::JsCast,
     web_sys::{Element, HtmlElement},
 };
-use menagerie_model::znode::{ZnodePath, change::ZnodeAction, escape_invisible, search::FindQuery};
+use menagerie_model::znodes::{ZnodePath, escape_invisible};
 use menagerie_routes as routes;
+use menagerie_view::znodes::{change::action::ZnodeAction, search::FindQuery};
 
 use super::controls::Controls;
 use crate::{

@@ -8,7 +8,8 @@ mod tests;
 
 use std::ops::Range;
 
-use menagerie_model::znode::{Child, ChildrenPage, ZnodePath, explorer::WindowQuery};
+use menagerie_model::znodes::{Child, ZnodePath};
+use menagerie_view::znodes::{ChildrenPage, explorer::WindowQuery};
 
 /// The tree. Line 0 is the root, which is always open.
 pub struct Outline {

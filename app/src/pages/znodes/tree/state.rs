@@ -3,12 +3,10 @@
 use std::{ops::Range, time::Duration};
 
 use leptos::{html, prelude::*, task::spawn_local};
-use menagerie_model::{
-    EnsembleName,
-    znode::{
-        ChildrenPage, ZnodePath,
-        explorer::{FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery},
-    },
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
+use menagerie_view::znodes::{
+    ChildrenPage,
+    explorer::{FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery},
 };
 
 use super::outline::{Line, Outline};

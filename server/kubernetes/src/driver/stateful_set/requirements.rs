@@ -12,7 +12,7 @@ use k8s_openapi::{
     apimachinery::pkg::apis::meta::v1::LabelSelector,
 };
 use menagerie_model::{
-    action::pod_template::{AntiAffinity, Toleration, TolerationEffect},
+    actions::pod_template::{AntiAffinity, Toleration, TolerationEffect},
     kubernetes::node::PodRequirements,
 };
 

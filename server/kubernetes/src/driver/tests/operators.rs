@@ -2,7 +2,7 @@
 //! chain, the size field, and each stuck state.
 
 use menagerie_model::{
-    action::pod_template::PodKey,
+    actions::pod_template::PodKey,
     ensemble::{driver::RolloutBlocker, finding::SkippedBy, operator_problem::UnappliedChange},
 };
 use serde_json::{Value, json};

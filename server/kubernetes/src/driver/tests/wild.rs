@@ -5,7 +5,6 @@ use std::{collections::BTreeSet, path::Path};
 use serde_json::{Value, json};
 
 use super::*;
-use crate::prune::Watched as _;
 
 /// The workloads in each file that are recognised without a probe. A Deployment is checked through a pod built from its template.
 const EXPECTED: [(&str, &[&str]); 32] = [

@@ -2,7 +2,7 @@
 //!
 //! Two of them belong to pre-actions, whose output OpenSaola merges over `spec.parameters`.
 
-use menagerie_model::action::pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodValues, ReadOnlyReason, is_tuning, pairs};
+use menagerie_model::actions::pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodValues, ReadOnlyReason, is_tuning, pairs};
 use serde_json::{Value, json};
 
 use super::{

@@ -2,11 +2,13 @@
 //!
 //! Lists are replaced entirely: tolerations, anti-affinity terms and, in a custom resource, environment variables.
 
-use menagerie_model::action::{
-    create::platform::cpu_limit,
-    pod_template::{AntiAffinity, NodeRule, PodChange, PodKey, PodObject, PodTemplateSource, Toleration},
+use menagerie_model::{
+    actions::{
+        create::platform::cpu_limit,
+        pod_template::{AntiAffinity, NodeRule, PodChange, PodKey, PodObject, PodTemplateSource, Toleration},
+    },
+    kubernetes::pod::ZONE,
 };
-use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Map, Value, json};
 
 use super::{

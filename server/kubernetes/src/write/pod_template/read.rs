@@ -2,11 +2,13 @@
 //! pods too.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
-use menagerie_model::action::pod_template::{
-    AntiAffinity, DEFAULT_SERVICE_ACCOUNT, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect,
-    is_reserved, is_tuning,
+use menagerie_model::{
+    actions::pod_template::{
+        AntiAffinity, DEFAULT_SERVICE_ACCOUNT, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect,
+        is_reserved, is_tuning,
+    },
+    kubernetes::pod::ZONE,
 };
-use menagerie_model::kubernetes::pod::ZONE;
 use serde_json::{Value, json};
 
 use crate::{

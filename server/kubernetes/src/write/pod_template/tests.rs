@@ -1,4 +1,4 @@
-use menagerie_model::action::pod_template::{PodFieldInput, PodForm};
+use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::json;
 
 use super::*;

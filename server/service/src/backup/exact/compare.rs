@@ -7,10 +7,10 @@ use std::{
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_datadir::Lifetime;
-use menagerie_model::{
-    EnsembleName, Verb,
-    backup::past::{PastComparison, PastQuery},
-    znode::{ZnodePath, compare::Difference},
+use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
+use menagerie_view::{
+    backups::past::{PastComparison, PastQuery},
+    znodes::compare::Difference,
 };
 use menagerie_zookeeper::{
     session::Session,

@@ -13,7 +13,7 @@ use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     audit::AuditAction,
-    backup::{
+    backups::{
         BackupBlocker, BackupState,
         exact::{BackupCause, ExactBackup, Ownership},
     },

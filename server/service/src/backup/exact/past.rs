@@ -16,14 +16,11 @@ use menagerie_core::{
 use menagerie_datadir::{Lifetime, StoredAcl, Znode};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
-    backup::{
-        BackupBlocker,
-        exact::ExactBackup,
-        past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
-    },
+    backups::{BackupBlocker, exact::ExactBackup},
     error::AppError,
-    znode::{Acl, ZnodePath},
+    znodes::{Acl, ZnodePath},
 };
+use menagerie_view::backups::past::{PastData, PastPage, PastQuery, PastVersion, PastWrite};
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
 use tokio::{sync::OwnedSemaphorePermit, time::timeout};

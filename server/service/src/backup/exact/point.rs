@@ -7,13 +7,14 @@ use menagerie_core::error::{Error, Result};
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Member, Timestamp, Zxid,
-    action::restore::LastWrite,
-    backup::{
+    actions::restore::LastWrite,
+    backups::{
         BackupBlocker,
-        exact::{BackupCause, ExactBackup, RestoreRange},
+        exact::{BackupCause, ExactBackup},
     },
 };
 use menagerie_store::{LogChain, LogSegment};
+use menagerie_view::backups::page::RestoreRange;
 
 use super::{backup_key, blocking::Runtime, segment_key};
 use crate::{Services, backup::blocked};
@@ -238,7 +239,7 @@ pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<Restor
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::backup::BackupState;
+    use menagerie_model::backups::BackupState;
 
     use super::*;
 

@@ -17,19 +17,19 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
+    actions::intent::Intent,
     audit::AuditAction,
-    backup::{
-        BackupBlocker,
-        rehearsal::{self, MAX_EVERY_DAYS, Rehearsal, RehearsalForm, RehearsalSchedule, RehearsalStage, Rehearsals},
-    },
+    backups::BackupBlocker,
     error::AppError,
     form_field::{Field, FieldError},
-    name::check_label,
-    plan::{Intent, Plan},
-    policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
+    name::{self, check_label},
+    plan::Plan,
+    rehearsal::{MAX_EVERY_DAYS, Rehearsal, RehearsalSchedule, RehearsalStage},
+    self_service::policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
     timestamp::{DAY, MINUTE},
 };
 use menagerie_store::{AuditIntent, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
+use menagerie_view::backups::rehearsal::{self, RehearsalForm, Rehearsals};
 use serde_json::json;
 use uuid::Uuid;
 
@@ -184,7 +184,7 @@ fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
 }
 
 fn temporary_ensemble(source: &EnsembleName, namespace: &str) -> EnsembleName {
-    EnsembleName::new(source.cluster.clone(), namespace, rehearsal::temporary_name(rand::random()))
+    EnsembleName::new(source.cluster.clone(), namespace, name::temporary_name(rand::random()))
 }
 
 fn describe(intent: AuditIntent, new: &StoredRehearsal) -> AuditIntent {

@@ -12,20 +12,18 @@ use menagerie_datadir::has_reached;
 use menagerie_kubernetes::StagedFiles;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb, Zxid,
-    action::{
+    actions::{
+        intent::Intent,
         restore::{LastWrite, RestoreFact, VolumeContent},
-        setting::SettingValues,
+        settings::SettingValues,
     },
-    backup::{
+    backups::{
         BackupBlocker,
         exact::{BackupCause, Contents, ExactBackup},
     },
     ensemble::agreement::trusted_copies,
-    plan::{
-        Intent,
-        restore::{BackupFacts, allows_ttl},
-    },
 };
+use menagerie_planner::restore::{BackupFacts, allows_ttl};
 use tokio::time::{sleep, timeout};
 use tracing::debug;
 

@@ -3,7 +3,7 @@
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
-    backup::{
+    backups::{
         Backup, BackupState,
         exact::{BackupCause, ExactBackup},
     },
@@ -129,9 +129,10 @@ fn expired(all: &[ExactBackup], keep: usize) -> Vec<&ExactBackup> {
 
 #[cfg(test)]
 mod tests {
-    use BackupCause::{Found, Gap, Restore, Schedule};
-
-    use super::*;
+    use super::{
+        BackupCause::{Found, Gap, Restore, Schedule},
+        *,
+    };
 
     /// Takes the causes newest first, with `None` for a failure. Returns the positions that are removed when two are kept.
     fn removed(causes: &[Option<BackupCause>]) -> Vec<i64> {

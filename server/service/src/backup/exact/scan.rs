@@ -17,7 +17,7 @@ use menagerie_model::{
     EnsembleName, Verb, Zxid,
     access::{Scope, ScopeError},
     audit::AuditAction,
-    backup::{
+    backups::{
         BackupBlocker,
         exact::{BackupCause, ExactBackup, file_name},
         stored::StoreScan,

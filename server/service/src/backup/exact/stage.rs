@@ -10,7 +10,10 @@ use menagerie_backup::{Error as FileError, Files, fingerprint_snapshot};
 use menagerie_core::error::{Error, Result};
 use menagerie_datadir::FileName;
 use menagerie_kubernetes::LoadResult;
-use menagerie_model::{EnsembleName, MyId, Zxid, action::restore::RestoreFact, plan::Intent};
+use menagerie_model::{
+    EnsembleName, MyId, Zxid,
+    actions::{intent::Intent, restore::RestoreFact},
+};
 use tokio_util::task::AbortOnDropHandle;
 
 use super::{

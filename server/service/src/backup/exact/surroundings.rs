@@ -6,7 +6,7 @@ use std::{io, time::Duration};
 
 use menagerie_backup::{Surroundings, Until, read_surroundings};
 use menagerie_core::error::Result;
-use menagerie_model::{Zxid, action::restore::RestoreFact, backup::BackupBlocker};
+use menagerie_model::{Zxid, actions::restore::RestoreFact, backups::BackupBlocker};
 use menagerie_store::{LogChain, LogSegment};
 use tokio::time::timeout;
 use tracing::warn;

@@ -21,12 +21,12 @@ use menagerie_integrations::archive::Content;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     audit::AuditAction,
-    backup::{
+    backups::{
         BackupBlocker, BackupState,
         exact::{BackupCause, ExactBackup, Ownership},
-        rehearsal::is_temporary,
         stored::UploadFault,
     },
+    name::is_temporary,
 };
 use menagerie_store::{AuditIntent, AuditOutcome};
 use serde_json::json;

@@ -8,8 +8,8 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    backup::Restore,
-    znode::{Acl, ZnodePath},
+    backups::Restore,
+    znodes::{Acl, ZnodePath},
 };
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;

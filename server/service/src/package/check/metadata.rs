@@ -1,6 +1,6 @@
 //! Validates a package's `metadata.yaml`. Its name and version become Kubernetes names and labels, so both have a strict format.
 
-use menagerie_model::package::{PackageError, PackageErrorKind};
+use menagerie_model::opensaola::{PackageError, PackageErrorKind};
 use serde_json::Value;
 
 use super::parse_yaml;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use menagerie_model::{
-    action::create::platform,
-    package::{PackageError, PackageErrorKind, TemplateError},
+    actions::create::platform,
+    opensaola::{PackageError, PackageErrorKind, TemplateError},
 };
 use serde_json::Value;
 

@@ -10,7 +10,7 @@ use menagerie_kubernetes::{Cluster, LiveOperator, WriteError};
 use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
-    package::operator::{EnabledPackage, OperatorAction, OperatorPlan, OperatorSpec},
+    opensaola::operator::{EnabledPackage, OperatorAction, OperatorPlan, OperatorSpec},
 };
 
 use super::{map_write_error, not_found, qualified_name};

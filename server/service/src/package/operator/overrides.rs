@@ -1,7 +1,7 @@
 //! Lists the fields in which an operator overrides its baseline, one per line. Environment variables are masked, because they may hold
 //! secrets.
 
-use menagerie_model::package::operator::FieldOverride;
+use menagerie_model::opensaola::operator::FieldOverride;
 use serde_json::Value;
 
 /// The only unmasked variable. It says which namespaces the operator manages.

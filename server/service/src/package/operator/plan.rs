@@ -5,8 +5,9 @@ use menagerie_kubernetes::{Cluster, LiveOperator};
 use menagerie_model::{
     error::AppError,
     form_field::InvalidField,
-    package::operator::{OperatorForm, OperatorPlan, OperatorSpec, check},
+    opensaola::operator::{OperatorPlan, OperatorSpec},
 };
+use menagerie_view::opensaola::operator::check::{OperatorForm, check};
 
 use super::{Confirmation, OperatorRequest, map_write_error, not_found, overrides, qualified_name};
 use crate::operation::invalid;

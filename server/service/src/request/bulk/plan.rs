@@ -5,13 +5,17 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Health, Verb,
     access::Scope,
-    action::ActionKind,
-    bulk::{BulkAction, BulkChange, BulkForm, BulkItem, BulkPlan, BulkSpec, ItemPlan},
+    actions::{ActionKind, deployment::DeploymentFact, intent::Intent},
     error::AppError,
-    plan::{Guard, GuardFact, Intent, deployment::DeploymentFact},
-    request::{Cause, warnings},
+    plan::{Guard, GuardFact},
+    requests::{
+        Cause,
+        bulk::{BulkChange, BulkItem, BulkPlan, ItemPlan},
+        warnings,
+    },
 };
 use menagerie_store::StoredRequest;
+use menagerie_view::requests::bulk::form::{BulkAction, BulkForm, BulkSpec};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;

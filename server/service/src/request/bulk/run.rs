@@ -9,11 +9,13 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    bulk::{BulkChange, ItemPlan, ItemState},
-    notice::{Notice, NoticeKind},
+    alerts::notice::{Notice, NoticeKind},
     plan::Plan,
-    policy::Timing,
-    request::{Cause, ChangeRequest, RequestState, Subject},
+    requests::{
+        Cause, ChangeRequest, Subject,
+        bulk::{BulkChange, ItemPlan, ItemState},
+    },
+    self_service::{policy::Timing, request_state::RequestState},
     timestamp::{DAY, MINUTE},
 };
 use menagerie_store::{AuditIntent, AuditedNotice, BeginOptions, RequestError, StoredRequest};

@@ -7,7 +7,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName,
     error::AppError,
-    znode::{AclPermission, ZnodePath, change::ZnodeBlocker},
+    znodes::{AclPermission, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_zookeeper::{
     session::Session,

@@ -1,7 +1,8 @@
 //! Diffs and merges concurrent edits of a znode's text.
 
 use diffy::{Line, create_patch, merge};
-use menagerie_model::{plan::DiffLine, znode::change::Conflict};
+use menagerie_model::plan::DiffLine;
+use menagerie_view::znodes::change::conflict::Conflict;
 use menagerie_zookeeper::decode::is_json;
 
 use super::super::indent;

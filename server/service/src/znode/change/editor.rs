@@ -1,6 +1,10 @@
 //! Puts data into the editor's form, so that saving it unchanged writes the same bytes.
 
-use menagerie_model::znode::change::{Conflict, InputFormat, MAX_MERGE_BYTES, ZnodeForm};
+use menagerie_model::znodes::change::MAX_MERGE_BYTES;
+use menagerie_view::znodes::change::{
+    conflict::Conflict,
+    form::{InputFormat, ZnodeForm},
+};
 use menagerie_zookeeper::decode;
 
 /// Longer data can only be replaced by a file.
@@ -49,7 +53,7 @@ pub fn as_text(bytes: &[u8]) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::znode::change::{ZnodeAction, ZnodeChange};
+    use menagerie_view::znodes::change::{ZnodeChange, action::ZnodeAction};
 
     use super::*;
 

@@ -1,13 +1,8 @@
 //! Lists the znode changes made through Menagerie, and the actions that a user may take on a znode.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName, Verb,
-    znode::{
-        ZnodePath,
-        change::{ZnodeAction, ZnodeChangeRecord},
-    },
-};
+use menagerie_model::{EnsembleName, Verb, audit::znode_change::ZnodeChangeRecord, znodes::ZnodePath};
+use menagerie_view::znodes::change::action::ZnodeAction;
 use tokio::time::timeout;
 
 use super::{

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     Acl, ZnodePath,
     change::{NoUndo, ZnodeMode},
 };

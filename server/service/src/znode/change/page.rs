@@ -4,14 +4,21 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
     error::AppError,
-    znode::{
+    znodes::{
         Acl, Stat, ZnodePath,
-        change::{
-            Conflict, InputFormat, MAX_ZNODES, NoUndo, QuotaLimit, RejectionCause, SubtreeSummary, ZnodeAction, ZnodeBlocker, ZnodeForm,
-            ZnodeMode, ZnodeOwner, parse_acl,
-        },
-        page::ZnodeChangePage,
+        change::{MAX_ZNODES, NoUndo, QuotaLimit, ZnodeBlocker, ZnodeMode, ZnodeOwner},
     },
+};
+use menagerie_view::znodes::{
+    change::{
+        acl_text::parse_acl,
+        action::ZnodeAction,
+        conflict::Conflict,
+        form::{InputFormat, ZnodeForm},
+        reply::RejectionCause,
+        summary::SubtreeSummary,
+    },
+    page::ZnodeChangePage,
 };
 use menagerie_zookeeper::{
     session::Session,

@@ -8,9 +8,13 @@ mod tree;
 
 use std::sync::Arc;
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     Acl, Stat, ZnodePath,
-    change::{ClearOutcome, ObservedZxids, ZnodeBlocker, ZnodeChange, ZnodeOwner},
+    change::{ZnodeBlocker, ZnodeOwner},
+};
+use menagerie_view::znodes::change::{
+    ZnodeChange,
+    summary::{ClearOutcome, ObservedZxids},
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -18,17 +22,18 @@ use menagerie_zookeeper::{
 };
 use serde_json::{Value, json};
 
-pub(crate) use self::tree::read_tree;
 use self::{
     acl::require_unmasked,
     owner::is_reserved,
     tree::{copy_writes, is_ephemeral, read_for_copy},
 };
+use super::{MAX_CHANGED_ZNODES, ZnodeAccessError};
+
+pub(crate) use self::tree::read_tree;
 pub use self::{
     acl::unmask,
     owner::{is_client_znode, is_forbidden, operator_owner},
 };
-use super::{MAX_CHANGED_ZNODES, ZnodeAccessError};
 
 /// A change that is ready to be recorded and applied.
 pub struct Prepared {

@@ -6,10 +6,11 @@
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
-    direct_change::{DataPreview, DirectPreview, WriteKind, WritePreview, ZnodeEffect},
     plan::DiffLine,
-    znode::{Acl, change::ZnodeMode},
+    requests::direct_change::ZnodeEffect,
+    znodes::{Acl, change::ZnodeMode},
 };
+use menagerie_view::requests::direct_change::{DataPreview, DirectPreview, WriteKind, WritePreview};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, Write},

@@ -8,13 +8,13 @@ use std::{collections::HashMap, sync::Arc};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
-    direct_change::{Effect, MAX_BYTES, MAX_DATA_WRITES, MAX_WRITES, ZnodeEffect, common_ancestor},
-    request::Submitted,
-    znode::{
+    requests::direct_change::{Effect, MAX_BYTES, MAX_DATA_WRITES, MAX_WRITES, ZnodeEffect, common_ancestor},
+    znodes::{
         Stat, ZnodePath,
-        change::{ClearOutcome, NoUndo, ZnodeBlocker, ZnodeMode},
+        change::{NoUndo, ZnodeBlocker, ZnodeMode},
     },
 };
+use menagerie_view::{requests::page::Submitted, znodes::change::summary::ClearOutcome};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, StatResult, Write, quota},

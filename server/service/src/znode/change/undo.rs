@@ -10,9 +10,9 @@ use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     audit::AuditAction,
     error::AppError,
-    request::Submitted,
-    znode::{ZnodePath, change::ZnodeBlocker},
+    znodes::{ZnodePath, change::ZnodeBlocker},
 };
+use menagerie_view::requests::page::Submitted;
 use menagerie_zookeeper::{
     session::Session,
     znodes::{StatResult, Write},

@@ -1,8 +1,8 @@
 use menagerie_model::{
     Health, Timestamp,
     ensemble::{driver::DriverKind, quorum::QuorumBar},
-    fleet::Tally,
 };
+use menagerie_view::fleet::Tally;
 use proptest::{collection::vec, prelude::*, test_runner::RngSeed};
 
 use super::*;

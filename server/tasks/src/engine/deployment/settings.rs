@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use menagerie_kubernetes::LiveDeployment;
 use menagerie_model::{
-    action::setting::SettingChange,
-    operation::Condition,
-    plan::{GuardFact, Intent, configure::deployed::DeployedSettings, deployment::DeploymentFact},
+    actions::{deployment::DeploymentFact, intent::Intent, settings::SettingChange},
+    operations::Condition,
+    plan::{GuardFact, deployed_settings::DeployedSettings},
 };
 use tokio::time::Instant;
 

@@ -3,10 +3,11 @@
 
 use menagerie_model::{
     MyId, Timestamp,
+    actions::intent::Intent,
     ensemble::member::{PodFacts, UNSCHEDULABLE},
     kubernetes::node::{NodeFit, PodRequirements},
-    operation::{Condition, FailureReason},
-    plan::{Intent, Step},
+    operations::{Condition, FailureReason},
+    plan::Step,
 };
 use tokio::time::Instant;
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
     Member, Timestamp,
-    action::pod_template::PodObject,
-    operation::{Check, Condition},
+    actions::pod_template::PodObject,
+    operations::{Check, Condition},
 };
 
 use super::{

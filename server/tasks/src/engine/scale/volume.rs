@@ -1,8 +1,10 @@
 //! Deletes the volume of a removed member. This is the one irreversible step, so everything is checked again first.
 
 use menagerie_model::{
-    operation::{Condition, FailureReason, StepRecord},
-    plan::{GuardFact, Intent, Step, claim_ordinal},
+    actions::intent::Intent,
+    ensemble::storage::claim_ordinal,
+    operations::{Condition, FailureReason, StepRecord},
+    plan::{GuardFact, Step},
 };
 
 use super::{
@@ -93,7 +95,7 @@ async fn ensure_unused(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
 mod tests {
     use menagerie_model::{
         Zxid,
-        operation::{DataWatermark, StepState},
+        operations::{DataWatermark, StepState},
     };
 
     use super::*;

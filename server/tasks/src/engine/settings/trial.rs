@@ -1,7 +1,7 @@
 //! Gives one pod new settings in a file of its own, until it has proven them or failed.
 
 use menagerie_kubernetes::WriteError;
-use menagerie_model::{action::setting::SettingsObject, operation::FailureReason, plan::Step};
+use menagerie_model::{actions::settings::SettingsObject, operations::FailureReason, plan::Step};
 
 use super::{MAX_ATTEMPTS, conflict, ensure_untouched, read, record_write_time, require_restart, write, write_changes};
 use crate::engine::{halt::Halt, run::Run};

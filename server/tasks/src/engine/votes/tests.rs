@@ -1,6 +1,6 @@
 use menagerie_model::{
     MyId,
-    operation::{StepRecord, StepState},
+    operations::{StepRecord, StepState},
     plan::Step,
 };
 use menagerie_zookeeper::config;

@@ -1,6 +1,10 @@
 //! Each action with each of its parameters, and the roles that it takes.
 
-use menagerie_model::{EnsembleName, action::ActionKind, plan::Intent};
+use Level::{Admin, AdminOfCluster, Operator, TemporaryAdmin};
+use menagerie_model::{
+    EnsembleName,
+    actions::{ActionKind, intent::Intent},
+};
 use serde_json::{Value, from_value, json};
 
 /// An account's roles. Each level can do all that the earlier ones can, and every level views everything.
@@ -13,7 +17,6 @@ pub enum Level {
     Admin,
     AdminOfCluster,
 }
-use Level::{Admin, AdminOfCluster, Operator, TemporaryAdmin};
 
 pub struct Case {
     /// The lowest level that may make the change.

@@ -1,6 +1,7 @@
 //! Each change that a policy governs, with valid input for all of its routes.
 
-use menagerie_model::{access::Verb, policy::PolicyAction as Action};
+use Stage::{Blocked, Broken, Empty, Managed, Running, Stopped, WithZnodes};
+use menagerie_model::{access::Verb, self_service::policy::PolicyAction as Action};
 
 /// The state of the ensemble in which only a policy would stop a change.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,7 +20,6 @@ pub enum Stage {
     /// ends with this problem.
     Blocked(&'static str),
 }
-use Stage::{Blocked, Broken, Empty, Managed, Running, Stopped, WithZnodes};
 
 pub struct Change {
     pub action: Action,

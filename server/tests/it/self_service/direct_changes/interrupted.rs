@@ -1,6 +1,6 @@
 //! Znode requests whose replica dies. The tests leave Postgres as such a replica would.
 
-use menagerie_model::policy::{PolicyAction, Rule};
+use menagerie_model::self_service::policy::{PolicyAction, Rule};
 use serde_json::json;
 use sqlx::Executor;
 

@@ -7,7 +7,7 @@ use std::{
     thread,
 };
 
-use menagerie_model::alert::DeliveryError;
+use menagerie_model::alerts::DeliveryError;
 use rustls::{
     ServerConfig, ServerConnection, StreamOwned,
     pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject},

@@ -4,13 +4,16 @@
 
 use menagerie_model::{
     EnsembleName,
-    action::ActionKind,
-    bulk::{BulkChange, BulkItem, ItemState, MAX_ENSEMBLES},
-    policy::Rule,
-    request::{Cause, ChangeRequest, Decision, RequestAction, RequestState, Subject},
+    actions::ActionKind,
+    requests::{
+        Cause, ChangeRequest, Decision, Subject,
+        bulk::{BulkChange, BulkItem, ItemState},
+    },
+    self_service::{policy::Rule, request_state::RequestState},
     timestamp::HOUR,
 };
 use menagerie_store::StoredRequest;
+use menagerie_view::requests::{bulk::form::MAX_ENSEMBLES, permissions::RequestAction};
 use sqlx::Executor;
 use uuid::Uuid;
 

@@ -1,10 +1,8 @@
 //! A team's receiver hears of its requests and emergencies.
 
-use menagerie_model::{
-    policy::Rule,
-    receiver::{HostForm, ReceiverForm},
-};
+use menagerie_model::self_service::policy::Rule;
 use menagerie_service::receiver::ReceiverSecrets;
+use menagerie_view::alerts::receiver::{HostForm, ReceiverForm};
 use serde_json::{Value, json};
 
 use super::Team;

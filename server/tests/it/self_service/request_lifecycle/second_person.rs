@@ -1,10 +1,8 @@
 //! An administrator can sign in as an account that they created, and change its password.
 
 use menagerie_core::context::RequestContext;
-use menagerie_model::{
-    access::{AccountForm, AccountId},
-    request::{RequestAction, RequestId},
-};
+use menagerie_model::{access::AccountId, requests::RequestId};
+use menagerie_view::{access::account::AccountForm, requests::permissions::RequestAction};
 
 use super::Team;
 use crate::support::{operations::admin, test_server::PASSWORD};

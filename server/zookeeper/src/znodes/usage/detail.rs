@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     Stat, ZnodePath,
     usage::{Branch, UsageDetail},
 };
@@ -58,7 +58,7 @@ impl DetailTally {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::{Timestamp, ensemble::zxid::Zxid};
+    use menagerie_model::{Timestamp, zxid::Zxid};
 
     use super::*;
 

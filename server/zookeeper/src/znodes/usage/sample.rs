@@ -5,7 +5,7 @@ use std::{
     hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
 };
 
-use menagerie_model::znode::ZnodePath;
+use menagerie_model::znodes::ZnodePath;
 
 use crate::name_list::NameSink;
 

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use menagerie_model::{
     Timestamp,
-    znode::{
+    znodes::{
         Stat, ZnodePath,
         usage::{Branch, Measure, PACKET_LIMIT, Usage, WideParent},
     },

@@ -5,7 +5,7 @@
 
 use std::{collections::VecDeque, mem};
 
-use menagerie_model::znode::ZnodePath;
+use menagerie_model::znodes::ZnodePath;
 
 use super::{
     super::{

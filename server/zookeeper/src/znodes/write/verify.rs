@@ -1,6 +1,6 @@
 //! Determines the outcome of a write whose response was lost.
 
-use menagerie_model::znode::change::ZnodeMode;
+use menagerie_model::znodes::change::ZnodeMode;
 
 use super::Write;
 use crate::{session::Session, znodes::ReadError};

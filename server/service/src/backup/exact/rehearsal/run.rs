@@ -11,12 +11,12 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, Operation, Timestamp, Verb,
-    action::{ActionKind, restore::RestoreFact},
-    backup::rehearsal::{Proof, Rehearsal, RehearsalStage},
+    actions::{ActionKind, intent::Intent, restore::RestoreFact},
     error::AppError,
-    operation::{ControlRequest, OperationState},
-    plan::{GuardFact, Intent, Plan},
-    request::Cause,
+    operations::{ControlRequest, OperationState},
+    plan::{GuardFact, Plan},
+    rehearsal::{Proof, Rehearsal, RehearsalStage},
+    requests::Cause,
     timestamp::{DAY, MINUTE},
 };
 use menagerie_store::StoredRehearsal;

@@ -1,6 +1,6 @@
 //! Handles ACLs whose digests are masked for the user who edits them.
 
-use menagerie_model::znode::{Acl, ZnodePath, change::ZnodeBlocker};
+use menagerie_model::znodes::{Acl, ZnodePath, change::ZnodeBlocker};
 
 use super::ZnodeAccessError;
 

@@ -2,11 +2,9 @@
 
 use menagerie_model::{
     Zxid,
-    znode::{
-        ZnodePath,
-        change::{ClearOutcome, ZnodeBlocker},
-    },
+    znodes::{ZnodePath, change::ZnodeBlocker},
 };
+use menagerie_view::znodes::change::summary::ClearOutcome;
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, SkippedDelete, Step, Walk, Write},

@@ -1,9 +1,7 @@
 //! Determines whether a znode belongs to ZooKeeper, an operator or clients.
 
-use menagerie_model::znode::{
-    ZnodePath,
-    change::{ZnodeAction, ZnodeChange, ZnodeOwner},
-};
+use menagerie_model::znodes::{ZnodePath, change::ZnodeOwner};
+use menagerie_view::znodes::change::{ZnodeChange, action::ZnodeAction};
 
 /// ZooKeeper's internal subtree.
 const RESERVED_ROOT: &str = "/zookeeper";

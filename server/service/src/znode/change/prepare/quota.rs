@@ -1,6 +1,6 @@
 //! Sets a quota by writing ZooKeeper's quota znodes, as its command-line client does.
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     Acl, ZnodePath,
     change::{QuotaLimits, ZnodeBlocker, ZnodeMode},
 };

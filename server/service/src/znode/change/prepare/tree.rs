@@ -1,6 +1,6 @@
 //! Reads a subtree, and prepares the writes that copy it.
 
-use menagerie_model::znode::{
+use menagerie_model::znodes::{
     Acl, ZnodePath,
     change::{ZnodeBlocker, ZnodeMode},
 };

@@ -1,0 +1,256 @@
+//! The actions that a user can request, with their parameters and the facts that their guards establish.
+
+pub mod adoption;
+pub mod bulk;
+pub mod create;
+pub mod deployment;
+pub mod expand_volumes;
+pub mod intent;
+pub mod last_good;
+pub mod outage;
+pub mod pod_template;
+pub mod remedy;
+pub mod replace;
+pub mod restart;
+pub mod restore;
+pub mod security;
+pub mod settings;
+pub mod size;
+pub mod upgrade;
+
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
+
+use crate::{Verb, actions::intent::Intent, audit::AuditAction};
+
+/// An action on an ensemble. `docs/development/actions.md` explains how to add one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum ActionKind {
+    /// Creates an ensemble.
+    Create,
+    /// Changes the number of voters.
+    Scale,
+    /// Restarts every member, the leader last.
+    Restart,
+    /// Deletes the ensemble.
+    Delete,
+    /// Changes ZooKeeper's version.
+    Upgrade,
+    /// Changes ZooKeeper settings.
+    Configure,
+    /// Changes the pod template: resources, heap, placement, labels and annotations.
+    PodTemplate,
+    /// Stops every member and keeps the volumes.
+    Stop,
+    /// Starts a stopped ensemble.
+    Start,
+    /// Repairs an ensemble after a failed change.
+    Repair,
+    /// Rebuilds a member that is permanently lost.
+    Replace,
+    /// Makes the members' volumes larger.
+    ExpandVolumes,
+    /// Makes a StatefulSet one of Menagerie's own.
+    Adopt,
+    /// Takes an unfinished adoption back.
+    UndoAdoption,
+    /// Changes TLS, SASL users and passwords.
+    Security,
+    /// Replaces all data with that of an exact backup.
+    Restore,
+    /// Rebuilds an ensemble that has lost its quorum for good.
+    Recover,
+}
+
+impl ActionKind {
+    pub const ALL: [ActionKind; 17] = [
+        ActionKind::Create,
+        ActionKind::Scale,
+        ActionKind::Restart,
+        ActionKind::Configure,
+        ActionKind::PodTemplate,
+        ActionKind::Security,
+        ActionKind::ExpandVolumes,
+        ActionKind::Upgrade,
+        ActionKind::Stop,
+        ActionKind::Start,
+        ActionKind::Repair,
+        ActionKind::Replace,
+        ActionKind::Adopt,
+        ActionKind::UndoAdoption,
+        ActionKind::Restore,
+        ActionKind::Recover,
+        ActionKind::Delete,
+    ];
+
+    /// The actions on an existing ensemble, in the order that its page and the REST API list them.
+    pub const MENU: [ActionKind; 16] = [
+        ActionKind::Recover,
+        ActionKind::Repair,
+        ActionKind::Replace,
+        ActionKind::Scale,
+        ActionKind::Restart,
+        ActionKind::Upgrade,
+        ActionKind::Configure,
+        ActionKind::PodTemplate,
+        ActionKind::Security,
+        ActionKind::ExpandVolumes,
+        ActionKind::Stop,
+        ActionKind::Start,
+        ActionKind::Adopt,
+        ActionKind::UndoAdoption,
+        ActionKind::Restore,
+        ActionKind::Delete,
+    ];
+
+    pub const fn descriptor(self) -> Descriptor {
+        match self {
+            Self::Create => Descriptor::new("create", Verb::Create, AuditAction::Create),
+            Self::Scale => Descriptor { has_button: true, ..Descriptor::new("scale", Verb::Scale, AuditAction::Scale) },
+            Self::Restart => Descriptor { has_button: true, ..Descriptor::new("restart", Verb::Restart, AuditAction::Restart) },
+            Self::Delete => Descriptor {
+                applies_to: AppliesTo::Any,
+                deletes_data: true,
+                ..Descriptor::new("delete", Verb::Delete, AuditAction::Delete)
+            },
+            Self::Upgrade => Descriptor { has_button: true, ..Descriptor::new("upgrade", Verb::Upgrade, AuditAction::Upgrade) },
+            Self::Configure => Descriptor::new("configure", Verb::Configure, AuditAction::Configure),
+            // Like the settings, the pod template determines how members are started.
+            Self::PodTemplate => Descriptor::new("pod-template", Verb::Configure, AuditAction::PodTemplate),
+            // A new user gets whatever the ACLs grant to its name.
+            Self::Security => Descriptor::new("security", Verb::Admin, AuditAction::Security),
+            // Both replace every znode, whatever its ACL.
+            Self::Restore => Descriptor { deletes_data: true, ..Descriptor::new("restore", Verb::Admin, AuditAction::Restore) },
+            Self::Recover => Descriptor { deletes_data: true, ..Descriptor::new("recover", Verb::Admin, AuditAction::Recover) },
+            Self::Stop => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::Stop, needs_typed_name: true }),
+                ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop)
+            },
+            Self::Start => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::Start, needs_typed_name: false }),
+                applies_to: AppliesTo::Stopped,
+                has_button: true,
+                ..Descriptor::new("start", Verb::Start, AuditAction::Start)
+            },
+            // A user who may upgrade may also roll back a failed upgrade.
+            Self::Repair => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::Repair, needs_typed_name: false }),
+                ..Descriptor::new("repair", Verb::Upgrade, AuditAction::Repair)
+            },
+            // A user who may remove members with their volumes may also rebuild one.
+            Self::Replace => Descriptor { deletes_data: true, ..Descriptor::new("replace", Verb::Scale, AuditAction::Replace) },
+            // A user who may add members with their volumes may also add storage.
+            Self::ExpandVolumes => Descriptor::new("expand-volumes", Verb::Scale, AuditAction::ExpandVolumes),
+            // Menagerie gains a super-user, and with it every znode that ACLs have kept from it.
+            Self::Adopt => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::Adopt, needs_typed_name: true }),
+                ..Descriptor::new("adopt", Verb::Admin, AuditAction::Adopt)
+            },
+            // As with a repair, the operator on call must be able to end an outage.
+            Self::UndoAdoption => Descriptor {
+                simple: Some(SimpleAction { intent: &Intent::UndoAdoption, needs_typed_name: false }),
+                ..Descriptor::new("undo-adoption", Verb::Upgrade, AuditAction::UndoAdoption)
+            },
+        }
+    }
+
+    /// Returns whether the action writes to the object that users declare, rather than only to its pods and claims.
+    pub const fn writes_declared_object(self) -> bool {
+        !matches!(self, Self::Restart | Self::Replace | Self::ExpandVolumes | Self::Restore | Self::Recover)
+    }
+
+    pub const fn is_adoption(self) -> bool {
+        matches!(self, Self::Adopt | Self::UndoAdoption)
+    }
+
+    /// Returns whether the action may restart a member more than once, so that its plan can't know every pod's UID.
+    pub const fn has_rounds(self) -> bool {
+        self.is_adoption() || matches!(self, Self::Security)
+    }
+
+    /// Returns the key used in query strings, responses and the database.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+
+    pub fn from_key(key: &str) -> Option<Self> {
+        key.parse().ok()
+    }
+
+    pub fn from_segment(segment: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|action| action.descriptor().segment == segment)
+    }
+}
+
+/// The properties of an action from which its links, authorization, audit events and menu entry are derived.
+#[derive(Clone, Copy, Debug)]
+pub struct Descriptor {
+    /// The last path segment of its page, its form and its REST endpoint.
+    pub segment: &'static str,
+    /// The verb needed to plan, request and control it.
+    pub verb: Verb,
+    pub audit_action: AuditAction,
+    /// `None` if it takes parameters, and so has its own page and form handler.
+    pub simple: Option<SimpleAction>,
+    pub applies_to: AppliesTo,
+    /// Whether it has a button in the ensemble's header. The others go into a menu, so that the header fits on one line.
+    pub has_button: bool,
+    /// Whether its confirmation is styled as destructive.
+    pub deletes_data: bool,
+}
+
+impl Descriptor {
+    const fn new(segment: &'static str, verb: Verb, audit_action: AuditAction) -> Self {
+        Self { segment, verb, audit_action, simple: None, applies_to: AppliesTo::Running, has_button: false, deletes_data: false }
+    }
+}
+
+/// The ensembles for which an action is offered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AppliesTo {
+    /// Those that aren't stopped, whatever their health.
+    Running,
+    Stopped,
+    Any,
+}
+
+/// An action without parameters. All of them share one page, one server function and one form handler.
+#[derive(Clone, Copy, Debug)]
+pub struct SimpleAction {
+    pub intent: &'static Intent,
+    /// Whether the user must type the ensemble's name into the form.
+    pub needs_typed_name: bool,
+}
+
+impl SimpleAction {
+    pub fn all() -> impl Iterator<Item = Self> {
+        ActionKind::ALL.into_iter().filter_map(|action| action.descriptor().simple)
+    }
+
+    pub const fn kind(self) -> ActionKind {
+        self.intent.action()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn descriptor_names_its_own_action() {
+        for action in ActionKind::ALL {
+            let descriptor = action.descriptor();
+            assert_eq!(descriptor.segment, action.key().replace('_', "-"));
+            assert_eq!(descriptor.audit_action.key(), action.key());
+            assert!(descriptor.simple.is_none_or(|simple| simple.kind() == action), "{action:?}");
+        }
+    }
+
+    #[test]
+    fn menu_lists_every_action_except_create() {
+        let missing: Vec<_> = ActionKind::ALL.into_iter().filter(|action| !ActionKind::MENU.contains(action)).collect();
+        assert_eq!(missing, [ActionKind::Create]);
+    }
+}

@@ -1,0 +1,103 @@
+//! The remedies that findings and alerts offer.
+
+use serde::{Deserialize, Serialize};
+
+use super::ActionKind;
+use crate::{
+    MyId,
+    ensemble::{explanation::Explanation, finding::Finding, server_fault::Cure},
+};
+
+/// What one viewer gets to know about a finding, and can do about it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Diagnosis {
+    pub explanation: Explanation,
+    /// Best first.
+    pub remedies: Vec<Remedy>,
+}
+
+/// A button or a command at the end of a diagnosis.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Remedy {
+    /// An action that has no parameters, or asks for them.
+    Action(ActionKind),
+    RestartMember(MyId),
+    ReplaceMember(MyId),
+    ScaleTo(u16),
+    UpgradeTo(String),
+    /// The log of this pod, or of all members if it is empty.
+    Logs(String),
+    Clients,
+    Backups,
+    Credentials,
+    /// Lines for a POSIX shell.
+    Command(Purpose, String),
+}
+
+impl Remedy {
+    pub const fn expands_volumes(&self) -> bool {
+        matches!(self, Self::Action(ActionKind::ExpandVolumes) | Self::Command(Purpose::ExpandVolume, _))
+    }
+
+    /// Returns the action that the remedy plans, if it is one.
+    pub const fn action(&self) -> Option<ActionKind> {
+        match self {
+            Self::Action(action) => Some(*action),
+            Self::RestartMember(_) => Some(ActionKind::Restart),
+            Self::ReplaceMember(_) => Some(ActionKind::Replace),
+            Self::ScaleTo(_) => Some(ActionKind::Scale),
+            Self::UpgradeTo(_) => Some(ActionKind::Upgrade),
+            Self::Logs(_) | Self::Clients | Self::Backups | Self::Credentials | Self::Command(..) => None,
+        }
+    }
+}
+
+/// What a command does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Purpose {
+    ExpandVolume,
+    RestoreReplicas,
+    SetImage,
+    Resume,
+    ClearRestartTrigger,
+    Edit,
+    ReadLogs,
+    DescribePods,
+    DescribeOwner,
+    ListPods,
+    /// Lists the running images, because no configured version would be a fix.
+    ListImages,
+    CheckDisk,
+    CheckNetwork,
+    CheckClock,
+    CheckApiServer,
+    CheckRoles,
+}
+
+impl Purpose {
+    pub const fn is_write(self) -> bool {
+        matches!(self, Self::ExpandVolume | Self::RestoreReplicas | Self::SetImage | Self::Resume | Self::ClearRestartTrigger | Self::Edit)
+    }
+}
+
+/// Returns whether only a change cures the finding, and none of its remedies makes one: it is blocked, unsupported or not permitted.
+pub fn lacks_cure(finding: &Finding, remedies: &[Remedy]) -> bool {
+    let needs_change = match finding {
+        Finding::Faulty { fault, .. } => matches!(fault.cure(), Cure::Resources | Cure::Setting),
+        Finding::SingleMember
+        | Finding::EvenVoters { .. }
+        | Finding::NotInVotingView { .. }
+        | Finding::VolumeDeleted { last: false, .. }
+        | Finding::VolumeFills { .. }
+        | Finding::ZxidRollover { .. }
+        | Finding::HeapPressure { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. }
+        | Finding::RestartNeeded { .. }
+        | Finding::SettingsPending { .. }
+        | Finding::Stopped { .. } => true,
+        _ => false,
+    };
+    let makes_change = |remedy: &Remedy| remedy.action().is_some() || matches!(remedy, Remedy::Command(purpose, _) if purpose.is_write());
+    needs_change && !remedies.is_empty() && !remedies.iter().any(makes_change)
+}

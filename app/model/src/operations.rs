@@ -1,0 +1,122 @@
+//! One requested change with its plan, steps and outcome.
+
+mod check;
+mod failure;
+pub mod query;
+mod state;
+
+pub use check::{Check, Condition};
+pub use failure::FailureReason;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    EnsembleName, MyId, OperationId, Timestamp, Zxid,
+    actions::ActionKind,
+    plan::{Plan, Step},
+};
+pub use state::{ControlRequest, OperationState};
+
+/// An operation in a list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OperationRow {
+    pub id: OperationId,
+    pub ensemble: EnsembleName,
+    pub action: ActionKind,
+    /// The old and the new size, if the action is scaling.
+    pub sizes: Option<(u16, u16)>,
+    pub state: OperationState,
+    /// Number of completed steps.
+    pub done: u16,
+    /// Total number of steps.
+    pub steps: u16,
+    #[serde(rename = "asked_by")]
+    pub requested_by: String,
+    #[serde(rename = "asked_at")]
+    pub requested_at: Timestamp,
+    pub ended_at: Option<Timestamp>,
+}
+
+/// An operation with its plan and steps.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Operation {
+    /// The summary shown in lists.
+    pub row: OperationRow,
+    /// The reason that the user gave.
+    pub reason: String,
+    /// The ID of the originating request, as it appears in the log and the audit log.
+    pub request_id: String,
+    /// The confirmed plan.
+    pub plan: Plan,
+    pub steps: Vec<StepRecord>,
+    /// A control request that hasn't been applied yet.
+    #[serde(rename = "wish")]
+    pub control_request: Option<ControlRequest>,
+    /// The reason that the operation failed or paused itself.
+    #[serde(rename = "trouble")]
+    pub failure: Option<FailureReason>,
+    /// When an engine started the operation.
+    pub started_at: Option<Timestamp>,
+    /// The longest gap between two probe responses that reported a leader while the operation ran, in milliseconds.
+    pub longest_leaderless_ms: Option<u64>,
+    /// Number of leader changes while the operation ran.
+    pub elections: u16,
+}
+
+/// A step and its progress.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct StepRecord {
+    pub step: Step,
+    pub state: StepState,
+    pub started_at: Option<Timestamp>,
+    pub ended_at: Option<Timestamp>,
+    /// The conditions that the step waits for, with the latest evidence.
+    pub checks: Vec<Check>,
+    /// The data level just before the step removed its first pod. A lower level afterwards means data loss.
+    #[serde(default)]
+    #[serde(rename = "held")]
+    pub watermark: Option<DataWatermark>,
+    /// The UID of the object that the step created, which identifies the ensemble.
+    #[serde(default)]
+    #[serde(rename = "made")]
+    pub created_uid: Option<String>,
+}
+
+/// The level of an ensemble's data at a point in time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DataWatermark {
+    /// The last write.
+    pub zxid: Zxid,
+    pub znodes: u64,
+}
+
+/// The progress of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum StepState {
+    /// Not started.
+    Waiting,
+    Running,
+    /// Completed, with evidence for its conditions.
+    Done,
+    Failed,
+    /// Not needed.
+    Skipped,
+}
+
+/// Moves the current leader's restart after all other pending restarts, in case the leader has changed since planning.
+pub fn move_leader_last(steps: &mut [StepRecord], leader: MyId) {
+    let mut waiting: Vec<usize> = Vec::new();
+    for (index, record) in steps.iter_mut().enumerate() {
+        if let Step::RestartMember { myid, leads, .. } = &mut record.step
+            && record.state == StepState::Waiting
+        {
+            *leads = *myid == leader;
+            waiting.push(index);
+        }
+    }
+    let leads = |record: &StepRecord| matches!(record.step, Step::RestartMember { leads: true, .. });
+    let from = waiting.iter().position(|index| leads(&steps[*index]));
+    for pair in from.map(|from| waiting[from..].windows(2)).into_iter().flatten() {
+        steps.swap(pair[0], pair[1]);
+    }
+}

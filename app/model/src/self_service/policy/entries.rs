@@ -1,0 +1,39 @@
+//! Formats the fields of a policy as text.
+
+use super::{Policy, PolicyField};
+use crate::self_service::capacity::Resource;
+
+impl Policy {
+    /// Returns a field as lines of text. `None` means that it is unset, and no lines that it allows nothing.
+    pub fn entries(&self, field: PolicyField) -> Option<Vec<String>> {
+        let text = |text: &str| (!text.is_empty()).then(|| vec![text.to_owned()]);
+        let ceiling = |resource: Resource| self.ceilings.get(resource).map(|limit| vec![resource.format(limit)]);
+        match field {
+            PolicyField::Team => text(&self.team),
+            PolicyField::Contact => text(&self.contact),
+            PolicyField::Presets => lines(self.presets.iter().map(|preset| preset.key())),
+            PolicyField::Versions => lines(&self.versions),
+            PolicyField::MaxEnsembles => ceiling(Resource::Ensembles),
+            PolicyField::MaxMembers => ceiling(Resource::Members),
+            PolicyField::MaxCpu => ceiling(Resource::Cpu),
+            PolicyField::MaxMemory => ceiling(Resource::Memory),
+            PolicyField::MaxStorage => ceiling(Resource::Storage),
+            PolicyField::Tolerations => self.pods.tolerations.clone(),
+            PolicyField::NodeSelectors => self.pods.node_selectors.clone(),
+            PolicyField::Labels => self.pods.labels.clone(),
+            PolicyField::Annotations => self.pods.annotations.clone(),
+            PolicyField::ServiceAccounts => self.pods.service_accounts.clone(),
+            PolicyField::PriorityClasses => self.pods.priority_classes.clone(),
+            PolicyField::PodDefaults => lines(&self.pod_defaults),
+            PolicyField::Rules => lines(self.rules.iter().map(|(action, rule)| format!("{}: {}", action.key(), rule.key()))),
+            PolicyField::TimeZone => text(&self.time_zone),
+            PolicyField::Windows => lines(&self.windows),
+            PolicyField::Freezes => lines(&self.freezes),
+        }
+    }
+}
+
+fn lines(items: impl IntoIterator<Item = impl ToString>) -> Option<Vec<String>> {
+    let lines: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    (!lines.is_empty()).then_some(lines)
+}

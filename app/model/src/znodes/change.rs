@@ -1,0 +1,19 @@
+//! Znode changes: the actions, their forms and their blockers.
+
+mod blocker;
+mod mode;
+mod quota;
+
+pub use blocker::{ImportFileError, NoUndo, ZnodeBlocker, ZnodeInputError, ZnodeOwner};
+
+pub use mode::ZnodeMode;
+pub use quota::{Quota, QuotaLimit, QuotaLimits};
+
+/// The maximum data size that Menagerie shows or writes for one znode. The ensemble's `jute.maxbuffer` is usually lower.
+pub const MAX_DATA_BYTES: usize = 8 << 20;
+
+/// The maximum size of a text whose concurrent edits are merged.
+pub const MAX_MERGE_BYTES: usize = 64 * 1024;
+
+/// The maximum number of znodes in one deletion or ACL change.
+pub const MAX_ZNODES: u32 = 100_000;

@@ -1,0 +1,66 @@
+//! The signed-in user and the data shown around every page.
+
+use menagerie_model::{
+    access::{Binding, Scope, Verb},
+    clusters::ClusterState,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::fleet::FleetQuery;
+
+/// A named view of the fleet.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedView {
+    pub id: String,
+    pub name: String,
+    /// The filter and sort order.
+    pub query: FleetQuery,
+    /// Whether all users see the view.
+    pub is_shared: bool,
+    /// Whether the viewer can delete the view.
+    pub removable: bool,
+}
+
+/// The signed-in user. Counts and clusters cover only what they have permission to see.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Viewer {
+    /// The sign-in name.
+    pub name: String,
+    pub bindings: Vec<Binding>,
+    /// The verbs that the user has in any scope. Only used to hide links, never for authorisation.
+    pub verbs: Vec<Verb>,
+    /// Total number of ensembles.
+    pub ensembles: u32,
+    /// Number of open operations. `None` if Postgres is unreachable.
+    pub open_operations: Option<u32>,
+    /// Number of firing alerts that aren't muted.
+    #[serde(default)]
+    pub alerts: u32,
+    /// Cordoned nodes that have members, by cluster.
+    #[serde(default)]
+    pub cordoned: Vec<(String, Vec<String>)>,
+    pub clusters: Vec<ClusterState>,
+    /// The user's saved views and those shared by others.
+    #[serde(default)]
+    pub views: Vec<SavedView>,
+    /// Whether actions can be recorded. If not, Menagerie is read-only.
+    pub can_record: bool,
+    /// The reason that the database is unusable. Only set for global administrators.
+    #[serde(default)]
+    pub database_fault: Option<String>,
+    /// Number of unreadable stored rows, by table. Only set for global administrators.
+    #[serde(default)]
+    pub unreadable_rows: Vec<(String, u32)>,
+}
+
+impl Viewer {
+    /// Returns whether the user administers everything. Only used to hide links.
+    pub fn is_global_admin(&self) -> bool {
+        self.bindings.iter().any(|binding| binding.scope_for(Verb::Admin) == Some(Scope::Everything))
+    }
+
+    /// Returns whether the user has `verb` in any scope.
+    pub fn has(&self, verb: Verb) -> bool {
+        self.verbs.contains(&verb)
+    }
+}

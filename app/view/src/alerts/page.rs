@@ -1,0 +1,147 @@
+//! Data of the alerts, rules and receivers pages.
+
+use menagerie_model::{
+    Timestamp,
+    access::Scope,
+    actions::remedy::Remedy,
+    alerts::{
+        Alert, Delivery, DeliveryError, Mute, Rule, RuleSettings, Severity, Threshold,
+        receiver::{AllowedHost, ReceiverKind, Topic},
+    },
+    kubernetes::selector::Selector,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    alerts::{list::AlertList, receiver::ReceiverForm},
+    timeline::range::TimeWindow,
+};
+
+/// The firing alerts, the mutes and the resolved alerts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AlertsPage {
+    /// The most urgent first.
+    pub firing: AlertList,
+    /// The rules of all alerts before filtering, each with the number that are firing.
+    pub rules: Vec<(Rule, usize)>,
+    /// Each mute, with whether the viewer can end it.
+    pub mutes: Vec<(Mute, bool)>,
+    /// Those that fired during `window`, newest first. `None` if Postgres is unavailable.
+    pub resolved: Option<AlertList>,
+    /// Whether there were too many resolved alerts to read them all.
+    pub is_truncated: bool,
+    pub window: TimeWindow,
+    pub frame: AlertsFrame,
+}
+
+/// An alert in a list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AlertRow {
+    pub alert: Alert,
+    pub muted_until: Option<Timestamp>,
+    /// Whether the viewer can acknowledge and mute the alert.
+    pub can_change: bool,
+    /// The remedies for a firing alert. Only the alerts page fills them in.
+    #[serde(default)]
+    pub remedies: Vec<Remedy>,
+}
+
+/// The data shared by all alert pages.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AlertsFrame {
+    /// Whether rules are evaluated at all.
+    pub is_enabled: bool,
+    pub has_receivers: bool,
+    pub can_see_receivers: bool,
+    /// The scopes in which the viewer can mute alerts and set thresholds.
+    pub scopes: Vec<String>,
+    /// Server time when the page was built.
+    pub now: Timestamp,
+}
+
+/// The alert rules and their thresholds.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RulesPage {
+    /// The rules as they apply in the requested scope.
+    pub rules: Vec<RuleRow>,
+    /// Whether the scope is a single ensemble, in which case the rows have current values.
+    pub has_values: bool,
+    /// Each threshold, with whether the viewer can remove it.
+    pub thresholds: Vec<(Threshold, bool)>,
+    pub frame: AlertsFrame,
+}
+
+/// A row of the rules page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RuleRow {
+    pub rule: Rule,
+    #[serde(rename = "in_force")]
+    pub effective: RuleSettings,
+    /// The worst member's current value.
+    pub value: Option<u32>,
+    /// Whether the rule's metric needs Prometheus and none is configured.
+    #[serde(rename = "lacks_source")]
+    pub is_source_missing: bool,
+    /// Number of firing alerts for this rule.
+    pub firing: u32,
+}
+
+/// The receivers, the allowed hosts and the recent deliveries.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReceiversPage {
+    pub receivers: Vec<Receiver>,
+    /// Number of receivers that aren't listed.
+    pub more: u32,
+    pub hosts: Vec<AllowedHost>,
+    /// Whether the viewer administers any scope.
+    #[serde(default)]
+    pub is_admin: bool,
+    pub can_change_hosts: bool,
+    /// Whether an encryption key is configured.
+    pub can_store_secrets: bool,
+    /// The topics that the viewer can subscribe to.
+    pub topics: Vec<Topic>,
+    /// The newest first.
+    pub deliveries: Vec<Delivery>,
+    pub frame: AlertsFrame,
+}
+
+/// A receiver, without its address and its secret.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Receiver {
+    pub name: String,
+    pub kind: ReceiverKind,
+    /// The scopes whose alerts are sent to this receiver.
+    pub ensembles: Vec<Scope>,
+    /// The selector for ensembles within those scopes.
+    pub labels: Selector,
+    /// The minimum severity that is sent.
+    pub severity: Severity,
+    /// Quiet hours, during which warnings are deferred: `22:00–07:00 Europe/Berlin`.
+    pub quiet: Option<String>,
+    pub topics: Vec<Topic>,
+    /// A language tag.
+    pub language: String,
+    /// The host of a console receiver. `None` for one from the configuration file.
+    pub host: Option<String>,
+    /// The reason that every delivery will fail, if it is known without sending.
+    pub error: Option<DeliveryError>,
+    /// Whether the viewer can change and remove it.
+    pub can_change: bool,
+}
+
+impl Receiver {
+    /// Returns the form that changes a console receiver.
+    pub fn to_form(&self) -> ReceiverForm {
+        ReceiverForm {
+            name: self.name.clone(),
+            scope: self.ensembles.first().map(ToString::to_string).unwrap_or_default(),
+            kind: self.kind.as_str().into(),
+            topics: self.topics.iter().map(|topic| topic.key()).collect::<Vec<_>>().join(","),
+            severity: self.severity.key().into(),
+            labels: self.labels.to_string(),
+            language: self.language.clone(),
+            replace: true,
+        }
+    }
+}

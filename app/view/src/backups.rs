@@ -1,0 +1,7 @@
+//! The pages and forms of backups.
+
+pub mod page;
+pub mod past;
+pub mod rehearsal;
+pub mod schedule;
+pub mod stored;

@@ -1,0 +1,9 @@
+//! The pages of one ensemble.
+
+pub mod client;
+pub mod connect;
+pub mod logs;
+pub mod manifest;
+pub mod page;
+pub mod report;
+pub mod status_link;

@@ -1,0 +1,55 @@
+//! The page of the whole fleet's findings.
+
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    actions::remedy::Remedy,
+    ensemble::finding::{Finding, acceptance::Acceptance},
+};
+use serde::{Deserialize, Serialize};
+
+/// Findings of one kind.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindingGroup {
+    /// The affected ensembles, sorted by name. At most [`MAX_ROWS_PER_KIND`].
+    #[serde(rename = "found")]
+    pub rows: Vec<FindingRow>,
+    /// Total number of affected ensembles.
+    pub ensembles: u32,
+}
+
+/// One ensemble's finding.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindingRow {
+    pub ensemble: EnsembleName,
+    pub finding: Finding,
+    /// Whether the viewer can accept the finding.
+    pub can_accept: bool,
+    /// Set by the service.
+    #[serde(default)]
+    pub remedies: Vec<Remedy>,
+}
+
+pub const MAX_ROWS_PER_KIND: usize = 100;
+
+/// The content of the findings page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindingsPage {
+    /// Worst first, then most common first.
+    pub groups: Vec<FindingGroup>,
+    /// Each acceptance, with whether the viewer can reopen the finding.
+    pub accepted: Vec<(Acceptance, bool)>,
+    /// Number of ensembles that the viewer can see.
+    pub ensembles: u32,
+    /// Server time when the page was built.
+    pub now: Timestamp,
+}
+
+/// The form that accepts findings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct AcceptForm {
+    pub kind: String,
+    pub reason: String,
+    /// Days until the acceptance expires, from 1 to 365.
+    pub days: String,
+}

@@ -1,0 +1,51 @@
+//! The pages of operations.
+
+use menagerie_model::{EnsembleStatus, Operation, Timestamp, actions::ActionKind, operations::OperationRow};
+use serde::{Deserialize, Serialize};
+
+use crate::ensemble::page::EnsemblePage;
+
+/// One page of operations, newest first.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct OperationsPage {
+    /// At most 50.
+    pub rows: Vec<OperationRow>,
+    /// Number of matching rows on all pages.
+    pub matched: u32,
+    /// This page, from 1.
+    pub page: u32,
+    /// Server time when the page was built.
+    pub now: Timestamp,
+}
+
+/// The content of an operation's page.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct OperationPage {
+    pub operation: Operation,
+    /// The ensemble's current status. `None` if it doesn't exist yet or no longer does.
+    pub status: Option<EnsembleStatus>,
+    /// The ensemble for the frame around the page. `None` like `status`, and for REST.
+    #[serde(default)]
+    pub frame: Option<Box<EnsemblePage>>,
+    /// The action that recovers from an unsuccessful operation, if there is one.
+    #[serde(default)]
+    #[serde(rename = "way_out")]
+    pub recovery: Option<ActionKind>,
+    /// Server time when the page was built.
+    pub now: Timestamp,
+}
+
+impl OperationPage {
+    /// Marks the ensemble's status as unknown, because no update has arrived since `since`. The recorded progress stays.
+    pub fn unknown_since(self, since: Timestamp) -> Self {
+        let status = self.status.map(|status| status.unknown_since(since));
+        let frame = self.frame.map(|frame| Box::new(frame.unknown_since(since)));
+        Self { status, frame, ..self }
+    }
+
+    /// Returns the page as if it had been built at `now`, to compare it with a later one.
+    #[must_use]
+    pub fn at(self, now: Timestamp) -> Self {
+        Self { now, frame: self.frame.map(|frame| Box::new(EnsemblePage { now, ..*frame })), ..self }
+    }
+}

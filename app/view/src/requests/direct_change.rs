@@ -1,0 +1,72 @@
+//! The preview that the approver of a direct change sees.
+
+use menagerie_model::{
+    plan::DiffLine,
+    requests::direct_change::DirectChange,
+    znodes::{
+        ZnodePath,
+        change::{NoUndo, ZnodeMode},
+    },
+};
+use serde::{Deserialize, Serialize};
+
+/// What a direct change would do now.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct DirectPreview {
+    pub change: DirectChange,
+    /// The writes of a change to znodes, in order. Only deletions and ACL changes of large subtrees are left out.
+    pub writes: Vec<WritePreview>,
+    /// The number of writes that were left out.
+    pub omitted: u64,
+    /// The number of znodes whose sequence counters are advanced if they are behind.
+    pub counters: u64,
+    pub no_undo: Option<NoUndo>,
+    /// The number of znodes in the backup of a restore.
+    pub backup_znodes: Option<u64>,
+    /// The entries that replace the backup's hidden digests, with their own digests masked.
+    pub substitute_acl: Vec<String>,
+}
+
+impl DirectPreview {
+    /// Returns the preview of a change that has no further details.
+    pub const fn new(change: DirectChange) -> Self {
+        Self { change, writes: Vec::new(), omitted: 0, counters: 0, no_undo: None, backup_znodes: None, substitute_acl: Vec::new() }
+    }
+}
+
+/// One write to a znode.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct WritePreview {
+    pub path: ZnodePath,
+    pub kind: WriteKind,
+    /// `None` if the write sets no data.
+    pub data: Option<DataPreview>,
+    /// The change of the ACL, with digests masked.
+    pub acl: Vec<DiffLine>,
+    /// The mode of a new znode.
+    pub mode: ZnodeMode,
+    pub ttl_s: Option<u32>,
+}
+
+/// What a write does to its znode.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum WriteKind {
+    Create,
+    SetData,
+    SetAcl,
+    Delete,
+}
+
+/// The data that a write sets.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DataPreview {
+    /// The differences from the current text.
+    Diff(Vec<DiffLine>),
+    /// Binary or long data, which the approver can compare with a file by its hash.
+    Hashed { bytes: u64, sha256: String },
+    /// The user is neither the requester nor an approver, or an ACL keeps the data from them.
+    Hidden { bytes: u64 },
+}

@@ -1,0 +1,210 @@
+//! The text of the forms that edit a policy and onboard a team, and the data of the policy pages.
+//!
+//! # Invariants
+//!
+//! - Opening a policy in the form and saving it changes nothing.
+
+pub mod page;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+use menagerie_model::{
+    access::Scope,
+    actions::create::Preset,
+    form_field::{Field, FieldError, InvalidField},
+    self_service::{
+        capacity::Resource,
+        policy::{PodAllowLists, Policy, PolicyAction, PolicyField, Rule, StoredPolicy},
+    },
+};
+use serde::{Deserialize, Serialize};
+
+use crate::self_service::policy_check::parse_amount;
+
+pub use page::{FormState, PoliciesPage, PoliciesQuery, PolicyEditorPage, PolicyPage, PolicyQuery};
+
+/// An allow-list without entries. An empty field can't say that, because it allows everything.
+const NOTHING: &str = "-";
+
+/// A form's input by field name. Each preset is a checkbox, and each action a choice of rule, named by its key.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct PolicyForm(BTreeMap<String, String>);
+
+/// What the button that submitted a form asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FormStep {
+    Edit,
+    Review,
+    Save,
+}
+
+impl PolicyForm {
+    /// Fills in a policy. `revision` is the one that saving the form replaces.
+    pub fn new(policy: &Policy, revision: i64) -> Self {
+        let mut form = Self::default();
+        form.set(Field::Scope.key(), policy.scope.to_string());
+        form.set_revision(revision);
+        for field in PolicyField::ALL {
+            match (field, policy.entries(field)) {
+                (PolicyField::Presets | PolicyField::Rules, _) | (_, None) => {}
+                (_, Some(entries)) if entries.is_empty() => form.set(field.key(), NOTHING),
+                (PolicyField::Versions, Some(entries)) => form.set(field.key(), entries.join(", ")),
+                (_, Some(entries)) => form.set(field.key(), entries.join("\n")),
+            }
+        }
+        for preset in &policy.presets {
+            form.set(preset.key(), "yes");
+        }
+        for (action, rule) in &policy.rules {
+            form.set(action.key(), rule.key());
+        }
+        form
+    }
+
+    /// Returns a field's trimmed text, which is empty if the field wasn't sent.
+    pub fn get(&self, name: &str) -> &str {
+        self.0.get(name).map_or("", |text| text.trim())
+    }
+
+    pub fn set(&mut self, name: &str, text: impl Into<String>) {
+        self.0.insert(name.to_owned(), text.into());
+    }
+
+    pub fn is_checked(&self, name: &str) -> bool {
+        !self.get(name).is_empty()
+    }
+
+    /// Returns a field's trimmed lines, without the blank ones.
+    pub fn lines<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.get(name).lines().map(str::trim).filter(|line| !line.is_empty())
+    }
+
+    /// Returns the input that a review passes on in hidden fields. The review has its own buttons and reason field.
+    pub fn reviewed_fields(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.0.iter().filter(|(name, text)| !text.is_empty() && !["step", Field::Reason.key()].contains(&name.as_str()))
+    }
+
+    pub fn scope(&self) -> &str {
+        self.get(Field::Scope.key())
+    }
+
+    pub fn reason(&self) -> &str {
+        self.get(Field::Reason.key())
+    }
+
+    /// Returns the revision that the user saw. A form without one can't replace a policy.
+    pub fn revision(&self) -> i64 {
+        self.get("revision").parse().unwrap_or(StoredPolicy::ABSENT)
+    }
+
+    pub fn is_new(&self) -> bool {
+        self.revision() == StoredPolicy::ABSENT
+    }
+
+    pub fn set_revision(&mut self, revision: i64) {
+        self.set("revision", revision.to_string());
+    }
+
+    pub fn step(&self) -> FormStep {
+        match self.get("step") {
+            "edit" => FormStep::Edit,
+            "save" => FormStep::Save,
+            _ => FormStep::Review,
+        }
+    }
+
+    /// Reads the policy of `scope`. Malformed fields are left unset and reported, so that the others can still be validated.
+    pub fn parse(&self, scope: Scope) -> (Policy, Vec<InvalidField>) {
+        let text = |field: PolicyField| self.get(field.key());
+        let lines = |field: PolicyField| self.lines(field.key());
+        let versions = text(PolicyField::Versions).split(|c: char| c.is_whitespace() || [',', '，'].contains(&c));
+        let mut errors = Vec::new();
+        let mut policy = Policy {
+            team: text(PolicyField::Team).to_owned(),
+            contact: text(PolicyField::Contact).to_owned(),
+            presets: Preset::ALL.into_iter().filter(|preset| self.is_checked(preset.key())).collect(),
+            versions: versions.filter(|version| !version.is_empty()).map(str::to_owned).collect(),
+            pods: PodAllowLists {
+                tolerations: self.allow_list(PolicyField::Tolerations),
+                node_selectors: self.allow_list(PolicyField::NodeSelectors),
+                labels: self.allow_list(PolicyField::Labels),
+                annotations: self.allow_list(PolicyField::Annotations),
+                service_accounts: self.allow_list(PolicyField::ServiceAccounts),
+                priority_classes: self.allow_list(PolicyField::PriorityClasses),
+            },
+            pod_defaults: lines(PolicyField::PodDefaults).map(str::to_owned).collect(),
+            rules: or_report(self.rules(), &mut errors),
+            time_zone: text(PolicyField::TimeZone).to_owned(),
+            windows: or_report(parse_entries(PolicyField::Windows, lines(PolicyField::Windows)), &mut errors),
+            freezes: or_report(parse_entries(PolicyField::Freezes, lines(PolicyField::Freezes)), &mut errors),
+            ..Policy::new(scope)
+        };
+        for resource in Resource::ALL {
+            let input = Some(text(ceiling_field(resource))).filter(|input| !input.is_empty());
+            policy.ceilings.set(resource, or_report(parse_ceiling(resource, input), &mut errors));
+        }
+        (policy.normalized(), errors)
+    }
+
+    fn allow_list(&self, field: PolicyField) -> Option<Vec<String>> {
+        match self.get(field.key()) {
+            "" => None,
+            NOTHING => Some(Vec::new()),
+            _ => Some(self.lines(field.key()).map(str::to_owned).collect()),
+        }
+    }
+
+    fn rules(&self) -> Result<BTreeMap<PolicyAction, Rule>, InvalidField> {
+        let choices = PolicyAction::ALL.into_iter().map(|action| (action.key(), self.get(action.key())));
+        choices.filter(|(_, rule)| !rule.is_empty()).map(|(action, rule)| parse_rule(action, rule)).collect()
+    }
+}
+
+fn or_report<T: Default>(result: Result<T, InvalidField>, errors: &mut Vec<InvalidField>) -> T {
+    result.unwrap_or_else(|error| {
+        errors.push(error);
+        T::default()
+    })
+}
+
+pub const fn ceiling_field(resource: Resource) -> PolicyField {
+    match resource {
+        Resource::Ensembles => PolicyField::MaxEnsembles,
+        Resource::Members => PolicyField::MaxMembers,
+        Resource::Cpu => PolicyField::MaxCpu,
+        Resource::Memory => PolicyField::MaxMemory,
+        Resource::Storage => PolicyField::MaxStorage,
+    }
+}
+
+pub fn parse_ceiling(resource: Resource, input: Option<&str>) -> Result<Option<u64>, InvalidField> {
+    input.map(|input| parse_amount(resource, input)).transpose().map_err(|error| ceiling_field(resource).invalid(error))
+}
+
+/// Parses windows or freezes, and fails with the first malformed one.
+pub fn parse_entries<T>(field: PolicyField, entries: impl IntoIterator<Item: AsRef<str>>) -> Result<Vec<T>, InvalidField>
+where
+    T: std::str::FromStr<Err: Into<FieldError>>,
+{
+    entries.into_iter().map(|entry| T::from_str(entry.as_ref()).map_err(|error| field.invalid(error))).collect()
+}
+
+/// Parses the keys of an action and its rule.
+pub fn parse_rule(action: &str, rule: &str) -> Result<(PolicyAction, Rule), InvalidField> {
+    let not_offered = |value: &str| PolicyField::Rules.invalid(FieldError::NotOffered { value: value.to_owned() });
+    Ok((PolicyAction::from_key(action).ok_or_else(|| not_offered(action))?, Rule::from_key(rule).ok_or_else(|| not_offered(rule))?))
+}
+
+/// Parses the scope of a policy, which has no znode path.
+pub fn parse_scope(input: &str) -> Result<Scope, InvalidField> {
+    let error = match input.parse::<Scope>() {
+        Ok(scope) if scope.path().is_none() => return Ok(scope),
+        Ok(_) => FieldError::PathNotAllowed,
+        Err(_) if input.trim().is_empty() => FieldError::Missing,
+        Err(_) => FieldError::NotAScope { value: input.to_owned() },
+    };
+    Err(InvalidField { field: Field::Scope, error })
+}

@@ -1,0 +1,72 @@
+//! The actions on a znode, with the verb and audit action of each.
+
+use menagerie_model::{access::Verb, audit::AuditAction};
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
+
+/// An action on a znode.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum ZnodeAction {
+    /// Creates a child.
+    Create,
+    /// Replaces the data.
+    Write,
+    /// Replaces the ACL, optionally for the whole subtree.
+    Acl,
+    /// Sets or removes the subtree's quota.
+    Quota,
+    /// Copies the subtree.
+    Copy,
+    /// Moves the subtree.
+    Move,
+    /// Deletes the znode, optionally with its subtree.
+    Delete,
+    /// Deletes a batch of children, each with its subtree.
+    Clear,
+}
+
+impl ZnodeAction {
+    /// All actions, in menu order.
+    pub const ALL: [ZnodeAction; 8] = [
+        ZnodeAction::Write,
+        ZnodeAction::Create,
+        ZnodeAction::Acl,
+        ZnodeAction::Quota,
+        ZnodeAction::Copy,
+        ZnodeAction::Move,
+        ZnodeAction::Clear,
+        ZnodeAction::Delete,
+    ];
+
+    /// Returns the value used in URLs.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+
+    pub fn from_key(key: &str) -> Option<Self> {
+        key.parse().ok()
+    }
+
+    /// Returns the verb required on the selected znode.
+    pub const fn verb(self) -> Verb {
+        match self {
+            ZnodeAction::Create | ZnodeAction::Write | ZnodeAction::Acl | ZnodeAction::Quota => Verb::ZnodeWrite,
+            ZnodeAction::Copy => Verb::ZnodeRead,
+            ZnodeAction::Move | ZnodeAction::Delete | ZnodeAction::Clear => Verb::ZnodeDelete,
+        }
+    }
+
+    pub const fn audit_action(self) -> AuditAction {
+        match self {
+            ZnodeAction::Create => AuditAction::CreateZnode,
+            ZnodeAction::Write => AuditAction::WriteZnode,
+            ZnodeAction::Acl => AuditAction::SetZnodeAcl,
+            ZnodeAction::Quota => AuditAction::SetZnodeQuota,
+            ZnodeAction::Copy => AuditAction::CopyZnode,
+            ZnodeAction::Move => AuditAction::MoveZnode,
+            ZnodeAction::Delete | ZnodeAction::Clear => AuditAction::DeleteZnode,
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! Summaries of a subtree before a change, and of the outcome.
+
+use menagerie_model::{Zxid, znodes::ZnodePath};
+use serde::{Deserialize, Serialize};
+
+/// A summary of a znode and its descendants.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SubtreeSummary {
+    /// The number of znodes, including the root.
+    pub count: u64,
+    /// The total size of their data.
+    pub bytes: u64,
+    /// The number of ephemeral znodes.
+    pub ephemeral: u64,
+    /// The first paths of the subtree.
+    pub first: Vec<ZnodePath>,
+    /// The highest `czxid` in the subtree.
+    pub newest: Option<Zxid>,
+}
+
+/// The identity of the znodes that were read before a change was requested. The change applies to no others.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ObservedZxids {
+    /// The `czxid` of the znode itself.
+    pub czxid: Option<Zxid>,
+    /// The highest `czxid` in its subtree.
+    pub newest: Option<Zxid>,
+}
+
+/// The child counts after deleting one batch.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ClearOutcome {
+    pub deleted: u64,
+    /// Children that stay: newer ones, and those with too many, ephemeral or unreadable znodes.
+    pub skipped: u64,
+    /// Children left for the next batch.
+    pub remaining: u64,
+}

@@ -1,0 +1,81 @@
+//! Messages for DingTalk, Feishu, WeCom and Teams. All are plain text, so that nothing from a log becomes markup.
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::alerts::DeliveryError;
+use reqwest::Url;
+use ring::hmac;
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::{Value, json};
+
+use super::{Message, Summary, http};
+
+const MAX_WECOM_BYTES: usize = 2_048;
+/// Below the other services' request size limits, the lowest of which is 20 kB.
+const MAX_BYTES: usize = 16_000;
+
+pub(super) async fn dingtalk(message: &Message<'_>, mut url: Url, secret: Option<SecretString>) -> Result<(), DeliveryError> {
+    if let Some(secret) = secret {
+        let secret = secret.expose_secret();
+        let now_ms = message.now.ms().to_string();
+        url.query_pairs_mut().append_pair("timestamp", &now_ms).append_pair("sign", &sign(secret, &format!("{now_ms}\n{secret}")));
+    }
+    send(message, url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_BYTES) } })).await
+}
+
+pub(super) async fn feishu(message: &Message<'_>, url: Url, secret: Option<SecretString>) -> Result<(), DeliveryError> {
+    let mut body = json!({ "msg_type": "text", "content": { "text": format_text(message, MAX_BYTES) } });
+    if let Some(secret) = secret {
+        let now_s = (message.now.ms() / 1_000).to_string();
+        // Feishu uses this string as the key, and signs an empty message.
+        body["sign"] = sign(&format!("{now_s}\n{}", secret.expose_secret()), "").into();
+        body["timestamp"] = now_s.into();
+    }
+    send(message, url, body).await
+}
+
+pub(super) async fn wecom(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
+    send(message, url, json!({ "msgtype": "text", "text": { "content": format_text(message, MAX_WECOM_BYTES) } })).await
+}
+
+pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
+    let text = format_text(message, MAX_BYTES);
+    // A TextBlock would be parsed as Markdown.
+    let block = |line: &str| json!({ "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": line }] });
+    let body: Vec<Value> = text.lines().filter(|line| !line.is_empty()).map(block).collect();
+    let link = message.summaries().next().map(|first| json!({ "type": "Action.OpenUrl", "title": "Menagerie", "url": first.link }));
+    let card = json!({ "type": "AdaptiveCard", "version": "1.4", "body": body, "actions": Vec::from_iter(link) });
+    let attachment = json!({ "contentType": "application/vnd.microsoft.card.adaptive", "content": card });
+    send(message, url, json!({ "type": "message", "attachments": [attachment] })).await
+}
+
+async fn send(message: &Message<'_>, url: Url, body: Value) -> Result<(), DeliveryError> {
+    let response = http::send(http::post(message.receiver, url, body.to_string())?).await?;
+    // Teams' older connectors report errors as text.
+    if response.starts_with(b"Webhook message delivery failed") {
+        return Err(DeliveryError::InvalidResponse);
+    }
+    check_code(&response, &["errcode", "code"])
+}
+
+/// Fails if the body has one of these keys, with a number other than 0 and 200.
+pub(super) fn check_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryError> {
+    let response: Value = serde_json::from_slice(body).unwrap_or_default();
+    let code = keys.iter().find_map(|key| response[key].as_i64().filter(|code| ![0, 200].contains(code)));
+    code.map_or(Ok(()), |code| Err(DeliveryError::Rejected(code)))
+}
+
+/// Lists as many alerts as fit, and counts the others.
+fn format_text(message: &Message<'_>, max_bytes: usize) -> String {
+    // Tags and `@` would mention users.
+    let render_first = |count| message.format_first(count, Summary::to_plain_text).replace('<', "<\u{200b}").replace('@', "@\u{200b}");
+    let fitting = (2..=super::MAX_LISTED_ALERTS).rev().map(render_first).find(|text| text.len() <= max_bytes);
+    let mut text = fitting.unwrap_or_else(|| render_first(1));
+    while text.len() > max_bytes {
+        text.pop();
+    }
+    text
+}
+
+fn sign(key: &str, text: &str) -> String {
+    STANDARD.encode(hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), text.as_bytes()))
+}

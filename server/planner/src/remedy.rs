@@ -1,0 +1,278 @@
+//! What to do about a finding: the action that fixes it, or else a command to copy.
+//!
+//! # Invariants
+//!
+//! - Every finding gets an action or a command, whatever the viewer may do.
+//! - No command deletes anything. Only plans remove pods and volumes, because they check the quorum first.
+
+mod alert;
+mod kubectl;
+mod version;
+
+use menagerie_model::{
+    MyId, ServerFault,
+    actions::{
+        ActionKind,
+        create::VersionOffer,
+        remedy::{Purpose, Remedy},
+    },
+    ensemble::{
+        finding::{DownCause, Finding, SkippedBy},
+        operator_problem::OperatorProblem,
+        server_fault::Cure,
+    },
+    plan::GuardFact,
+};
+
+use self::kubectl::Kubectl;
+use super::{configure, context::PlanContext, pod_template, replace, upgrade::deployed};
+
+pub use self::{alert::for_alert, version::manual_upgrade};
+
+/// Returns a finding's remedies, best first. `is_available` says whether the viewer can use an action or a page now.
+pub fn for_finding(
+    cx: &PlanContext<'_>,
+    finding: &Finding,
+    versions: &[VersionOffer],
+    is_available: &dyn Fn(&Remedy) -> bool,
+) -> Vec<Remedy> {
+    let repair = can_follow_failed_change(finding).then_some(Remedy::Action(ActionKind::Repair));
+    let action = repair.into_iter().chain(actions(cx, finding, versions)).find(is_available);
+    // A replacement deletes data, so it never stands without the alternative.
+    let needs_command = matches!(action, None | Some(Remedy::ReplaceMember(_)));
+    let command = needs_command.then(|| possible_command(cx, command(cx, finding, versions), &finding.faulty_members(), is_available));
+    action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect()
+}
+
+/// Replaces the command that expands volumes where their StorageClass forbids that.
+fn possible_command(cx: &PlanContext<'_>, command: Remedy, members: &[MyId], is_available: &dyn Fn(&Remedy) -> bool) -> Remedy {
+    let is_expansion = matches!(command, Remedy::Command(Purpose::ExpandVolume, _));
+    if !is_expansion || is_available(&command) {
+        return command;
+    }
+    let kubectl = Kubectl(cx);
+    if members.is_empty() { kubectl.check_disks(&kubectl.all_members()) } else { kubectl.check_disks(members) }
+}
+
+/// Returns whether a change that stopped at its first member can cause this finding.
+const fn can_follow_failed_change(finding: &Finding) -> bool {
+    matches!(
+        finding,
+        Finding::MemberDown { .. }
+            | Finding::ImagePullFailed { .. }
+            | Finding::ObjectMissing { .. }
+            | Finding::MemberCannotJoin { .. }
+            | Finding::Faulty { .. }
+            | Finding::RestartNeeded { .. }
+            | Finding::SettingsPending { .. }
+            | Finding::Owner { problem: OperatorProblem::UpgradeFailed { .. }, .. }
+    )
+}
+
+/// Returns the actions that would fix the finding, best first.
+fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Vec<Remedy> {
+    let action = |kind| vec![Remedy::Action(kind)];
+    match finding {
+        Finding::MemberDown { myid, .. } | Finding::MemberDiverged { myid } => {
+            replace::candidate(cx).filter(|candidate| candidate == myid).map(Remedy::ReplaceMember).into_iter().collect()
+        }
+        Finding::Faulty { members, fault } => fault_actions(cx, members, fault),
+        Finding::VolumeFills { .. } => action(ActionKind::ExpandVolumes),
+        Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, last: false, .. } => vec![Remedy::RestartMember(*myid)],
+        Finding::ZxidRollover { .. } => cx.leader().map(Remedy::RestartMember).into_iter().collect(),
+        Finding::SingleMember | Finding::VolumeDeleted { last: true, .. } | Finding::DataInPods { last: true, .. } => {
+            vec![Remedy::ScaleTo(3)]
+        }
+        Finding::EvenVoters { voters } => vec![Remedy::ScaleTo(voters.saturating_add(1))],
+        Finding::VotersScaledAway { voters, .. } => vec![Remedy::ScaleTo(*voters)],
+        Finding::NotInVotingView { .. } => {
+            let voters = cx.status.replicas.saturating_sub(cx.observer_count()).max(cx.voters().count() as u16);
+            vec![Remedy::ScaleTo(voters), Remedy::Action(ActionKind::Scale)]
+        }
+        Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => action(ActionKind::PodTemplate),
+        Finding::ConnectionsNearLimit { .. } => action(ActionKind::Configure),
+        // A restart refuses to roll out another owner's image.
+        Finding::RestartNeeded { .. } | Finding::MixedVersions { .. } if deployed::has_pending_version(cx) => action(ActionKind::Upgrade),
+        Finding::RestartNeeded { .. }
+        | Finding::SettingsPending { .. }
+        | Finding::Owner { problem: OperatorProblem::RestartIgnored { .. }, .. } => action(ActionKind::Restart),
+        // One template gives all members one version. Several StatefulSets may each have their own.
+        Finding::MixedVersions { .. } if cx.status.findings.iter().any(|other| matches!(other, Finding::RestartNeeded { .. })) => {
+            action(ActionKind::Restart)
+        }
+        Finding::Stopped { .. } | Finding::Owner { problem: OperatorProblem::Stopped { .. }, .. } => action(ActionKind::Start),
+        Finding::Owner { problem: OperatorProblem::DefaultPassword { grants_access: Some(true), .. }, .. } => action(ActionKind::Security),
+        Finding::Owner { problem: OperatorProblem::DeletionHangs { .. }, .. } => action(ActionKind::Delete),
+        _ => version::fixes(cx, finding, versions).into_iter().map(|offer| Remedy::UpgradeTo(offer.version)).collect(),
+    }
+}
+
+fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Vec<Remedy> {
+    let replacements = members.iter().copied().map(Remedy::ReplaceMember);
+    match fault.cure() {
+        Cure::LargerVolume => std::iter::once(Remedy::Action(ActionKind::ExpandVolumes)).chain(replacements).collect(),
+        // The logs have every write, and a setting makes the server load them.
+        Cure::NewData if *fault == ServerFault::SnapshotMissing => replacements.collect(),
+        Cure::NewData => {
+            // While the others could form a quorum, bringing them back costs no write.
+            let others: Vec<MyId> = cx.status.voter_ids().into_iter().filter(|myid| !members.contains(myid)).collect();
+            replacements.chain((!cx.status.votes().has_quorum(&others)).then_some(Remedy::Action(ActionKind::Recover))).collect()
+        }
+        Cure::Resources => vec![Remedy::Action(ActionKind::PodTemplate)],
+        Cure::Setting => vec![Remedy::Action(ActionKind::Configure)],
+        // The volume may be on a node that is gone.
+        Cure::Pods if matches!(fault, ServerFault::VolumeUnavailable | ServerFault::NoNodeFits) => {
+            replace::candidate(cx).filter(|myid| members.contains(myid)).map(Remedy::ReplaceMember).into_iter().collect()
+        }
+        Cure::Definition | Cure::Network | Cure::Pods | Cure::Owners | Cure::Logs => Vec::new(),
+    }
+}
+
+/// Returns the page that has the evidence, or limits the harm.
+fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
+    let log = |myid: &MyId| {
+        let member = cx.status.members.iter().find(|member| member.myid == *myid && member.facts.is_some())?;
+        Some(Remedy::Logs(member.pod.clone()))
+    };
+    match finding {
+        Finding::MemberDown { myid, .. }
+        | Finding::MemberNotServing { myid, .. }
+        | Finding::MemberCannotJoin { myid, .. }
+        | Finding::MemberUnreachable { myid, .. }
+        | Finding::MemberLags { myid, .. } => log(myid),
+        Finding::Faulty { members, .. } | Finding::MembersIsolated { members, .. } => log(members.first()?),
+        Finding::NoLeader | Finding::TwoLeaders { .. } => Some(Remedy::Logs(String::new())),
+        Finding::ConnectionsNearLimit { .. } => Some(Remedy::Clients),
+        Finding::TlsOnly { .. } => Some(Remedy::Credentials),
+        Finding::VolumeDeleted { .. }
+        | Finding::DataInPods { .. }
+        | Finding::Owner { problem: OperatorProblem::EphemeralData { .. }, .. } => Some(Remedy::Backups),
+        _ => None,
+    }
+}
+
+/// Returns the command that fixes the finding. Where none is both known and safe, the command shows what a person needs to decide.
+fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Remedy {
+    let kubectl = Kubectl(cx);
+    match finding {
+        Finding::Faulty { members, fault } => fault_command(cx, members, fault),
+        Finding::Owner { problem, .. } => operator_command(cx, problem),
+        Finding::MemberDown { cause: DownCause::PodMissing, .. } => kubectl.describe_owners(),
+        Finding::MemberDown { myid, cause: DownCause::Crashing { .. } | DownCause::ConnectionRefused, .. }
+        | Finding::MemberNotServing { myid, .. }
+        | Finding::MemberCannotJoin { myid, .. }
+        | Finding::MemberLags { myid, .. }
+        | Finding::NotInVotingView { myid, .. }
+        | Finding::ServerListTooLong { myid, .. }
+        | Finding::MemberDiverged { myid }
+        | Finding::ZnodeCountDiffers { myid, .. }
+        | Finding::DigestDiffers { myid, .. } => kubectl.read_logs(&[*myid]),
+        Finding::TwoLeaders { members } | Finding::DataDisputed { members } => kubectl.read_logs(members),
+        Finding::NoLeader | Finding::LeaderUnreachable | Finding::ExternalMembers { .. } => kubectl.read_logs(&kubectl.all_members()),
+        Finding::MemberDown { myid, .. } | Finding::MemberUnreachable { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
+            kubectl.describe_pods(&[*myid])
+        }
+        Finding::ImagePullFailed { members, .. }
+        | Finding::ObjectMissing { members, .. }
+        | Finding::TlsOnly { members }
+        | Finding::DataInPods { members, .. } => kubectl.describe_pods(members),
+        Finding::CertificateExpiry { pod, .. } => kubectl.describe_pods(&kubectl.members_in(pod)),
+        Finding::VolumeFills { pod, .. } => kubectl.expand_volumes(&kubectl.members_in(pod)),
+        Finding::ClockDiffers { pod, .. } => kubectl.check_clock(pod),
+        Finding::MembersIsolated { .. } | Finding::ServiceShared { .. } | Finding::AclsSkipped { by: SkippedBy::Operator } => {
+            kubectl.check_network()
+        }
+        Finding::VotersScaledAway { voters, desired, .. } => kubectl.restore_replicas(*desired, *voters),
+        Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => {
+            edit_if_unsupported(cx, pod_template::blocker(cx))
+        }
+        Finding::ConnectionsNearLimit { .. } | Finding::SnapshotsOpen { .. } | Finding::AclsSkipped { by: SkippedBy::Settings } => {
+            edit_if_unsupported(cx, configure::blocker(cx))
+        }
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseUnsupported { .. } | Finding::ReleaseVulnerable { .. } => {
+            version::command(cx, finding, versions)
+        }
+        Finding::MixedVersions { .. }
+        | Finding::RolloutRunning { .. }
+        | Finding::RestartNeeded { .. }
+        | Finding::SettingsPending { .. }
+        | Finding::ZxidRollover { .. } => kubectl.list_pods(Purpose::ListPods),
+        // Changing the replicas without the server list has lost data, so these get no patch.
+        Finding::SingleMember
+        | Finding::EvenVoters { .. }
+        | Finding::ListsDiffer { .. }
+        | Finding::ForeignServerList { .. }
+        | Finding::Stopped { .. } => kubectl.describe_owners(),
+        Finding::Unprotected => kubectl.command(Purpose::CheckRoles, &["get", "rolebindings,clusterrolebindings", "--output=wide"]),
+        Finding::KubernetesUnreachable { .. } => kubectl.command(Purpose::CheckApiServer, &["get", "--raw", "/readyz?verbose"]),
+    }
+}
+
+fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Remedy {
+    let kubectl = Kubectl(cx);
+    // An edit in place of an action that is only blocked would lead around its guard.
+    let edit = |blocker| if is_unsupported(cx, blocker) { kubectl.edit() } else { kubectl.describe_owners() };
+    match fault.cure() {
+        Cure::LargerVolume => kubectl.expand_volumes(members),
+        Cure::Resources => edit(pod_template::blocker(cx)),
+        Cure::Setting => edit(configure::blocker(cx)),
+        Cure::Definition => kubectl.edit(),
+        Cure::Network => kubectl.check_network(),
+        Cure::Pods => kubectl.describe_pods(members),
+        Cure::Owners => kubectl.describe_owners(),
+        Cure::NewData | Cure::Logs => kubectl.read_logs(members),
+    }
+}
+
+fn operator_command(cx: &PlanContext<'_>, problem: &OperatorProblem) -> Remedy {
+    let kubectl = Kubectl(cx);
+    match problem {
+        OperatorProblem::Paused { .. } if kubectl.is_rollout_safe() => {
+            kubectl.set_field(Purpose::Resume, &["spec", "clusterOperation", "reconciliationPaused"], false.into())
+        }
+        OperatorProblem::RestartsAtEveryChange { .. } => {
+            kubectl.set_field(Purpose::ClearRestartTrigger, &["spec", "parameters", "triggerRollingRestart"], false.into())
+        }
+        OperatorProblem::Refused { .. }
+        | OperatorProblem::VolumeSizeIgnored { .. }
+        | OperatorProblem::DefaultPassword { grants_access: None | Some(true), .. }
+        | OperatorProblem::Drifted { .. }
+        | OperatorProblem::SettingsOverridden { .. } => kubectl.edit(),
+        OperatorProblem::DefaultPassword { .. } => kubectl.check_network(),
+        OperatorProblem::Upgrading { .. } => kubectl.list_pods(Purpose::ListPods),
+        OperatorProblem::NotObserved { .. }
+        | OperatorProblem::Paused { .. }
+        | OperatorProblem::NoStatefulSet { .. }
+        | OperatorProblem::SizeNotApplied { .. }
+        | OperatorProblem::NotReconciled { .. }
+        | OperatorProblem::RecordMissing { .. }
+        | OperatorProblem::RecordConflict { .. }
+        | OperatorProblem::RecordLost { .. }
+        | OperatorProblem::UpgradeFailed { .. }
+        | OperatorProblem::Failing { .. }
+        | OperatorProblem::DeletionHangs { .. }
+        | OperatorProblem::RestartIgnored { .. }
+        | OperatorProblem::UpdateStuck { .. }
+        | OperatorProblem::PackageGone { .. }
+        | OperatorProblem::BudgetIgnored { .. }
+        | OperatorProblem::EphemeralData { .. }
+        | OperatorProblem::Stopped { .. } => kubectl.describe_owners(),
+    }
+}
+
+/// Returns whether Menagerie can never perform the action that has this blocker.
+fn is_unsupported(cx: &PlanContext<'_>, blocker: Option<GuardFact>) -> bool {
+    cx.status.unwatched_owner().is_some() || blocker.is_some_and(|fact| fact.is_permanent())
+}
+
+/// Offers an edit only in place of an unsupported action. In place of a blocked one, it would lead around the guard.
+fn edit_if_unsupported(cx: &PlanContext<'_>, blocker: Option<GuardFact>) -> Remedy {
+    if is_unsupported(cx, blocker) && cx.voters().all(|voter| voter.keeps_serving()) {
+        Kubectl(cx).edit()
+    } else {
+        Kubectl(cx).describe_owners()
+    }
+}
+
+#[cfg(test)]
+mod tests;

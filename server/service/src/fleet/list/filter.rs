@@ -1,0 +1,80 @@
+//! The filters of the fleet page, parsed from the query string. Unrecognised values don't filter anything.
+
+use std::sync::Arc;
+
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, ensemble::driver::DriverKind};
+use menagerie_view::fleet::FleetQuery;
+
+use super::Operations;
+
+/// The minimum Jaro-Winkler similarity (0 to 1) for suggesting a name.
+const MIN_SIMILARITY: f64 = 0.75;
+
+/// The conditions that a row must meet.
+pub struct Filter<'a> {
+    terms: Vec<String>,
+    health: Option<Health>,
+    cluster: &'a str,
+    namespace: &'a str,
+    driver: Option<DriverKind>,
+    version: &'a str,
+    size: Option<u16>,
+    running: bool,
+}
+
+impl<'a> Filter<'a> {
+    pub fn from_query(query: &'a FleetQuery) -> Self {
+        Self {
+            terms: query.q.to_lowercase().split_whitespace().map(str::to_owned).collect(),
+            health: Health::from_key(&query.health),
+            cluster: &query.cluster,
+            namespace: &query.namespace,
+            driver: DriverKind::from_key(&query.driver),
+            version: &query.version,
+            size: query.size.parse().ok(),
+            running: query.operation == "running",
+        }
+    }
+
+    /// Returns whether an ensemble matches. Reads only the fields being filtered, because most of a thousand rows aren't in the CPU cache.
+    pub fn matches(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
+        let field_matches = |expected: &str, value: &str| expected.is_empty() || expected == value;
+        self.health.is_none_or(|health| health == status.health)
+            && field_matches(self.cluster, &status.name.cluster)
+            && field_matches(self.namespace, &status.name.namespace)
+            && self.driver.is_none_or(|driver| driver == status.driver)
+            && (self.version.is_empty() || status.version.as_deref() == Some(self.version))
+            && self.size.is_none_or(|size| size == status.quorum.voters)
+            && (!self.running || super::is_changing(status, operations))
+            && self.terms.iter().all(|term| contains_term(status, term))
+    }
+
+    /// Returns whether an ensemble matches on the fleet page, whose health filter excludes ensembles in maintenance.
+    pub fn matches_on_page(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
+        (self.health.is_none() || status.maintenance.is_none()) && self.matches(status, operations)
+    }
+
+    /// Returns the name most similar to the search terms, if any is similar enough.
+    pub fn nearest(&self, statuses: &[Arc<EnsembleStatus>]) -> Option<EnsembleName> {
+        let similarity = |name: &EnsembleName| {
+            let score = |term: &String| {
+                [name.name.as_str(), name.namespace.as_str()].into_iter().map(|part| strsim::jaro_winkler(term, part)).fold(0.0, f64::max)
+            };
+            self.terms.iter().map(score).fold(0.0, f64::max)
+        };
+        statuses
+            .iter()
+            .map(|status| (similarity(&status.name), &status.name))
+            .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
+            .max_by(|(a, _), (b, _)| a.total_cmp(b))
+            .map(|(_, name)| name.clone())
+    }
+}
+
+/// Returns whether a lower-case term occurs in the name of the ensemble, its namespace, a pod or a node.
+fn contains_term(status: &EnsembleStatus, term: &str) -> bool {
+    let has = |text: &str| text.to_lowercase().contains(term);
+    has(&status.name.name)
+        || has(&status.name.namespace)
+        || status.members.iter().any(|m| has(&m.pod) || m.facts.as_ref().and_then(|f| f.node.as_deref()).is_some_and(has))
+}
