@@ -1,7 +1,7 @@
 //! The messages of the web interface, in English and Chinese.
 //!
 //! [`Messages`], [`OverviewMessages`] and [`PageMessages`] form a typed catalogue, so a translation is complete when it compiles. The public modules declare the
-//! groups of messages, and `en` and `zh` fill them in. Markup contains no text, and messages contain no markup. Text from Kubernetes and
+//! groups of messages, and `catalogue` fills them in, for all languages at once. Markup contains no text, and messages contain no markup. Text from Kubernetes and
 //! ZooKeeper is shown verbatim.
 //!
 //! An array of two strings is a headline and its explanation, unless its field says otherwise.
@@ -26,7 +26,6 @@ pub mod create;
 pub mod delete;
 pub mod destinations;
 pub mod direct_change;
-mod en;
 pub mod ensemble;
 pub mod exact_backups;
 pub mod expand_volumes;
@@ -34,6 +33,7 @@ pub mod explanation;
 pub mod finding;
 pub mod fleet;
 pub mod health;
+mod languages;
 pub mod lists;
 pub mod login;
 pub mod logs;
@@ -71,7 +71,6 @@ pub mod timeline;
 pub mod upgrade;
 mod verdict;
 pub mod what_if;
-mod zh;
 pub mod znode_change;
 pub mod znode_compare;
 pub mod znode_import;
@@ -88,8 +87,8 @@ use menagerie_model::{
 };
 
 pub use self::{
-    en::{ENGLISH, OVERVIEW as ENGLISH_OVERVIEW, PAGES as ENGLISH_PAGES},
-    zh::{OVERVIEW as CHINESE_OVERVIEW, PAGES as CHINESE_PAGES},
+    languages::chinese::catalogue::{OVERVIEW as CHINESE_OVERVIEW, PAGES as CHINESE_PAGES},
+    languages::english::catalogue::{MESSAGES as ENGLISH, OVERVIEW as ENGLISH_OVERVIEW, PAGES as ENGLISH_PAGES},
 };
 
 /// The catalogue of one language.
@@ -195,7 +194,7 @@ impl Messages {
     pub const fn for_language(language: Language) -> &'static Self {
         match language {
             Language::English => &ENGLISH,
-            Language::Chinese => &zh::CHINESE,
+            Language::Chinese => &languages::chinese::catalogue::MESSAGES,
         }
     }
 }

@@ -13,6 +13,12 @@ pub fn thousands(value: u64) -> String {
     out
 }
 
+/// Formats a number with the form of its noun that has this index, or else with the last form.
+pub(crate) fn with_noun(n: u64, forms: &[&str], index: usize) -> String {
+    let noun = forms.get(index).or(forms.last()).copied().unwrap_or_default();
+    format!("{} {noun}", thousands(n))
+}
+
 /// Formats a size in decimal (SI) units: `214 bytes`, `9.1 MB`.
 pub fn bytes(value: u64) -> String {
     match value {

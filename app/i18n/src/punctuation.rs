@@ -9,9 +9,6 @@ pub struct Punctuation {
 }
 
 impl Punctuation {
-    pub(crate) const ENGLISH: Self = Self { space: Some(" "), comma: ", ", colon: ": " };
-    pub(crate) const CHINESE: Self = Self { space: None, comma: "，", colon: "：" };
-
     /// Joins the sentences that aren't empty.
     pub fn join(&self, sentences: &[impl AsRef<str>]) -> String {
         let sentences: Vec<_> = sentences.iter().map(AsRef::as_ref).filter(|sentence| !sentence.is_empty()).collect();
@@ -21,11 +18,13 @@ impl Punctuation {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use menagerie_model::Language;
+
+    use crate::Messages;
 
     #[test]
     fn only_english_sentences_are_joined_by_spaces() {
-        assert_eq!(Punctuation::ENGLISH.join(&["One.", "", "Two.", ""]), "One. Two.");
-        assert_eq!(Punctuation::CHINESE.join(&["一。", "", "二。"]), "一。二。");
+        assert_eq!(Messages::for_language(Language::English).shell.punctuation.join(&["One.", "", "Two.", ""]), "One. Two.");
+        assert_eq!(Messages::for_language(Language::Chinese).shell.punctuation.join(&["一。", "", "二。"]), "一。二。");
     }
 }

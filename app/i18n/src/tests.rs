@@ -79,6 +79,15 @@ fn steps_and_guards_name_members_by_id() {
 }
 
 #[test]
+fn vote_step_lists_all_members() {
+    let step = ENGLISH.plan.step;
+    assert_eq!(step(&Step::GiveVote { myid: 4, others: vec![] }), "Member 4 gets its vote");
+    assert_eq!(step(&Step::GiveVote { myid: 2, others: vec![3] }), "Members 2 and 3 get their votes");
+    let removal = Step::TakeVote { myid: 5, leads: true, others: vec![4, 3, 2] };
+    assert_eq!(step(&removal), "Members 2, 3, 4 and 5 lose their votes, the leader among them");
+}
+
+#[test]
 fn timestamp_older_than_a_day_includes_date() {
     let at = Timestamp::from_ms(1_795_442_537_000);
     assert_eq!((ENGLISH.time.timestamp)(at, at.plus_ms(1000)), "14:02:17");

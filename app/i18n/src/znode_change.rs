@@ -6,41 +6,6 @@ use menagerie_model::{
 };
 use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat, summary::SubtreeSummary};
 
-/// The English phrases of `frontend/editor` and CodeMirror, which look up translations by them.
-pub const EDITOR_PHRASES: [&str; 31] = [
-    "Syntax",
-    "Text",
-    "Hex",
-    "Format",
-    "Line $1, column $2: $3",
-    "Syntax error",
-    "Missing or wrong closing tag",
-    "Duplicate key",
-    "Invalid Unicode escape",
-    "Enter pairs of hexadecimal digits",
-    "Nested too deeply to check",
-    "$ more lines",
-    "$ unchanged lines",
-    "Control character",
-    "Selection deleted",
-    "Find",
-    "Replace",
-    "next",
-    "previous",
-    "match case",
-    "regexp",
-    "by word",
-    "replace",
-    "replace all",
-    "close",
-    "current match",
-    "on line",
-    "replaced $ matches",
-    "replaced match on line $",
-    "Go to line",
-    "go",
-];
-
 pub struct ZnodeChangeMessages {
     /// The text of the link to an action's page.
     pub open: fn(ZnodeAction) -> &'static str,
@@ -141,6 +106,6 @@ pub struct ZnodeChangeMessages {
     pub dismiss: &'static str,
     /// Reports a change, or an undo if the action is `None`. Takes the resulting path.
     pub done: fn(Option<ZnodeAction>, &str) -> String,
-    /// The translations of [`EDITOR_PHRASES`], in the same order.
-    pub editor_phrases: [&'static str; EDITOR_PHRASES.len()],
+    /// The editor's English phrases, each with its translation.
+    pub editor_phrases: &'static [(&'static str, &'static str)],
 }

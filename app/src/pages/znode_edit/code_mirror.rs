@@ -8,7 +8,6 @@ use leptos::{
     wasm_bindgen::{JsCast, closure::Closure},
     web_sys::Event,
 };
-use menagerie_i18n::znode_change::EDITOR_PHRASES;
 use menagerie_routes as routes;
 use serde::Serialize;
 
@@ -47,7 +46,7 @@ struct Config<'a> {
 /// Returns the property `config` of either element. An element reads it only once.
 pub fn config(draft: &Draft, label: &str, original: &str, text: &str) -> String {
     let syntax = draft.syntax.get_untracked();
-    let phrases = EDITOR_PHRASES.into_iter().zip(messages().znode_change.editor_phrases).collect();
+    let phrases = messages().znode_change.editor_phrases.to_vec();
     let config = Config { name: draft.path.name(), label, original, text, syntax: &syntax, phrases };
     serde_json::to_string(&config).unwrap_or_default()
 }

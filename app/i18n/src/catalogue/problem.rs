@@ -1,0 +1,802 @@
+use menagerie_model::{
+    access::{PemError, TlsError, Verb},
+    actions::{
+        bulk::{BulkError, BulkField},
+        create::platform::MissingPrerequisite,
+        pod_template::PodKey,
+        settings::SettingError,
+        size::SizeError,
+    },
+    error::AppError,
+    form_field::{Field, FieldError},
+    name::LabelError,
+    plan::GuardFact,
+    self_service::request_state::{ApprovalRefusal, RequestState},
+    znodes::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError},
+};
+use menagerie_routes::FormError;
+use menagerie_view::requests::bulk::form::MAX_ENSEMBLES;
+
+use super::{
+    SPACE, backups,
+    clusters::CLUSTERS,
+    configure::CONFIGURE,
+    count,
+    guard::GUARDS,
+    node, operator, package_error,
+    pod_template::POD_TEMPLATE,
+    policy::POLICY,
+    publish, security,
+    znode_change::{self, ZNODE_CHANGE},
+};
+use crate::{
+    problem::{ProblemMessages, ProblemText, Rejection, delete_command},
+    time::Span,
+};
+
+pub const PROBLEMS: ProblemMessages = ProblemMessages {
+    describe,
+    form_error,
+    sign_in: text!("Sign in", "登录"),
+    see_operation: text!("See the running operation", "查看正在进行的操作"),
+    open_parent: text!("Open its parent", "打开父节点"),
+    request: text!("Request", "请求"),
+    token_limited: |role| {
+        message!(
+            "This token is limited to the role {}. Use a token with another role of its account.",
+            "此令牌仅限于角色 {}。请使用具有该账号其他角色的令牌。",
+            role.key()
+        )
+    },
+    field_error,
+    field: |field| match field {
+        Field::Driver => text!("Driver", "驱动"),
+        Field::Cluster => text!("Cluster", "Kubernetes 集群"),
+        Field::Namespace => text!("Namespace", "命名空间"),
+        Field::Name => text!("Name", "名称"),
+        Field::Members => text!("Members", "成员数"),
+        Field::Version => text!("ZooKeeper version", "ZooKeeper 版本"),
+        Field::Cpu => text!("CPU", "处理器（CPU）"),
+        Field::Memory => text!("Memory limit", "内存上限"),
+        Field::HeapMb => text!("Heap", "堆内存"),
+        Field::Storage => text!("Volume", "卷"),
+        Field::StorageClass => text!("Storage class", "存储类"),
+        Field::NetworkPolicy => text!("Network access", "网络访问"),
+        Field::Volumes => text!("Data", "数据"),
+        Field::Reason => text!("Reason", "原因"),
+        Field::StartAt => text!("Start time", "开始时间"),
+        Field::Emergency => text!("Emergency reason", "紧急原因"),
+        Field::Account => text!("Account", "账号"),
+        Field::Grantees(role) => super::onboarding::grantees(role),
+        Field::Group => text!("Group", "组"),
+        Field::Kind => text!("Kind", "类型"),
+        Field::Role => text!("Role", "角色"),
+        Field::Scope => text!("Scope", "范围"),
+        Field::Duration => text!("Duration", "时长"),
+        Field::EveryHours => text!("Interval in hours", "间隔（小时）"),
+        Field::EveryDays => text!("Interval in days", "间隔（天）"),
+        Field::Keep => text!("Number to keep", "保留数量"),
+        Field::Days => text!("Days", "天数"),
+        Field::Password => text!("Password", "密码"),
+        Field::Certificates => text!("Certificates", "证书"),
+        Field::UsedFor => text!("Used for", "用于"),
+        Field::Rule => text!("Rule", "规则"),
+        Field::Labels => text!("Labels", "标签"),
+        Field::Limit => text!("Limit", "阈值"),
+        Field::Seconds => text!("Seconds", "持续秒数"),
+        Field::Url => text!("URL", "URL"),
+        Field::Secret => text!("Secret", "密钥"),
+        Field::Topics => text!("Topics", "订阅内容"),
+        Field::Severity => text!("Severity", "严重程度"),
+        Field::Language => text!("Message language", "消息语言"),
+        Field::Host => text!("Host", "主机"),
+        Field::Hours => text!("Hours", "小时数"),
+        Field::Archive => text!("Archive", "归档"),
+        Field::Topology => text!("Topology", "拓扑"),
+        Field::Repository => text!("Registry", "镜像仓库"),
+        Field::Project => text!("Project", "项目"),
+        Field::Watch => text!("Watched namespace", "监视的命名空间"),
+        Field::Path => text!("Path", "路径"),
+        Field::To => text!("New path", "新路径"),
+        Field::Data => text!("Data", "数据"),
+        Field::Acl => text!("ACL", "ACL"),
+        Field::Mode => text!("Mode", "类型"),
+        Field::Czxid => text!("Creating transaction", "创建事务"),
+        Field::Batch => text!("Batch size", "每批数量"),
+        Field::Ttl => text!("Time to live", "存活时间"),
+        Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
+        Field::Setting(key) => key.key(),
+        Field::ApiServer => CLUSTERS.server,
+        Field::CertificateAuthority => CLUSTERS.authority,
+        Field::BearerToken => CLUSTERS.token,
+        Field::Policy(field) => (POLICY.field)(field),
+        Field::Bulk(BulkField::Ensembles) => text!("Ensembles", "集群"),
+        Field::Bulk(BulkField::Action) => text!("Action", "操作"),
+        Field::Bulk(BulkField::Settings) => text!("Settings", "配置项"),
+        Field::Bulk(BulkField::Canary) => text!("Canary", "金丝雀"),
+        Field::Bulk(BulkField::Concurrency) => text!("At a time", "并发数"),
+        Field::Pod(key) => (POD_TEMPLATE.label)(key),
+        Field::Security(field) => security::label(field),
+        Field::Settings => text!("Settings", "配置项"),
+        Field::Metrics => text!("Metrics", "指标"),
+        Field::Observers => text!("Observers", "Observer 数量"),
+    },
+};
+
+fn describe(error: &AppError) -> ProblemText {
+    let (message, advice) = message_and_advice(error);
+    ProblemText { message, advice }
+}
+
+/// Describes a rejected form from the error kind in the URL. Further details are on the page that the user was redirected to.
+fn form_error(form: &FormError) -> Option<ProblemText> {
+    let (message, advice) = match Rejection::parse(form)? {
+        Rejection::Error(error) => return Some(describe(&error)),
+        Rejection::Busy => (
+            text!("Not started: another operation is running on this ensemble.", "没有写入：另一个操作正占用此集群。"),
+            text!("Wait until it has finished.", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
+        ),
+        Rejection::Blocked => {
+            (text!("Blocked by a failed check.", "没有写入：检查未通过。"), text!("See the checks below.", "下面的检查说明是哪一项。"))
+        }
+        Rejection::Incomplete => (
+            text!("The form is incomplete.", "没有写入：表单不完整。"),
+            text!(
+                "Enter a reason of at most 500 characters, and correct the marked fields.",
+                "请填写不超过 500 个字符的原因，并更正标出的内容。"
+            ),
+        ),
+        Rejection::Forbidden => (
+            text!("You don't have permission to do this.", "没有写入：你的角色不允许。"),
+            text!("Ask an administrator for a role that allows it.", "管理员可以绑定允许的角色。"),
+        ),
+        Rejection::OperatorChanged => (
+            text!("This can't be done to the operator now.", "没有写入：现在不能对此 Operator 这样做。"),
+            text!("Its state has changed. Reload the page.", "它的状态已经改变。请再看一次。"),
+        ),
+        Rejection::PackageChanged => (
+            text!("This can't be done to the package now.", "没有写入：现在不能对该软件包这样做。"),
+            text!("Its state has changed. Reload the page.", "它的状态已变化。请重新查看。"),
+        ),
+        Rejection::ClusterUnreachable => (
+            text!("The cluster does not respond.", "没有写入：Kubernetes 集群没有应答。"),
+            text!(
+                "Its API server can't be reached. Other clusters are not affected.",
+                "无法连接其 API server。其他 Kubernetes 集群不受影响。"
+            ),
+        ),
+        Rejection::EnsembleGone => (
+            text!("The ensemble no longer exists.", "没有写入：集群已消失。"),
+            text!("It was deleted after the plan was made.", "计划之后它被删除了。"),
+        ),
+    };
+    Some(ProblemText { message: message.into(), advice: advice.into() })
+}
+
+fn message_and_advice(error: &AppError) -> (String, String) {
+    let pair = |summary: &str, advice: &str| (summary.to_owned(), advice.to_owned());
+    match error {
+        AppError::SignedOut => pair(
+            text!("You are signed out.", "你没有登录。"),
+            text!("Your session has ended. Sign in to continue.", "会话已结束。登录后可从原处继续。"),
+        ),
+        AppError::SignInRefused { tries_left } => (
+            message!("Wrong name or password.", "不匹配。"),
+            match tries_left {
+                0 => message!("Wait before you try again.", "下次尝试前须等待。"),
+                1 => message!("1 attempt left.", "还可尝试 1 次，之后须等待。"),
+                n => message!("{n} attempts left.", "还可尝试 {n} 次，之后须等待。"),
+            },
+        ),
+        AppError::SignInThrottled { wait_s } => (
+            message!("Too many attempts.", "尝试次数过多。"),
+            message!("Wait {}, then try again.", "请等待 {}再试。", (super::time::TIME.span)(Span::from_secs(i64::from(*wait_s)))),
+        ),
+        AppError::Forbidden { verb: Verb::Admin } => pair(
+            text!("This is for administrators.", "仅限管理员使用。"),
+            text!("Ask an administrator to do it, or for the role.", "请让管理员代为操作，或授予你该角色。"),
+        ),
+        AppError::Forbidden { verb } => (
+            message!("You don't have permission to {}.", "你的角色没有“{}”权限。", verb_label(*verb)),
+            message!("Ask an administrator for a role that allows it.", "管理员可以绑定允许的角色。"),
+        ),
+        AppError::SignInInsecure => pair(
+            text!("Signing in requires HTTPS.", "登录需要 HTTPS。"),
+            text!(
+                "Browsers don't keep the session over plain HTTP. Open Menagerie by https://, or by kubectl port-forward on localhost. For a trial without TLS, set session.secure_cookie = false.",
+                "浏览器不会通过明文 HTTP 保存会话。请用 https:// 打开 Menagerie，或通过 kubectl port-forward 在 localhost 上打开。若只是试用且没有 TLS，请设置 session.secure_cookie = false。"
+            ),
+        ),
+        AppError::OidcUnavailable => pair(
+            text!("Company sign-in is not working at the moment.", "该登录方式目前不可用。"),
+            text!(
+                "See Menagerie's log for the reason. Accounts with a password can still sign in.",
+                "原因见 Menagerie 的日志。仍可用密码登录。"
+            ),
+        ),
+        AppError::OidcRefused { message } => (message!("Sign-in refused.", "登录被拒绝。"), message.clone()),
+        AppError::SignInExpired => pair(
+            text!("The sign-in expired or was started in another browser.", "等待过久，或登录是在另一个浏览器中开始的。"),
+            text!("Sign in again.", "请重新登录。"),
+        ),
+        AppError::AccountDisabled => {
+            pair(text!("This account is disabled.", "此账号已停用。"), text!("An administrator can enable it.", "管理员可以重新启用。"))
+        }
+        AppError::SetupRequired => pair(
+            text!("There are no accounts yet.", "还没有任何账号。"),
+            text!(
+                "Create the first administrator with the link in Menagerie's log. It is valid for one day; a restart creates a new one.",
+                "Menagerie 的日志中有一个创建首位管理员的链接，有效期一天；重新启动会写入新的链接。"
+            ),
+        ),
+        AppError::Starting => pair(
+            text!("Menagerie is starting.", "Menagerie 仍在启动。"),
+            text!(
+                "Try again in a few seconds. If this persists, its database does not respond.",
+                "它还不知道谁可以使用。请几秒后重试；如果一直如此，说明数据库没有应答。"
+            ),
+        ),
+        AppError::TokenRefused => {
+            pair(text!("Invalid token.", "令牌无效。"), text!("It is unknown, expired or revoked.", "它不存在、已到期或已被吊销。"))
+        }
+        AppError::NoAccount => pair(text!("Account not found.", "没有这个账号。"), text!("Check the address.", "地址输入有误。")),
+        AppError::NoPolicy => pair(
+            text!("This scope has no policy of its own.", "此范围没有自己的策略。"),
+            text!("The policies of wider scopes still apply.", "更大范围的策略仍然适用。"),
+        ),
+        AppError::NoSuchGrant => {
+            pair(text!("It no longer exists.", "它已不存在。"), text!("It has already been removed.", "已有人把它移除了。"))
+        }
+        AppError::TemporaryAdmin => pair(
+            text!("A temporary administrator can't grant access.", "临时管理员不能授予访问权限。"),
+            text!("Ask an administrator whose role doesn't expire.", "请联系角色不会到期的管理员。"),
+        ),
+        AppError::LastAdmin => pair(
+            text!("This is the last administrator.", "没有执行：否则将没有人拥有全部权限。"),
+            text!("Make someone else an administrator of everything first.", "请先让另一个人成为全局管理员。"),
+        ),
+        AppError::WrongPassword => {
+            pair(text!("Wrong password.", "这不是你的密码。"), text!("Enter your current password.", "请输入你登录时用的密码。"))
+        }
+        AppError::NoEnsemble { name } => (
+            message!("Ensemble {}/{} not found on {}.", "{2} 上没有集群 {0}/{1}。", name.namespace, name.name, name.cluster),
+            message!("It may have been deleted; check the address.", "它已被删除，或地址输入有误。"),
+        ),
+        AppError::ApprovalRequired => pair(
+            text!("Not started: a policy requires the approval of a second person.", "没有开始：策略要求由另一人批准。"),
+            text!(
+                "File the change as a request. With REST, send it again with ?request=true.",
+                "请以申请的方式提交。使用 REST 时，请加上 ?request=true 重新发送。"
+            ),
+        ),
+        AppError::OutsideWindow { until: Some(until) } => (
+            message!(
+                "Not started: maintenance windows and freezes next allow this change at {}.",
+                "没有开始：按维护窗口和冻结期，此变更最早可在 {} 开始。",
+                until.format_utc()
+            ),
+            message!(
+                "Schedule it for the next window, or declare an emergency. With REST, add ?startAt=window or ?emergency=REASON.",
+                "请预约下一个窗口，或声明紧急情况。使用 REST 时，请加上 ?startAt=window 或 ?emergency=REASON。"
+            ),
+        ),
+        AppError::OutsideWindow { until: None } => pair(
+            text!("Not started: the change fits into no maintenance window within a year.", "没有开始：一年内没有能容纳此变更的维护窗口。"),
+            text!(
+                "Ask the policy's contact for a window, or declare an emergency. With REST, add ?emergency=REASON.",
+                "请向策略联系人申请窗口，或声明紧急情况。使用 REST 时，请加上 ?emergency=REASON。"
+            ),
+        ),
+        AppError::NoRequest { .. } => pair(
+            text!("Request not found.", "找不到该申请。"),
+            text!("Check the address. Your roles decide which requests you can see.", "请检查地址。能看到哪些申请取决于你的角色。"),
+        ),
+        AppError::WrongRequestState { state } => match state {
+            RequestState::Pending => pair(
+                text!("The request hasn't been approved yet.", "该申请尚未获批。"),
+                text!("An emergency doesn't replace the approval.", "紧急情况不能代替审批。"),
+            ),
+            RequestState::Approved => pair(
+                text!("The request has already been approved.", "该申请已获批准。"),
+                text!("Reload it to see when it starts.", "请刷新以查看开始时间。"),
+            ),
+            RequestState::Expired => {
+                pair(text!("The request has expired.", "该申请已过期。"), text!("File the change again.", "请重新提交变更。"))
+            }
+            _ => pair(
+                text!("The request is no longer open.", "该申请已不在等待中。"),
+                text!("Reload it to see its outcome.", "请刷新以查看结果。"),
+            ),
+        },
+        AppError::ApprovalRefused { refusal } => match refusal {
+            ApprovalRefusal::OwnRequest => pair(
+                text!("You can't approve your own request.", "不能批准自己的申请。"),
+                text!("Send its link to another approver.", "请把链接发给另一位审批人。"),
+            ),
+            ApprovalRefusal::SharedControl => pair(
+                text!(
+                    "One person may control both your account and the requester's, having set a password or issued a token.",
+                    "同一个人通过设置密码或签发令牌，可能控制着你和申请人的账号。"
+                ),
+                text!(
+                    "Ask an approver whose password the requester never set. New users change their password before they file or approve.",
+                    "请找一位密码从未由申请人设置过的审批人。新用户须先修改密码，再提交或批准申请。"
+                ),
+            ),
+            ApprovalRefusal::ServiceAccount => pair(
+                text!("Service accounts can't approve requests.", "服务账号不能批准申请。"),
+                text!("Sign in, or use a personal token.", "请登录，或使用个人令牌。"),
+            ),
+        },
+        AppError::NotRequester => pair(
+            text!("Only the requester can withdraw a request.", "只有申请人可以撤回申请。"),
+            text!("An approver can decline it.", "审批人可以拒绝该申请。"),
+        ),
+        AppError::TooManyRequests { max } => (
+            message!("You have {max} open requests, which is the limit.", "你已有 {max} 个未结束的申请，达到了上限。"),
+            message!("Withdraw some, or wait until they are decided.", "请撤回一些，或等待审批。"),
+        ),
+        AppError::NoOperation { id } => {
+            (message!("Operation {id} not found.", "没有操作 {id}。"), message!("Check the address.", "地址输入有误。"))
+        }
+        AppError::NoCluster { cluster } => (
+            message!("Cluster {cluster} not found.", "这里没有 Kubernetes 集群 {cluster}。"),
+            message!("Check the address.", "地址输入有误。"),
+        ),
+        AppError::NoPackage { package } => (
+            message!("Package {package} not found.", "没有软件包 {package}。"),
+            message!("It may have been removed; check the address.", "它已被移除，或地址输入有误。"),
+        ),
+        AppError::NoOperator { operator } => (
+            message!("MiddlewareOperator {operator} not found.", "没有 MiddlewareOperator {operator}。"),
+            message!("It may have been removed; check the address.", "它已被移除，或地址输入有误。"),
+        ),
+        AppError::InvalidPackage { errors } => (
+            message!("Not published: {} found.", "没有发布：发现 {}。", count!(errors.len() as u64, ["error", "errors"], ["处错误"])),
+            errors
+                .iter()
+                .map(|cause| message!("{}: {}", "{}：{}", cause.file, package_error::describe(&cause.kind)))
+                .collect::<Vec<_>>()
+                .join(SPACE),
+        ),
+        AppError::ZnodeBlocked { path, blocker } => znode_change::blocker(path, *blocker),
+        AppError::BackupBlocked { blocker } => backups::blocker(*blocker),
+        AppError::PackageBlocked { blocker } => {
+            (message!("This can't be done to the package now.", "没有写入：现在不能对该软件包这样做。"), publish::blocker(blocker))
+        }
+        AppError::OperatorBlocked { blocker } => {
+            (message!("This can't be done to the operator now.", "没有写入：现在不能对此 Operator 这样做。"), operator::blocker(blocker))
+        }
+        AppError::PlatformRefused { message } => (message!("OpenSaola reported an error.", "OpenSaola 没有执行。"), message.clone()),
+        AppError::KubernetesRefused { message } => (
+            message!("Kubernetes rejected the request.", "Kubernetes 拒绝了。"),
+            message!(
+                "{message}. Required roles: deploy/kubernetes/packages.yaml for packages, operators.yaml for operators.",
+                "{message}。Menagerie 所需的权限在 deploy/kubernetes 中：软件包见 packages.yaml，Operator 见 operators.yaml。"
+            ),
+        ),
+        AppError::NoPage => pair(
+            text!("Page not found.", "没有这个页面。"),
+            text!("Check the address; the item may have been deleted.", "地址可能输入有误，或所指的内容已消失。"),
+        ),
+        AppError::NoZnode { path } => {
+            (message!("Znode {path} not found.", "没有 znode {path}。"), message!("It may have been deleted.", "它已被删除，或从未创建。"))
+        }
+        AppError::NoObject { object } => (
+            message!("This ensemble has no {object}.", "此集群没有 {object}。"),
+            message!("It may have been deleted or recreated; check the address.", "它已被删除或重新创建，或者地址有误。"),
+        ),
+        AppError::ServerForbidden { permission } => (
+            message!("Menagerie lacks permission to read it.", "Kubernetes 不允许 Menagerie 读取它。"),
+            message!(
+                "Its ServiceAccount needs {permission}; see deploy/kubernetes/read.yaml.",
+                "Menagerie 的 ServiceAccount 缺少 {permission}；deploy/kubernetes/read.yaml 中有此权限。"
+            ),
+        ),
+        AppError::BadPath { path, error: cause } => {
+            (message!("{path} is not a valid znode path.", "{path} 不是 znode 路径。"), path_error(*cause))
+        }
+        AppError::ZnodeDenied { path, permission } => (
+            znode_change::denial(path, *permission),
+            message!(
+                "An administrator can add a credential that may, under Access, ZooKeeper credentials.",
+                "管理员可以在“访问权限、ZooKeeper 凭据”中添加有权限的凭据。"
+            ),
+        ),
+        AppError::Invalid { field, error: invalid } => {
+            (message!("{}: {}", "{}：{}", (PROBLEMS.field)(*field), field_error(*field, invalid)), String::new())
+        }
+        AppError::PlanOutdated => pair(
+            text!("Not started: the ensemble changed after this plan was made.", "没有写入：计划之后情况已变化。"),
+            text!("This is the updated plan. Review and confirm it.", "这是新的计划。请阅读后重新请求。"),
+        ),
+        AppError::Busy { .. } => pair(
+            text!("Not started: another operation is running on this ensemble.", "没有写入：另一个操作正占用此集群。"),
+            text!("Wait until it has finished.", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
+        ),
+        AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => (
+            message!("Blocked by a policy.", "策略不允许此变更。"),
+            format!("{}{SPACE}{}", (POLICY.check)(check), (POLICY.check_note)(check)),
+        ),
+        AppError::Blocked { fact } => (message!("Blocked by a failed check.", "没有写入：检查未通过。"), (GUARDS.fact)(fact)),
+        AppError::InvalidState => pair(
+            text!("Too late: the operation has already moved on.", "太晚了：操作已进入下一阶段。"),
+            text!("Its page shows the current step.", "它的页面显示当前进度。"),
+        ),
+        AppError::CannotRecord => pair(
+            text!("The database does not respond.", "数据库没有应答。"),
+            text!(
+                "Nothing was changed, because changes can't be recorded. You can still view ensembles.",
+                "无法记录，因此没有做任何更改。仍可查看集群。"
+            ),
+        ),
+        AppError::ClusterUnreachable { cluster } => (
+            message!("{cluster} does not respond.", "{cluster} 没有应答。"),
+            message!(
+                "Its API server can't be reached. Other clusters are not affected.",
+                "无法连接其 API server。其他 Kubernetes 集群不受影响。"
+            ),
+        ),
+        AppError::EnsembleUnreachable { name } => (
+            message!("Menagerie could not read from {}/{}.", "Menagerie 未能读取 {}/{}。", name.namespace, name.name),
+            message!("Its members are down, or too busy to respond in time. Try again.", "其成员已宕机，或因繁忙而未能及时应答。请重试。"),
+        ),
+        AppError::EnsembleRefuses { name } => (
+            message!(
+                "{}/{} requires sign-in, and Menagerie has no credential that it accepts.",
+                "{}/{} 要求登录，而 Menagerie 没有它接受的凭据。",
+                name.namespace,
+                name.name
+            ),
+            message!(
+                "An administrator can add, correct or confirm a credential under Access, ZooKeeper credentials. SASL uses DIGEST-MD5, which releases after 3.9.5 accept only with fips-mode=false.",
+                "管理员可以在“访问权限、ZooKeeper 凭据”中添加、更正或确认凭据。SASL 使用 DIGEST-MD5，3.9.5 之后的版本仅在 fips-mode=false 时才接受它。"
+            ),
+        ),
+        AppError::EnsembleTls { name, error: cause } => {
+            let name = format!("{}/{}", name.namespace, name.name);
+            let summary = match cause {
+                TlsError::NoCertificates => message!("{name} accepts only TLS connections.", "{name} 只接受 TLS 连接。"),
+                TlsError::Untrusted => message!(
+                    "The certificate of {name} is not signed by a CA that Menagerie trusts.",
+                    "{name} 的证书不是由 Menagerie 信任的 CA 签发的。"
+                ),
+                TlsError::Expired => {
+                    message!("The certificate of {name} has expired or is not valid yet.", "{name} 的证书已过期或尚未生效。")
+                }
+                TlsError::Refused => message!(
+                    "{name} rejects Menagerie's client certificate, or requires one.",
+                    "{name} 拒绝了 Menagerie 的客户端证书，或要求提供证书。"
+                ),
+            };
+            let advice = match cause {
+                TlsError::Expired => text!("Its members need a new one.", "其成员需要新证书。"),
+                _ => text!(
+                    "An administrator can add TLS certificates under Access, ZooKeeper credentials.",
+                    "管理员可以在“访问权限、ZooKeeper 凭据”中添加 TLS 证书。"
+                ),
+            };
+            (summary, advice.into())
+        }
+        AppError::Unreachable => pair(
+            text!("Menagerie does not respond.", "Menagerie 没有应答。"),
+            text!("This page shows earlier data. Try again in a moment.", "你看到的是之前的内容。请稍后重试。"),
+        ),
+        AppError::BadParameter { name, reason } => {
+            (message!("Invalid parameter `{name}`.", "`{name}` 不正确。"), message!("{reason}", "原文：“{reason}”"))
+        }
+        AppError::BadCursor => pair(
+            text!("Invalid cursor for this list.", "这个游标不属于此列表。"),
+            text!("Start without a cursor, with the same filters.", "请用相同的筛选条件、不带游标重新开始。"),
+        ),
+        AppError::KeyReused => pair(
+            text!("This Idempotency-Key was already used for another request.", "这个 Idempotency-Key 已用于另一个请求。"),
+            text!("A key belongs to one request for 24 hours.", "一个键在 24 小时内只属于一个请求。"),
+        ),
+        AppError::Changed => {
+            pair(text!("It has changed in the meantime.", "它已发生变化。"), text!("Reload and review it.", "请重新读取后再决定。"))
+        }
+        AppError::RateLimited { wait_s } => {
+            (message!("Too many requests.", "请求过多。"), message!("Wait {wait_s} s.", "请等待 {wait_s} 秒。"))
+        }
+        AppError::TooManyStreams { max } => (
+            message!("This account already has {max} open event streams.", "此账号已有 {max} 个事件流。"),
+            message!("Close one of them, or a page, then try again.", "先关闭其中一个或一个页面，再试。"),
+        ),
+        AppError::NoMethod => {
+            pair(text!("Method not allowed.", "这里没有这个方法。"), text!("See the Allow header.", "Allow 头列出了可用的方法。"))
+        }
+        AppError::NoJson => pair(
+            text!("The body must be JSON.", "请求体必须是 JSON。"),
+            text!("Send it with the header Content-Type: application/json.", "请带上 Content-Type: application/json 头。"),
+        ),
+        AppError::TooLarge => pair(
+            text!("The request body is too large.", "请求体过长。"),
+            text!(
+                "The limit is 4 MiB for packages, 3 MB for znodes and 64 KiB for everything else.",
+                "软件包最大 4 MiB，znode 最大 3 MB，其他请求最大 64 KiB。"
+            ),
+        ),
+        AppError::NoArchive => pair(
+            text!("The body must be an archive.", "请求体必须是归档。"),
+            text!("Send it with the header Content-Type: application/octet-stream.", "请带上 Content-Type: application/octet-stream 头。"),
+        ),
+        AppError::BadRequest => pair(
+            text!("Invalid request.", "Menagerie 无法理解这个请求。"),
+            text!("It was not sent by one of Menagerie's forms.", "它不是由 Menagerie 的表单发出的。"),
+        ),
+        AppError::Internal { request_id } => (
+            message!("Internal error.", "内部错误。"),
+            if request_id.is_empty() {
+                message!("Nothing was changed.", "没有因此改变任何东西。")
+            } else {
+                message!("See request {request_id} in the log.", "日志中请求 {request_id} 下有原因。")
+            },
+        ),
+    }
+}
+
+pub const fn verb_label(verb: Verb) -> &'static str {
+    match verb {
+        Verb::View => text!("view", "查看"),
+        Verb::ZnodeRead => text!("read znodes", "读取 znode"),
+        Verb::Create => text!("create", "创建"),
+        Verb::Scale => text!("scale", "扩缩容"),
+        Verb::Stop => text!("stop", "停止"),
+        Verb::Start => text!("start", "启动"),
+        Verb::Delete => text!("delete", "删除"),
+        Verb::Configure => text!("configure", "修改配置"),
+        Verb::Restart => text!("restart", "重启"),
+        Verb::AuditRead => text!("read the audit", "读取审计"),
+        Verb::Admin => text!("administer", "管理"),
+        Verb::Upgrade => text!("upgrade", "升级"),
+        Verb::Package => text!("manage packages", "管理软件包"),
+        Verb::ZnodeWrite => text!("write znodes", "写入 znode"),
+        Verb::ZnodeDelete => text!("delete znodes", "删除 znode"),
+        Verb::Approve => text!("approve requests", "审批申请"),
+        Verb::LogRead => text!("read logs", "读取日志"),
+    }
+}
+
+pub fn path_error(error: PathError) -> String {
+    match error {
+        PathError::NotAbsolute => message!("It must start with “/”.", "必须以“/”开头。"),
+        PathError::TrailingSlash => message!("It must not end with “/”.", "不能以“/”结尾。"),
+        PathError::EmptyOrRelativePart => message!("No part of it may be empty, “.” or “..”.", "任何一段都不能为空、“.”或“..”。"),
+        PathError::TooLong => message!(
+            "It may have at most {MAX_PATH_DEPTH} levels and {MAX_PATH_BYTES} bytes.",
+            "最多 {MAX_PATH_DEPTH} 层、{MAX_PATH_BYTES} 字节。"
+        ),
+        PathError::Character(c) => message!("ZooKeeper refuses the character U+{:04X}.", "ZooKeeper 不接受字符 U+{:04X}。", u32::from(c)),
+    }
+}
+
+fn field_error(field: Field, error: &FieldError) -> String {
+    match error {
+        FieldError::Setting(cause) => setting_error(field, cause),
+        FieldError::TooMany { limit } => {
+            message!("You have {limit} already, which is the limit. Remove one first.", "已达到 {limit} 个的上限。请先删除一个。")
+        }
+        FieldError::Znode(cause) => znode_change::describe_error(cause),
+        FieldError::Connection(cause) => (CLUSTERS.error)(cause),
+        FieldError::Policy(cause) => (POLICY.error)(cause),
+        FieldError::Bulk(BulkError::SelectionSize) => {
+            message!("Select 1 to {MAX_ENSEMBLES} ensembles.", "请选择 1 至 {MAX_ENSEMBLES} 个集群。")
+        }
+        FieldError::Bulk(BulkError::NotAnEnsemble { value }) => message!(
+            "“{value}” isn't an ensemble. Enter cluster/namespace/name.",
+            "“{value}”不是集群。请按 cluster/namespace/name 的格式输入。"
+        ),
+        FieldError::Bulk(BulkError::Blocked { ensemble }) => {
+            message!(
+                "The plan for {ensemble} is blocked. Fix what it reports, or leave the ensemble out.",
+                "{ensemble} 的计划被阻止。请解决计划中指出的问题，或不选此集群。"
+            )
+        }
+        FieldError::Bulk(BulkError::NothingToChange) => {
+            message!("Every selected ensemble has this version or these settings already.", "所选集群均已是此版本或已有这些配置。")
+        }
+        FieldError::Pod(cause) => (POD_TEMPLATE.error)(cause),
+        FieldError::Security(fact) => security::guard(fact),
+        FieldError::InSetting { key, error } => message!("{}: {}", "{}：{}", key.key(), (CONFIGURE.error)(*key, error)),
+        FieldError::Reserved { value } => message!("“{value}” is reserved. Choose another name.", "“{value}”是保留名称，请换一个。"),
+        FieldError::AlsoRemoved { value } => {
+            message!("“{value}” is also to be removed. For a new password, rotate it.", "“{value}”同时在删除之列。如需新密码，请使用轮换。")
+        }
+        FieldError::NeedsOwnDriver => {
+            message!("Only ensembles that Menagerie runs itself support this.", "仅 Menagerie 自己运行的集群支持此项。")
+        }
+        FieldError::AtMost { limit } => message!("At most {limit} are possible.", "最多 {limit} 个。"),
+        FieldError::Missing if field == Field::Reason => {
+            message!("Enter a reason; the audit log keeps it.", "请说明原因；审计会保存。")
+        }
+        FieldError::Missing => message!("Required.", "请填写。"),
+        FieldError::Label(LabelError::Empty) => message!("Required.", "请填写。"),
+        FieldError::Label(LabelError::TooLong { limit }) => message!("At most {limit} characters.", "最多 {limit} 个字符。"),
+        FieldError::Label(LabelError::Character(c)) => {
+            message!("“{c}” is not allowed; use a–z, 0–9 and “-”.", "不允许“{c}”；请使用 a–z、0–9 和“-”。")
+        }
+        FieldError::Label(LabelError::LetterFirst) => message!("Start with a letter.", "请以字母开头。"),
+        FieldError::Label(LabelError::LeadingOrTrailingHyphen) => {
+            message!("Start and end with a letter or a digit.", "请以字母或数字开头和结尾。")
+        }
+        FieldError::NoOperator { .. } => {
+            message!("Its operator is not installed on that cluster.", "该 Kubernetes 集群没有安装其 Operator。")
+        }
+        FieldError::Platform { missing: MissingPrerequisite::Platform } => {
+            message!("OpenSaola is not installed on that cluster.", "该 Kubernetes 集群没有安装 OpenSaola。")
+        }
+        FieldError::Platform { missing: MissingPrerequisite::Package } => message!(
+            "No ZooKeeper package is enabled on that cluster. Publish one first.",
+            "该 Kubernetes 集群没有启用的 ZooKeeper 软件包。请先发布一个。"
+        ),
+        FieldError::Platform { missing: MissingPrerequisite::Operator } => message!(
+            "No MiddlewareOperator for ZooKeeper is ready on that cluster. Create one first.",
+            "该 Kubernetes 集群没有就绪的 ZooKeeper MiddlewareOperator。请先创建一个。"
+        ),
+        FieldError::NotText { value } => {
+            message!(
+                "OpenSaola would read “{value}” as a number or boolean. Start with a letter, and avoid words like “true” or “no”.",
+                "OpenSaola 会把“{value}”读成数字或真假值。请以字母开头，且不要用“true”或“no”这样的词。"
+            )
+        }
+        FieldError::NotAnImagePart { value } if field == Field::Repository => {
+            message!(
+                "“{value}” is not a registry. Enter a host, optionally with a port, e.g. registry.example:443.",
+                "“{value}”不是镜像仓库；请写主机名，可带端口，例如 registry.example:443。"
+            )
+        }
+        FieldError::NotAnImagePart { value } => {
+            message!(
+                "“{value}” is not a valid project. Use a–z, 0–9, “.”, “_” and “-”, with “/” between parts.",
+                "“{value}”不是项目；请使用 a–z、0–9、“.”、“_”和“-”，各部分之间用“/”。"
+            )
+        }
+        FieldError::NotOffered { value } if value.is_empty() => message!("Choose one.", "请选择一个。"),
+        FieldError::NotOffered { value } => message!("“{value}” is not available.", "没有“{value}”这个选项。"),
+        FieldError::Members(size) => size_error(*size).into(),
+        FieldError::NotAQuantity { value } => message!(
+            "“{value}” is not a Kubernetes quantity, e.g. {}.",
+            "“{value}”不是数量；请按 Kubernetes 的写法，例如 {}。",
+            example(field)
+        ),
+        FieldError::TooSmall { min } => message!("A member needs at least {min}.", "一个成员至少需要 {min}。"),
+        FieldError::HeapTooLarge { max_mb } => {
+            message!("The JVM needs memory beyond its heap. Use at most {max_mb} MiB.", "JVM 在堆之外还需要空间。最多 {max_mb} MiB。")
+        }
+        FieldError::NotANumber { value } => message!("“{value}” is not a whole number.", "“{value}”不是整数。"),
+        FieldError::NotAScope { value } => {
+            message!(
+                "“{value}” is not a scope. Use *, cluster, cluster/namespace or cluster/namespace/ensemble.",
+                "“{value}”不是范围；请写 *、cluster、cluster/namespace 或 cluster/namespace/ensemble。"
+            )
+        }
+        FieldError::NoSuchCluster { value, suggestion: Some(suggestion) } => {
+            message!(
+                "There is no cluster “{value}”. Did you mean {suggestion}?",
+                "没有名为“{value}”的 Kubernetes 集群。是否指 {suggestion}？"
+            )
+        }
+        FieldError::NoSuchCluster { value, suggestion: None } => {
+            message!("There is no cluster “{value}”.", "没有名为“{value}”的 Kubernetes 集群。")
+        }
+        FieldError::OutOfBounds { min, max } => message!("Between {min} and {max}.", "应在 {min} 与 {max} 之间。"),
+        FieldError::TooShort { min } => message!("At least {min} characters.", "至少 {min} 个字符。"),
+        FieldError::NotASelector => {
+            message!("Write labels like team=orders,tier!=test.", "请按 team=orders,tier!=test 的格式填写标签。")
+        }
+        FieldError::NoLimit => message!("This rule has no number. Leave the limit empty.", "该规则没有数值，阈值请留空。"),
+        FieldError::ScopeTooNarrow => message!(
+            "This rule applies to a whole cluster, or to Menagerie itself. Widen the scope and use no labels.",
+            "该规则针对整个 Kubernetes 集群或 Menagerie 自身。请扩大范围，且不要填写标签。"
+        ),
+        FieldError::NotALocalTime { value } => {
+            message!("“{value}” is not a date and time like 2027-01-09T22:00.", "“{value}”不是形如 2027-01-09T22:00 的日期和时间。")
+        }
+        FieldError::AmbiguousLocalTime => message!(
+            "A clock change skips or repeats this time. Choose another time, or enter it in UTC.",
+            "夏令时切换会跳过或重复这个时间。请选择其他时间，或按 UTC 填写。"
+        ),
+        FieldError::Receiver(error) => (super::receivers::RECEIVERS.error)(error),
+        FieldError::Onboarding(error) => super::onboarding::error(error),
+        FieldError::NoColon => message!("“:” is not allowed in a name.", "名称中不能有“:”。"),
+        FieldError::PathNotAllowed => {
+            message!("A credential is for whole ensembles. Leave out the path.", "凭据适用于整个集群。请去掉路径。")
+        }
+        FieldError::NoEncryptionKey => message!(
+            "Menagerie has no key to encrypt it with. Set encryption_key_file in its configuration.",
+            "Menagerie 没有用于加密的密钥。请在配置中设置 encryption_key_file。"
+        ),
+        FieldError::Pem(cause) => match cause {
+            PemError::NoAuthority => text!(
+                "The CA's certificate is missing. Paste it as PEM, with its BEGIN and END lines.",
+                "缺少 CA 证书。请以 PEM 格式粘贴，包括 BEGIN 和 END 行。"
+            ),
+            PemError::EncryptedKey => text!(
+                "The key has a password. Remove it first, for example with openssl pkey.",
+                "私钥带有密码。请先移除，例如使用 openssl pkey。"
+            ),
+            PemError::BadKey => text!(
+                "The key can't be read. It must be a PEM key of type RSA, EC or Ed25519.",
+                "无法读取私钥。必须是 RSA、EC 或 Ed25519 类型的 PEM 私钥。"
+            ),
+            PemError::OtherKey => text!("The client certificate for this key is missing.", "缺少与此私钥对应的客户端证书。"),
+        }
+        .into(),
+        FieldError::StartOutOfRange { max_days } => {
+            message!("Enter a time in the future, at most {max_days} days ahead.", "请输入未来 {max_days} 天以内的时间。")
+        }
+        FieldError::ScheduledEmergency => message!(
+            "An emergency can't be scheduled. Remove the emergency reason or the start time.",
+            "紧急变更不能预约。请去掉紧急原因或开始时间。"
+        ),
+        FieldError::TooLong { limit } => message!("At most {limit} characters.", "最多 {limit} 个字符。"),
+        FieldError::NameMismatch { name } => message!("The name does not match. Type “{name}”.", "请输入其名称“{name}”，以免误操作。"),
+        FieldError::NotADuration => {
+            message!("Enter a duration from 1m to 365d, such as 30m, 2h or 7d.", "请输入 1m 到 365d 之间的时长，例如 30m、2h 或 7d。")
+        }
+        FieldError::AlreadyGranted => message!("You already have these permissions, and they don't expire.", "你已长期拥有这些权限。"),
+        FieldError::NotGranted => message!("You don't have permission there.", "你的角色不覆盖那里。"),
+        FieldError::OtherNamespace { only } => message!(
+            "On this cluster, Menagerie manages only the namespace {only}.",
+            "Menagerie 在该 Kubernetes 集群中只管理命名空间 {only}。"
+        ),
+        FieldError::NoNode { fit } => node::fit(fit),
+        FieldError::TooFewTopologyDomains { members, available, zones } => node::anti_affinity(*members, Some(*available), *zones),
+        FieldError::LeftBehind { namespace, objects } => message!(
+            "An earlier ensemble of this name left {}. Choose another name, or delete them with their data: {}",
+            "同名的旧集群留下了 {}。请另选名称，或连同其数据一起删除：{}",
+            count::objects(objects.len() as u64),
+            delete_command(namespace, objects)
+        ),
+        FieldError::VolumesRetained { volumes } => message!(
+            "A deleted ensemble of this name left {}. Choose another name, or reuse or delete them on the page Other objects.",
+            "已删除的同名集群留下了 {}。请另选名称，或在“其他对象”页面重用或删除它们。",
+            count::volumes(*volumes)
+        ),
+        FieldError::RetainedSizeMismatch { members: Some(members) } => {
+            message!("The kept volumes need {}.", "保留的卷需要 {}。", count::members(*members))
+        }
+        FieldError::RetainedSizeMismatch { members: None } => {
+            message!("The kept volumes are incomplete and can't be reused.", "保留的卷不完整，无法重用。")
+        }
+        FieldError::RetainedDriverMismatch => {
+            message!("The kept volumes were written by servers that are run another way.", "保留的卷由以其他方式运行的服务器写入。")
+        }
+        FieldError::Taken { by } => message!("{by} already has this name. Choose another.", "{by} 已占用该名称。请另选一个。"),
+    }
+}
+
+fn setting_error(field: Field, cause: &SettingError) -> String {
+    match field {
+        Field::Setting(key) => (CONFIGURE.error)(key, cause),
+        _ => String::new(),
+    }
+}
+
+pub const fn size_error(error: SizeError) -> &'static str {
+    match error {
+        SizeError::NotANumber => {
+            text!("Not a valid number of voters. Choose 1, 3, 5, 7 or 9.", "这不是投票成员数。请选择 1、3、5、7 或 9。")
+        }
+        SizeError::TooFew => {
+            text!("An ensemble has at least 1 voter. Choose 1, 3, 5, 7 or 9.", "集群至少有 1 个投票成员。请选择 1、3、5、7 或 9。")
+        }
+        SizeError::TooMany => text!(
+            "More than 9 voters make writes slower, not safer. Choose 1, 3, 5, 7 or 9.",
+            "超过 9 个投票成员只会使写入变慢，并不更安全。请选择 1、3、5、7 或 9。"
+        ),
+        SizeError::Even => text!(
+            "An even number tolerates no more failures than one voter less. Choose 1, 3, 5, 7 or 9.",
+            "偶数个投票成员能承受的故障并不比少一个时多。请选择 1、3、5、7 或 9。"
+        ),
+        SizeError::Same => text!("Already that size.", "现在就是这个数目。"),
+    }
+}
+
+const fn example(field: Field) -> &'static str {
+    match field {
+        Field::Cpu | Field::Pod(PodKey::Cpu) => text!("500m or 2", "500m 或 2"),
+        _ => text!("512Mi or 10Gi", "512Mi 或 10Gi"),
+    }
+}
