@@ -20,7 +20,7 @@ pub struct FleetMessages {
     pub title: &'static str,
     /// The fleet's worst problem, as a sentence.
     pub headline: fn(&Tally) -> String,
-    pub reading: fn(&[ClusterState]) -> String,
+    pub reading: fn(&[ClusterState]) -> Option<String>,
     /// For example `alpha has not answered since 14:02; 2 ensembles are unknown.`
     pub unreachable: fn(&ClusterState, Timestamp) -> Option<String>,
     pub all: &'static str,

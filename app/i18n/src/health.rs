@@ -12,7 +12,7 @@ pub struct Verdict {
     /// The safe next step. Empty if none is needed.
     pub advice: String,
     /// The actions that are unsafe in this state.
-    pub avoid: String,
+    pub avoid: Option<String>,
 }
 
 pub struct HealthMessages {

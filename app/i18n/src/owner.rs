@@ -6,7 +6,7 @@ pub struct OwnerMessages {
     /// The problem, as a full sentence.
     pub fact: fn(&OperatorProblem) -> String,
     /// The recommended action. Empty if none is needed.
-    pub advice: fn(&OperatorProblem) -> &'static str,
+    pub advice: fn(&OperatorProblem) -> Option<&'static str>,
     pub chain: &'static str,
     pub chain_note: &'static str,
     pub unknown: &'static str,

@@ -12,7 +12,7 @@ pub struct PackageMessages {
     pub used_by: &'static str,
     pub state_label: fn(PackageState) -> &'static str,
     /// Explains a state. Empty for an enabled package.
-    pub state_detail: fn(PackageState) -> &'static str,
+    pub state_detail: fn(PackageState) -> Option<&'static str>,
     /// Warns that a failed package will disable the enabled one, whose name it takes.
     pub reinstall_warning: fn(&str) -> String,
     pub unused: &'static str,

@@ -2,7 +2,11 @@
 
 use menagerie_model::{
     EnsembleName, MyId, Permission, QuorumBar,
-    actions::{ActionKind, intent::Intent, restart::RestartBy},
+    actions::{
+        ActionKind,
+        intent::Intent,
+        restart::{RestartBy, RestartFact},
+    },
     ensemble::storage::{DataAtRisk, Termination, VolatileStorage},
     kubernetes::node::{NodeFit, Unschedulable},
     plan::{Guard, GuardFact, GuardOutcome, LastRun, Plan, Step},
@@ -41,7 +45,7 @@ pub struct PlanMessages {
     pub guards_note: fn(&[Guard]) -> String,
     pub guard: fn(&GuardFact) -> String,
     /// Explains why a guard matters. Empty if that is obvious.
-    pub guard_note: fn(&GuardFact) -> String,
+    pub guard_note: fn(&GuardFact) -> Option<String>,
     pub confirm: &'static str,
     pub reason: &'static str,
     pub reason_hint: &'static str,
@@ -174,29 +178,6 @@ impl FitSummary {
     }
 }
 
-/// The explanation of a guard about nodes or zones.
-pub(crate) enum SchedulingNote {
-    AwaitsAutoscaler,
-    StaysPending,
-    FitIsEstimate,
-    TooFewDomains,
-    ZonesUnknown,
-    Nothing,
-}
-
-impl SchedulingNote {
-    pub(crate) fn choose(fact: &GuardFact) -> Self {
-        match fact {
-            GuardFact::NodesFit { fit } if fit.fit == 0 && fit.may_grow => Self::AwaitsAutoscaler,
-            GuardFact::NodesFit { fit } if fit.fit == 0 => Self::StaysPending,
-            GuardFact::NodesFit { .. } => Self::FitIsEstimate,
-            GuardFact::AntiAffinityDomains { members, available: Some(available), .. } if available < members => Self::TooFewDomains,
-            GuardFact::AntiAffinityDomains { available: None, .. } => Self::ZonesUnknown,
-            _ => Self::Nothing,
-        }
-    }
-}
-
 /// A plan's effect on members and clients.
 pub(crate) enum Impact {
     NoSteps,
@@ -247,8 +228,10 @@ impl Impact {
 
     fn from_outage(guard: &Guard) -> Option<Self> {
         match guard.fact {
-            GuardFact::WritesPause { seconds } => Some(Self::BriefOutage { seconds }),
-            GuardFact::SingleMemberOutage | GuardFact::QuorumStops { .. } => Some(Self::SingleMemberOutage),
+            GuardFact::Restart(RestartFact::WritesPause { seconds }) => Some(Self::BriefOutage { seconds }),
+            GuardFact::Restart(RestartFact::SingleMemberOutage) | GuardFact::Restart(RestartFact::QuorumStops { .. }) => {
+                Some(Self::SingleMemberOutage)
+            }
             _ => None,
         }
     }

@@ -11,7 +11,7 @@ pub struct PolicyMessages {
     /// A check's finding, which names the policy.
     pub check: fn(&PolicyCheck) -> String,
     /// The allowed alternatives and the policy's contact. Empty for a check that passes.
-    pub check_note: fn(&PolicyCheck) -> String,
+    pub check_note: fn(&PolicyCheck) -> Option<String>,
     pub timing: fn(Timing) -> String,
     pub error: fn(&PolicyError) -> String,
     /// A field's entries on one line.

@@ -27,7 +27,7 @@ pub struct PolicyEditorMessages {
     pub times: [&'static str; 2],
     pub pods: [&'static str; 2],
     pub scope_hint: &'static str,
-    pub hint: fn(PolicyField) -> &'static str,
+    pub hint: fn(PolicyField) -> Option<&'static str>,
     pub review: &'static str,
     pub review_title: &'static str,
     /// The columns of the comparison: the field, and its old and new value.

@@ -116,10 +116,10 @@ fn package_states_explain_their_effect() {
     for language in [Language::English, Language::Chinese] {
         let detail = Messages::for_language(language).package.state_detail;
         for state in [PackageState::Disabled, PackageState::Installing, PackageState::Failed, PackageState::Gone] {
-            assert!(!detail(state).is_empty(), "{state:?}");
+            assert!(detail(state).is_some(), "{state:?}");
         }
     }
-    let disabled = (Messages::for_language(Language::English).package.state_detail)(PackageState::Disabled);
+    let disabled = (Messages::for_language(Language::English).package.state_detail)(PackageState::Disabled).unwrap();
     assert!(disabled.contains("those that use it can still be changed"), "{disabled}");
 }
 

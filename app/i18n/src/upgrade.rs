@@ -1,6 +1,6 @@
 //! Messages of the upgrade page, and about the kinds of version change.
 
-use menagerie_model::{actions::upgrade::VersionChange, ensemble::driver::DriverKind, operations::FailureReason};
+use menagerie_model::{actions::upgrade::VersionChange, ensemble::driver::DriverKind};
 
 pub struct UpgradeMessages {
     /// The heading of the choice of version.
@@ -8,8 +8,6 @@ pub struct UpgradeMessages {
     pub choose_note: &'static str,
     /// The label next to a version.
     pub change: fn(VersionChange) -> &'static str,
-    /// A caveat for this kind of change. Empty if there is none.
-    pub change_note: fn(VersionChange) -> &'static str,
     /// The running version, as a sentence.
     pub current: fn(Option<&str>) -> String,
     /// Shown when no version is available.
@@ -17,6 +15,4 @@ pub struct UpgradeMessages {
     pub none_detail: &'static str,
     /// Explains where to change the image when Menagerie cannot.
     pub managed_elsewhere: fn(DriverKind) -> &'static str,
-    /// Advice for an image that cannot be pulled. Empty for any other failure.
-    pub pull_advice: fn(&FailureReason) -> &'static str,
 }

@@ -3,6 +3,7 @@
 pub mod adoption;
 pub mod bulk;
 pub mod create;
+pub mod delete;
 pub mod deployment;
 pub mod expand_volumes;
 pub mod intent;
@@ -10,12 +11,15 @@ pub mod last_good;
 pub mod outage;
 pub mod pod_template;
 pub mod remedy;
+pub mod repair;
 pub mod replace;
 pub mod restart;
 pub mod restore;
+pub mod scheduling;
 pub mod security;
 pub mod settings;
 pub mod size;
+pub mod stop;
 pub mod upgrade;
 
 use serde::{Deserialize, Serialize};

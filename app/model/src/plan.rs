@@ -10,17 +10,17 @@ pub mod setting_risk;
 pub mod setting_timing;
 pub mod step;
 
-pub use fingerprint::FingerprintInput;
-pub use guard::{Guard, GuardFact, GuardOutcome};
-
 use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, EnsembleStatus, Member, QuorumBar, Timestamp,
-    actions::{adoption::AdoptionStep, intent::Intent},
+    actions::{adoption::AdoptionStep, delete::DeleteFact, intent::Intent, restart::RestartFact},
     ensemble::storage::StorageLocation,
     self_service::policy::{CheckResult, PolicyDecision},
 };
+pub use fingerprint::FingerprintInput;
+pub use guard::{Guard, GuardFact, GuardOutcome};
+
 pub use step::{DiffLine, PlannedStep, Step, Write};
 
 /// A checked intent. The same value is displayed, returned by the API, confirmed by its fingerprint and stored with the operation.
@@ -121,8 +121,8 @@ impl Plan {
     /// Returns whether the plan warned that the quorum is lost while `member` restarts, so that the user has accepted it.
     pub fn expects_outage_for(&self, member: &Member) -> bool {
         let has_warning = self.guards.iter().any(|guard| match &guard.fact {
-            GuardFact::QuorumStops { pods } => pods.contains(&member.pod),
-            GuardFact::SingleMemberOutage => true,
+            GuardFact::Restart(RestartFact::QuorumStops { pods }) => pods.contains(&member.pod),
+            GuardFact::Restart(RestartFact::SingleMemberOutage) => true,
             _ => false,
         });
         // For two voters, plans stored by an earlier release warn instead that writes pause while either is down.
@@ -179,7 +179,7 @@ pub fn loses_volumes_anyway(keeping: &Plan, status: &EnsembleStatus) -> bool {
         volume.is_none() && storage.other_claims.is_empty() && storage.data == StorageLocation::Pod && storage.log == StorageLocation::Pod
     };
     let loses_all = |guard: &Guard| match &guard.fact {
-        GuardFact::VolumesNotRetained { .. } => true,
+        GuardFact::Delete(DeleteFact::VolumesNotRetained { .. }) => true,
         GuardFact::DataAtRisk(_) => status.members.iter().all(is_only_in_pod),
         _ => false,
     };

@@ -19,7 +19,7 @@ use crate::{
 pub fn blocked_action(name: &EnsembleName, action: ActionKind, fact: &GuardFact, command: Option<Remedy>) -> AnyView {
     let text = messages();
     let reason = (text.plan.guard)(fact);
-    let note = (text.plan.guard_note)(fact);
+    let note = (text.plan.guard_note)(fact).unwrap_or_default();
     let (title, detail) = if fact.is_permanent() {
         ((text.ensemble.unsupported)(&[action]), punctuation().join(&[reason, note]))
     } else {

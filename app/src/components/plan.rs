@@ -7,13 +7,11 @@ mod confirm;
 mod drift;
 mod summary;
 
-use crate::state::use_frame;
 use leptos::prelude::*;
 use menagerie_model::plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, PlannedStep, Write};
 use menagerie_routes as routes;
 use menagerie_routes::{FormError, Href};
 
-pub use self::{bulk::BulkPlanView, confirm::HiddenFields};
 use self::{
     confirm::Confirm,
     drift::Drift,
@@ -23,9 +21,11 @@ use crate::{
     adaptations::erased,
     components::{PolicyChecks, QuorumBarView},
     i18n::{messages, punctuation},
-    state::use_clock,
+    state::{use_clock, use_frame},
     ui::{Ago, CopyButton, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape},
 };
+
+pub use self::{bulk::BulkPlanView, confirm::HiddenFields};
 
 /// The URLs and extra fields of a plan's confirmation form.
 #[derive(Clone, Debug)]
@@ -136,7 +136,7 @@ fn guard_row(guard: Guard) -> impl IntoView {
             <p>
                 <b>{(text.guard)(&guard.fact)}</b>
                 {punctuation().space}
-                <span class="soft">{(text.guard_note)(&guard.fact)}</span>
+                <span class="soft">{(text.guard_note)(&guard.fact).unwrap_or_default()}</span>
                 {running.map(|href| view! { {punctuation().space} <a href=href>{text.running}</a> })}
             </p>
         </li>

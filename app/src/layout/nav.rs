@@ -156,7 +156,8 @@ fn Cluster(cluster: ClusterState) -> impl IntoView {
         let latest = live.viewer().and_then(|viewer| viewer.clusters.into_iter().find(|other| other.name == cluster.name));
         let state = latest.unwrap_or_else(|| cluster.clone());
         let state = ClusterState { unreachable_since: live.lost_since().or(state.unreachable_since), ..state };
-        let status = (messages().shell.cluster)(&state, clock.now(state.unreachable_since.unwrap_or(Timestamp::from_ms(0))));
+        let status =
+            (messages().shell.cluster)(&state, clock.now(state.unreachable_since.unwrap_or(Timestamp::from_ms(0)))).unwrap_or_default();
         let shape = shape(&state);
         let title = status.clone();
         view! {

@@ -94,7 +94,7 @@ fn Row(row: ConnectionRow, is_overridden: bool, now: Timestamp) -> impl IntoView
             Some(state) if state.ready && state.unreachable_since.is_none() && state.forbidden.is_empty() => {
                 (Shape::Ok, text.connected.to_owned())
             }
-            Some(state) => (Shape::Warn, (messages().shell.cluster)(&state, clock.now(now))),
+            Some(state) => (Shape::Warn, (messages().shell.cluster)(&state, clock.now(now)).unwrap_or_default()),
         };
         view! { <Badge shape label/> }
     });

@@ -149,7 +149,7 @@ fn Alarm(state: PageState, refetch: Callback<()>) -> impl IntoView {
 fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
     let text = &messages().fleet;
     let clock = use_clock();
-    let reading = reactive(move || (text.reading)(&summary.get().clusters));
+    let reading = reactive(move || (text.reading)(&summary.get().clusters).unwrap_or_default());
     let outages = Memo::new(move |_| {
         summary.with(|fleet| {
             let outages = fleet.clusters.iter().filter_map(|cluster| (text.unreachable)(cluster, clock.now(fleet.now)));

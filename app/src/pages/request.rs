@@ -157,6 +157,6 @@ fn status(request: &ChangeRequest) -> AnyView {
 fn new_warning(ensemble: Option<EnsembleName>, fact: GuardFact) -> impl IntoView {
     let text = &messages().plan;
     let prefix = ensemble.map(|name| format!("{name} · ")).unwrap_or_default();
-    let detail = prefix + &punctuation().join(&[(text.guard)(&fact), (text.guard_note)(&fact)]);
+    let detail = prefix + &punctuation().join(&[(text.guard)(&fact), (text.guard_note)(&fact).unwrap_or_default()]);
     view! { <Note shape=Shape::Warn title=messages().request.new_warning detail/> }
 }

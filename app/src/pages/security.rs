@@ -75,7 +75,9 @@ fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
     let SecurityPage { name, overview, form, errors, blocked_by, .. } = page;
     let finish = routes::security(&name, &SecurityForm::for_review()).to_string();
     let notice = match &blocked_by {
-        Some(fact) => Some(erased(view! { <Note shape=Shape::Warn title=(plan_text.guard)(fact) detail=(plan_text.guard_note)(fact)/> })),
+        Some(fact) => Some(erased(
+            view! { <Note shape=Shape::Warn title=(plan_text.guard)(fact) detail=(plan_text.guard_note)(fact).unwrap_or_default()/> },
+        )),
         None => overview.is_unfinished.then(|| {
             let action = move || view! { <a class="btn s" href=finish.clone()>{text.finish}</a> };
             let detail = if overview.platform.is_some() { text.unfinished_rotation } else { text.unfinished_note };

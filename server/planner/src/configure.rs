@@ -9,7 +9,7 @@ use menagerie_model::{
     MyId,
     actions::{
         intent::Intent,
-        settings::{SettingChange, SettingKey, SettingsObject, SettingsSource},
+        settings::{SettingChange, SettingKey, SettingsFact, SettingsObject, SettingsSource},
     },
     ensemble::{driver::DriverKind, operator_problem::OperatorProblem, server_fault::Cure, storage::Termination},
     plan::{DiffLine, Guard, GuardFact, Plan, Step, setting_risk::check as check_risk},
@@ -32,7 +32,7 @@ fn guards_for(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> V
     let mut guards = preconditions(cx);
     guards.extend(change_guards(cx, changes));
     if later {
-        guards.push(Guard::warns(GuardFact::OldUntilRestart));
+        guards.push(Guard::warns(SettingsFact::OldUntilRestart));
     } else {
         guards.extend(data_loss::guards(cx, Termination::Rolling));
         guards.extend(restart::writes_pause(cx));
@@ -65,20 +65,24 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 fn check_settings_source(cx: &PlanContext<'_>) -> Guard {
     let object = SettingsObject::for_ensemble(cx.status, cx.stateful_set).map(|object| object.title());
     match object {
-        Some(_) => Guard::passes(GuardFact::SettingsSource { driver: cx.status.driver, object }),
-        None => Guard::blocks(GuardFact::SettingsSource { driver: cx.status.driver, object }),
+        Some(_) => Guard::passes(SettingsFact::SettingsSource { driver: cx.status.driver, object }),
+        None => Guard::blocks(SettingsFact::SettingsSource { driver: cx.status.driver, object }),
     }
 }
 
 fn check_changes(cx: &PlanContext<'_>, changes: &[SettingChange]) -> Vec<Guard> {
     if changes.is_empty() {
-        return vec![Guard::blocks(GuardFact::SettingsChanged { count: 0 })];
+        return vec![Guard::blocks(SettingsFact::SettingsChanged { count: 0 })];
     }
-    let mut guards = vec![Guard::passes(GuardFact::SettingsChanged { count: changes.len() as u16 })];
+    let mut guards = vec![Guard::passes(SettingsFact::SettingsChanged { count: changes.len() as u16 })];
     if changes.iter().any(|change| change.key == SettingKey::TickTime) {
         // The pravega operator writes minSessionTimeout and maxSessionTimeout only when the object is created, also under OpenSaola.
         let is_stateful_set = cx.status.driver == DriverKind::StatefulSet;
-        guards.push(Guard::warns(if is_stateful_set { GuardFact::TickTimeChanges } else { GuardFact::SessionLimitsStay }));
+        guards.push(Guard::warns(if is_stateful_set {
+            GuardFact::Settings(SettingsFact::TickTimeChanges)
+        } else {
+            GuardFact::Settings(SettingsFact::SessionLimitsStay)
+        }));
     }
     guards
 }
@@ -93,7 +97,7 @@ fn check_overridden(cx: &PlanContext<'_>, changes: &[SettingChange]) -> Option<G
         .iter()
         .find(|change| change.key == SettingKey::SkipAcl && change.desired_value(SettingsSource::OpenSaola) != Some("yes"))?;
     let object = format!("{} {}", cluster.kind, cluster.name);
-    is_upstream.then(|| Guard::blocks(GuardFact::SettingOverridden { object, key: change.key }))
+    is_upstream.then(|| Guard::blocks(SettingsFact::SettingOverridden { object, key: change.key }))
 }
 
 fn simulate(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool) -> QuorumSimulation {

@@ -3,10 +3,12 @@
 use menagerie_model::{
     EnsembleName, OperationId, Permission, QuorumBar, Timestamp, VoterState,
     actions::{
-        create::{CreateSpec, VolumePolicy},
+        create::{CreateSpec, VolumePolicy, fact::CreateFact},
         intent::Intent,
         pod_template::PodKey,
-        size::SizeError,
+        restart::RestartFact,
+        scheduling::SchedulingFact,
+        size::{ScaleFact, SizeError},
     },
     ensemble::{driver::DriverKind, release::KnownIssue},
     kubernetes::node::Node,
@@ -72,9 +74,9 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, cx: CreateContext) -> Plan {
 }
 
 fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Guard> {
-    let free = GuardFact::NameFree { taken_by: cx.taken_by.clone() };
+    let free = GuardFact::Create(CreateFact::NameFree { taken_by: cx.taken_by.clone() });
     let idle = GuardFact::NoOtherOperation { running: cx.running.clone() };
-    let size = GuardFact::TargetSize { to: spec.members, error: SizeError::for_size(spec.members) };
+    let size = GuardFact::Scale(ScaleFact::TargetSize { to: spec.members, error: SizeError::for_size(spec.members) });
     let mut guards = vec![
         if cx.taken_by.is_some() { Guard::blocks(free) } else { Guard::passes(free) },
         if cx.running.is_some() { Guard::blocks(idle) } else { Guard::passes(idle) },
@@ -82,14 +84,14 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
     ];
     guards.extend(missing_permissions(name, &cx.missing));
     guards.extend(cx.adopted_claims.clone().map(|(claims, known)| {
-        let fact = GuardFact::VolumesTakenOver { claims, known };
+        let fact = GuardFact::Create(CreateFact::VolumesTakenOver { claims, known });
         if known { Guard::warns(fact) } else { Guard::blocks(fact) }
     }));
     guards.extend(check_scheduling(spec, cx.nodes.as_deref()));
     guards.extend(security::check_authority(&spec.security).map(security::guard));
     if cx.is_restricted {
         // pravega's object has no field for a container's security context. The fork in OpenSaola's package may set one.
-        let fact = GuardFact::NamespaceRestricted { namespace: name.namespace.clone() };
+        let fact = GuardFact::Create(CreateFact::NamespaceRestricted { namespace: name.namespace.clone() });
         match spec.driver {
             DriverKind::Pravega => guards.push(Guard::blocks(fact)),
             DriverKind::OpenSaola => guards.push(Guard::warns(fact)),
@@ -97,29 +99,29 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
         }
     }
     if spec.members == 1 {
-        guards.push(Guard::warns(GuardFact::SingleMemberOutage));
+        guards.push(Guard::warns(RestartFact::SingleMemberOutage));
     }
     if spec.volumes != VolumePolicy::Retain {
-        guards.push(Guard::warns(GuardFact::DataNotRetained { volumes: spec.volumes }));
+        guards.push(Guard::warns(CreateFact::DataNotRetained { volumes: spec.volumes }));
     }
     if let Some(watched) = &cx.watched_elsewhere {
-        guards.push(Guard::warns(GuardFact::NotWatched { namespace: name.namespace.clone(), watched: watched.clone() }));
+        guards.push(Guard::warns(CreateFact::NotWatched { namespace: name.namespace.clone(), watched: watched.clone() }));
     }
     if !cx.namespace_exists {
-        guards.push(Guard::warns(GuardFact::NamespaceCreated { namespace: name.namespace.clone() }));
+        guards.push(Guard::warns(CreateFact::NamespaceCreated { namespace: name.namespace.clone() }));
     }
     let is_own = spec.driver == DriverKind::StatefulSet;
     let refused = is_own && spec.network_policy && cx.policy_refused;
     // An operator's ensemble never gets a NetworkPolicy, which is news only to a user who asked for one.
     let lacks_policy = if is_own { refused || !spec.network_policy } else { spec.network_policy };
     if lacks_policy {
-        guards.push(Guard::warns(GuardFact::PortsOpen { refused }));
+        guards.push(Guard::warns(CreateFact::PortsOpen { refused }));
     }
     if KnownIssue::for_version(&spec.version).is_some() {
         guards.push(Guard::warns(GuardFact::ReleaseFlawed { version: spec.version.clone() }));
     }
     if !cx.image_seen {
-        guards.push(Guard::warns(GuardFact::ImagePull { image: spec.image.clone() }));
+        guards.push(Guard::warns(CreateFact::ImagePull { image: spec.image.clone() }));
     }
     guards
 }
@@ -130,7 +132,7 @@ fn check_scheduling(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
     match nodes {
         _ if !spec.pods.iter().any(|change| affects_scheduling(change.key)) => Vec::new(),
         Some(nodes) => scheduling::check_pods(&spec.pod_requirements(), spec.replicas(), nodes),
-        None => vec![Guard::warns(GuardFact::NodesNotSeen)],
+        None => vec![Guard::warns(SchedulingFact::NodesNotSeen)],
     }
 }
 
@@ -229,7 +231,7 @@ mod tests {
     #[test]
     fn blockers_and_warnings_are_reported() {
         let taken = plan_for(3, CreateContext { taken_by: Some("StatefulSet orders".into()), ..context() });
-        assert_eq!(taken.blocker(), Some(&GuardFact::NameFree { taken_by: Some("StatefulSet orders".into()) }));
+        assert_eq!(taken.blocker(), Some(&GuardFact::Create(CreateFact::NameFree { taken_by: Some("StatefulSet orders".into()) })));
         let busy = plan_for(3, CreateContext { running: Some(OperationId("op".into())), ..context() });
         assert_eq!(busy.verdict, PlanVerdict::Blocked);
         let missing = vec![Permission::new("create", "", "secrets")];
@@ -249,10 +251,13 @@ mod tests {
             plan.guards.into_iter().filter(|guard| guard.outcome == GuardOutcome::Warns).map(|guard| guard.fact).collect::<Vec<_>>()
         };
         assert_eq!(warnings(spec(3), false), []);
-        assert_eq!(warnings(spec(3), true), [GuardFact::PortsOpen { refused: true }]);
-        assert_eq!(warnings(CreateSpec { network_policy: false, ..spec(3) }, true), [GuardFact::PortsOpen { refused: false }]);
+        assert_eq!(warnings(spec(3), true), [GuardFact::Create(CreateFact::PortsOpen { refused: true })]);
+        assert_eq!(
+            warnings(CreateSpec { network_policy: false, ..spec(3) }, true),
+            [GuardFact::Create(CreateFact::PortsOpen { refused: false })]
+        );
         let by_operator = |network_policy| CreateSpec { driver: DriverKind::Pravega, network_policy, ..spec(3) };
-        assert_eq!(warnings(by_operator(true), true), [GuardFact::PortsOpen { refused: false }]);
+        assert_eq!(warnings(by_operator(true), true), [GuardFact::Create(CreateFact::PortsOpen { refused: false })]);
         assert_eq!(warnings(by_operator(false), false), []);
         let old = CreateSpec { version: "3.8.4".into(), ..spec(3) };
         assert_eq!(warnings(old, false), [GuardFact::ReleaseFlawed { version: "3.8.4".into() }]);
@@ -275,7 +280,9 @@ mod tests {
 
     #[test]
     fn unretained_data_warns() {
-        let warns = |volumes| plan_with(volumes).guards.iter().any(|guard| guard.fact == GuardFact::DataNotRetained { volumes });
+        let warns = |volumes| {
+            plan_with(volumes).guards.iter().any(|guard| guard.fact == GuardFact::Create(CreateFact::DataNotRetained { volumes }))
+        };
         assert_eq!(VolumePolicy::ALL.map(warns), [false, true, true]);
     }
 }

@@ -7,6 +7,7 @@
 //! - A volume that is being deleted counts as lost.
 
 use menagerie_model::{
+    actions::delete::DeleteFact,
     ensemble::{
         driver::DriverKind,
         member::Member,
@@ -92,7 +93,7 @@ pub(crate) fn retained_volumes(cx: &PlanContext<'_>, guards: &[Guard]) -> Option
     let mut claims: Vec<String> = all.cloned().collect();
     claims.sort_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     claims.dedup();
-    (!loses_data && !claims.is_empty()).then(|| Guard::passes(GuardFact::VolumesRetained { claims }))
+    (!loses_data && !claims.is_empty()).then(|| Guard::passes(DeleteFact::VolumesRetained { claims }))
 }
 
 /// Groups the pods whose data would or might be lost by their kind of storage.

@@ -9,7 +9,7 @@
 //! - It is blocked if volumes that should be retained would be deleted. A new ensemble can reuse retained volumes.
 
 use menagerie_model::{
-    actions::intent::Intent,
+    actions::{delete::DeleteFact, intent::Intent},
     ensemble::{
         driver::{DriverKind, Layer, ScalingMethod},
         operator_problem::OperatorProblem,
@@ -46,7 +46,7 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    let several = separate_stateful_sets(cx).map(|objects| Guard::blocks(GuardFact::SeveralObjects { objects }));
+    let several = separate_stateful_sets(cx).map(|objects| Guard::blocks(DeleteFact::SeveralObjects { objects }));
     let problems = guards::operator_problems(cx, OperatorProblem::blocks_deletion);
     [guards::managed_by_other(cx), several, permissions]
         .into_iter()
@@ -61,11 +61,11 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 /// Without `volumes`, blocks if Kubernetes or an operator would delete the volumes anyway, or if the data isn't on a volume.
 fn check_data(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> Vec<Guard> {
     if volumes {
-        let deleted = (!claims.is_empty()).then(|| Guard::warns(GuardFact::VolumesDeleted { claims: claims.to_vec() }));
+        let deleted = (!claims.is_empty()).then(|| Guard::warns(DeleteFact::VolumesDeleted { claims: claims.to_vec() }));
         return deleted.into_iter().collect();
     }
     if let Some(object) = cx.deletes_volumes_on_delete {
-        return vec![Guard::blocks(GuardFact::VolumesNotRetained { object: object.to_owned() })];
+        return vec![Guard::blocks(DeleteFact::VolumesNotRetained { object: object.to_owned() })];
     }
     let is_ephemeral = cx.problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
     let mut guards = data_loss::guards(cx, if is_ephemeral { Termination::DeleteEphemeral } else { Termination::Delete });

@@ -1,10 +1,6 @@
 //! The parts that all changes share when Helm, Argo CD or Flux deploys them, and Menagerie only restarts the members.
 
-use menagerie_model::{
-    EnsembleStatus,
-    actions::deployment::DeploymentFact,
-    plan::{Guard, GuardFact},
-};
+use menagerie_model::{EnsembleStatus, actions::deployment::DeploymentFact, plan::Guard};
 
 use super::{adopt, context::PlanContext};
 
@@ -17,5 +13,5 @@ pub fn is_deployed(status: &EnsembleStatus) -> bool {
 }
 
 pub(crate) fn check_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
-    (cx.update_strategy != "OnDelete").then(|| Guard::blocks(GuardFact::Deployment(DeploymentFact::NeedsOnDelete)))
+    (cx.update_strategy != "OnDelete").then(|| Guard::blocks(DeploymentFact::NeedsOnDelete))
 }

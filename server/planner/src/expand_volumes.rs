@@ -70,27 +70,27 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: 
     let mut sim = QuorumSimulation::new(cx);
     let skipped: Vec<String> = claims.iter().filter(|claim| claim.capacity.is_none()).map(|claim| claim.name.clone()).collect();
     if !skipped.is_empty() {
-        guards.push(warns(ExpansionFact::ClaimsSkipped { claims: skipped }));
+        guards.push(Guard::warns(ExpansionFact::ClaimsSkipped { claims: skipped }));
     }
     if claims.is_empty() {
-        guards.push(blocks(ExpansionFact::NoClaims { volume }));
+        guards.push(Guard::blocks(ExpansionFact::NoClaims { volume }));
     } else if growing.is_empty() {
         // The template alone may catch up with claims that were expanded earlier.
         if !matches!(inputs.template, TemplateState::Smaller(_)) || claims.iter().all(|claim| claim.capacity.is_none()) {
-            guards.push(blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
+            guards.push(Guard::blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
         }
     } else {
         guards.extend(growing.iter().find_map(|claim| check_class(claim)));
         guards.extend(inputs.quotas.iter().filter_map(|quota| check_quota(quota, &growing, storage)));
         let added_bytes = growth_bytes(growing.iter().filter_map(|claim| claim.capacity.as_deref()), storage);
-        guards.push(warns(ExpansionFact::Irreversible { added_bytes }));
+        guards.push(Guard::warns(ExpansionFact::Irreversible { added_bytes }));
         simulate_expansion(&mut sim, cx, &growing, storage);
         simulate_recovery(&mut sim, cx, &growing);
     }
     match &inputs.template {
-        TemplateState::Unmanaged if !growing.is_empty() => guards.push(warns(ExpansionFact::TemplateKept)),
+        TemplateState::Unmanaged if !growing.is_empty() => guards.push(Guard::warns(ExpansionFact::TemplateKept)),
         TemplateState::Unmanaged | TemplateState::LargeEnough => {}
-        TemplateState::Refused(message) => guards.push(warns(ExpansionFact::TemplateRefused { message: message.clone() })),
+        TemplateState::Refused(message) => guards.push(Guard::warns(ExpansionFact::TemplateRefused { message: message.clone() })),
         // Last, so that the template never gets a size that the provider has rejected.
         TemplateState::Smaller(size) => simulate_recreation(&mut sim, cx, size, storage),
     }
@@ -100,7 +100,7 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: 
 /// Returns the reason why no volume can grow, whatever the size.
 pub fn blocker(cx: &PlanContext<'_>, claims: &[ClaimState]) -> Option<GuardFact> {
     let unsupported = match claims.first() {
-        None => Some(blocks(ExpansionFact::NoClaims { volume: VolumePurpose::Data })),
+        None => Some(Guard::blocks(ExpansionFact::NoClaims { volume: VolumePurpose::Data })),
         Some(first) => check_class(first).filter(|_| claims.iter().all(|claim| check_class(claim).is_some())),
     };
     Guard::first_blocker(preconditions(cx).into_iter().chain(unsupported))
@@ -130,7 +130,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 
 /// Leaves an unreadable class to the dry run.
 fn check_class(claim: &ClaimState) -> Option<Guard> {
-    (claim.allows_expansion == Some(false)).then(|| blocks(ExpansionFact::ClassForbids { class: claim.storage_class.clone() }))
+    (claim.allows_expansion == Some(false)).then(|| Guard::blocks(ExpansionFact::ClassForbids { class: claim.storage_class.clone() }))
 }
 
 /// Adds up the claims, because a dry run checks each one alone.
@@ -139,7 +139,8 @@ fn check_quota(quota: &QuotaUsage, claims: &[&ClaimState], storage: &str) -> Opt
     let counted = claims.iter().filter(|claim| class.is_none() || class == claim.storage_class.as_deref());
     let needed_bytes = growth_bytes(counted.map(|claim| claim.requested.as_str()), storage);
     let free_bytes = bytes(&quota.hard).saturating_sub(bytes(&quota.used));
-    (needed_bytes > free_bytes).then(|| blocks(ExpansionFact::QuotaTooSmall { quota: quota.quota.clone(), needed_bytes, free_bytes }))
+    (needed_bytes > free_bytes)
+        .then(|| Guard::blocks(ExpansionFact::QuotaTooSmall { quota: quota.quota.clone(), needed_bytes, free_bytes }))
 }
 
 fn simulate_expansion(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: &[&ClaimState], storage: &str) {
@@ -180,12 +181,4 @@ fn has_full_disk(cx: &PlanContext<'_>, myid: MyId) -> bool {
     let is_full =
         |finding: &Finding| matches!(finding, Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } if members.contains(&myid));
     cx.status.findings.iter().any(is_full)
-}
-
-const fn blocks(fact: ExpansionFact) -> Guard {
-    Guard::blocks(GuardFact::Expansion(fact))
-}
-
-const fn warns(fact: ExpansionFact) -> Guard {
-    Guard::warns(GuardFact::Expansion(fact))
 }

@@ -6,7 +6,7 @@
 
 use menagerie_model::{
     EnsembleName, Health, MyId, Permission,
-    actions::{ActionKind, replace::AgreementFact},
+    actions::{ActionKind, replace::AgreementFact, size::ScaleFact},
     ensemble::{
         finding::{DownCause, Finding},
         member::{Member, MemberState},
@@ -94,9 +94,7 @@ pub(crate) fn data_agrees(cx: &PlanContext<'_>) -> Option<Guard> {
 pub(crate) fn difference_blocker(finding: &Finding) -> Option<Guard> {
     match finding {
         Finding::MemberDiverged { myid } => Some(Guard::blocks(GuardFact::DataDiffers { myid: *myid })),
-        Finding::DataDisputed { members } => {
-            Some(Guard::blocks(GuardFact::Agreement(AgreementFact::Disputed { members: members.clone() })))
-        }
+        Finding::DataDisputed { members } => Some(Guard::blocks(AgreementFact::Disputed { members: members.clone() })),
         _ => None,
     }
 }
@@ -138,7 +136,7 @@ fn size_settled(cx: &PlanContext<'_>) -> Option<Guard> {
     let voters = cx.voters().count() as u16;
     let declared = size.declared.unwrap_or(replicas);
     let settled = declared == replicas && cx.status.members.len() == usize::from(replicas) && voters == declared;
-    (!settled).then(|| Guard::blocks(GuardFact::SizeUnsettled { object: size.object.clone(), declared, replicas, voters }))
+    (!settled).then(|| Guard::blocks(ScaleFact::SizeUnsettled { object: size.object.clone(), declared, replicas, voters }))
 }
 
 pub(crate) fn no_other_operation(cx: &PlanContext<'_>) -> Option<Guard> {

@@ -51,7 +51,7 @@ pub fn plan(cx: &PlanContext<'_>, ordinary: Plan, nodes: Option<&[Node]>) -> Pla
         }
         _ => return ordinary,
     }
-    guards.push(Guard::warns(GuardFact::Outage(if cx.is_stopped() { OutageFact::Stopped } else { OutageFact::NoQuorum })));
+    guards.push(Guard::warns(if cx.is_stopped() { OutageFact::Stopped } else { OutageFact::NoQuorum }));
     assemble(cx, ordinary.intent, guards, sim.finish())
 }
 
@@ -65,7 +65,7 @@ pub fn step_blocker(cx: &PlanContext<'_>, step: &Step) -> Option<GuardFact> {
     guards.extend((cx.status.health == Health::Unknown || cx.status.is_stale()).then_some(Guard::blocks(GuardFact::StateUnknown)));
     // `ReplacePods` skips the members that serve, so it may go on after the quorum is back.
     let has_ended = any_serves(cx) && !matches!(step, Step::ReplacePods { .. });
-    guards.extend(has_ended.then_some(Guard::blocks(GuardFact::Outage(OutageFact::Ended))));
+    guards.extend(has_ended.then_some(Guard::blocks(OutageFact::Ended)));
     Guard::first_blocker(guards)
 }
 

@@ -11,7 +11,7 @@ use menagerie_model::{
     Member, MyId,
     actions::{
         intent::Intent,
-        pod_template::{PodChange, PodKey, PodObject, PodTemplateSource},
+        pod_template::{PodChange, PodKey, PodObject, PodTemplateFact, PodTemplateSource},
     },
     ensemble::{heap, operator_problem::OperatorProblem, storage::Termination},
     kubernetes::node::Node,
@@ -44,7 +44,7 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>)
 /// Checks the new values, whatever state the members are in.
 pub(crate) fn change_guards(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Vec<Guard> {
     let count = changes.len() as u16;
-    let changed = GuardFact::PodTemplateChanged { count };
+    let changed = GuardFact::PodTemplate(PodTemplateFact::PodTemplateChanged { count });
     let mut guards = vec![if count == 0 { Guard::blocks(changed) } else { Guard::passes(changed) }];
     guards.extend(check_heap(cx, changes));
     guards.extend(scheduling::check_template(cx, changes, nodes));
@@ -77,7 +77,7 @@ fn check_heap(cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<Guard> {
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
     let heap_mb = parse(&change.after).filter(|after| parse(&change.before).is_none_or(|before| *after < before))?;
     let data_mb = heap::pressure(heap::tree_size(cx.status.data_size?, cx.status.znodes.unwrap_or_default()), heap_mb)?;
-    let fact = GuardFact::HeapPressure { data_mb, heap_mb };
+    let fact = GuardFact::PodTemplate(PodTemplateFact::HeapPressure { data_mb, heap_mb });
     Some(if data_mb >= heap_mb { Guard::blocks(fact) } else { Guard::warns(fact) })
 }
 
@@ -86,7 +86,8 @@ fn template_object(cx: &PlanContext<'_>) -> Option<PodObject> {
 }
 
 fn check_template_source(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Guard {
-    let fact = GuardFact::PodTemplateSource { driver: cx.status.driver, object: object.map(PodObject::title) };
+    let fact =
+        GuardFact::PodTemplate(PodTemplateFact::PodTemplateSource { driver: cx.status.driver, object: object.map(PodObject::title) });
     if object.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 

@@ -8,18 +8,20 @@
 
 use menagerie_model::plan::{
     Guard, GuardFact,
-    preflight::{PodPreflight, Preflight, QuotaUsage, TemplateChange},
+    preflight::{PodPreflight, Preflight, PreflightFact, QuotaUsage, TemplateChange},
 };
 
 /// Returns the blockers and warnings for recreating the pods.
 pub fn guards(preflight: &Preflight) -> Vec<Guard> {
-    let missing = (!preflight.missing.is_empty()).then(|| Guard::blocks(GuardFact::ObjectsMissing { objects: preflight.missing.clone() }));
+    let missing =
+        (!preflight.missing.is_empty()).then(|| Guard::blocks(PreflightFact::ObjectsMissing { objects: preflight.missing.clone() }));
     let security = preflight.security.as_ref().filter(|(_, fields)| !fields.is_empty());
-    let security = security.map(|(level, fields)| Guard::blocks(GuardFact::PodSecurity { level: level.clone(), fields: fields.clone() }));
+    let security =
+        security.map(|(level, fields)| Guard::blocks(PreflightFact::PodSecurity { level: level.clone(), fields: fields.clone() }));
     let quotas = preflight.quotas.iter().filter(|quota| quota.is_exceeded()).map(QuotaUsage::guard);
     let waiting = preflight.pods.iter().filter_map(|pod| {
         let lower = pod.waits_for.clone()?;
-        Some(Guard::blocks(GuardFact::LowerPodUnready { pod: pod.pod.clone(), lower }))
+        Some(Guard::blocks(PreflightFact::LowerPodUnready { pod: pod.pod.clone(), lower }))
     });
     let all = missing.into_iter().chain(security).chain(quotas).chain(preflight.pods.iter().filter_map(check_schedulable)).chain(waiting);
     all.chain(check_image_pulls(preflight)).chain(check_template_changes(preflight)).collect()
@@ -27,7 +29,7 @@ pub fn guards(preflight: &Preflight) -> Vec<Guard> {
 
 fn check_schedulable(pod: &PodPreflight) -> Option<Guard> {
     let fit = pod.fit.as_ref().filter(|fit| fit.fit == 0)?;
-    let fact = GuardFact::PodUnschedulable { pod: pod.pod.clone(), fit: fit.clone() };
+    let fact = GuardFact::Preflight(PreflightFact::PodUnschedulable { pod: pod.pod.clone(), fit: fit.clone() });
     Some(if fit.may_grow { Guard::warns(fact) } else { Guard::blocks(fact) })
 }
 
@@ -35,7 +37,10 @@ fn check_image_pulls(preflight: &Preflight) -> Vec<Guard> {
     let mut images: Vec<&(String, bool)> = preflight.pods.iter().filter_map(|pod| pod.pull.as_ref()).collect();
     images.sort_unstable();
     images.dedup();
-    images.into_iter().map(|(image, always)| Guard::warns(GuardFact::ImagePullRequired { image: image.clone(), always: *always })).collect()
+    images
+        .into_iter()
+        .map(|(image, always)| Guard::warns(PreflightFact::ImagePullRequired { image: image.clone(), always: *always }))
+        .collect()
 }
 
 /// Returns one guard for each group of pods with the same template change.
@@ -47,7 +52,7 @@ fn check_template_changes(preflight: &Preflight) -> Vec<Guard> {
     for pod in &preflight.pods {
         let Some(TemplateChange { image, volumes, .. }) = &pod.change else { continue };
         let try_merge = |guard: &mut Guard| match &mut guard.fact {
-            GuardFact::OtherTemplate { pods, image: other_image, volumes: other_volumes, .. }
+            GuardFact::Preflight(PreflightFact::OtherTemplate { pods, image: other_image, volumes: other_volumes, .. })
                 if other_image == image && other_volumes == volumes =>
             {
                 pods.push(pod.pod.clone());
@@ -56,12 +61,12 @@ fn check_template_changes(preflight: &Preflight) -> Vec<Guard> {
             _ => false,
         };
         if !guards.iter_mut().any(try_merge) {
-            let fact = GuardFact::OtherTemplate {
+            let fact = GuardFact::Preflight(PreflightFact::OtherTemplate {
                 pods: vec![pod.pod.clone()],
                 image: image.clone(),
                 volumes: *volumes,
                 owns_template: preflight.owns_template,
-            };
+            });
             let is_significant = image.is_some() || *volumes;
             guards.push(if is_significant && !preflight.owns_template { Guard::blocks(fact) } else { Guard::warns(fact) });
         }

@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{
     MyId,
-    actions::intent::Intent,
+    actions::{intent::Intent, repair::RepairFact},
     ensemble::{driver::DriverKind, member::Member, operator_problem::OperatorProblem},
     kubernetes::image::split,
     plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, Step},
@@ -47,7 +47,7 @@ pub fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     let mut guards = preconditions(cx);
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_repair));
     if !is_needed(cx) {
-        guards.push(Guard::blocks(GuardFact::NothingToRepair));
+        guards.push(Guard::blocks(RepairFact::NothingToRepair));
     }
     let mut sim = QuorumSimulation::new(cx);
     if let (Some(image), Some(size), true) = (target_image(cx), cx.size, is_needed(cx)) {
@@ -76,7 +76,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
     let image = target_image(cx).map(str::to_owned);
     let outcome = if image.is_some() { GuardOutcome::Passes } else { GuardOutcome::Blocks };
-    let image_guard = Guard { outcome, fact: GuardFact::PreviousImage { image } };
+    let image_guard = Guard { outcome, fact: GuardFact::Repair(RepairFact::PreviousImage { image }) };
     let tolerated: Vec<MyId> = stuck_members(cx).map(|member| member.myid).collect();
     // A single-member ensemble has no leader while that member is down.
     let leader = guards::one_leader(cx).filter(|_| cx.voters().count() > 1 || tolerated.is_empty());

@@ -9,7 +9,8 @@ use menagerie_model::{
     actions::{
         intent::Intent,
         last_good::Unverified,
-        replace::{LostMember, PlannedClaim},
+        repair::RepairFact,
+        replace::{LostMember, PlannedClaim, ReplaceFact},
     },
     ensemble::{driver::ScalingMethod, finding::Finding, member::Member, storage::StorageLocation},
     plan::{DiffLine, Guard, GuardFact, Plan, Step},
@@ -22,6 +23,7 @@ use super::{
     simulation::QuorumSimulation,
 };
 use crate::assemble;
+
 pub use agreement::{Safeguard, VolumeFate};
 
 /// The phase of a claim whose volume no longer exists.
@@ -77,9 +79,9 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Pl
     let mut sim = QuorumSimulation::new(cx);
     if let Some(member) = find_member(cx, myid) {
         let lost = lost_member(member, resources);
-        guards.extend(lost.node.clone().map(|node| Guard::warns(GuardFact::NodeLost { node })));
+        guards.extend(lost.node.clone().map(|node| Guard::warns(ReplaceFact::NodeLost { node })));
         let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
-        guards.push(Guard::warns(GuardFact::DataReplaced { myid, claim: claims }));
+        guards.push(Guard::warns(ReplaceFact::DataReplaced { myid, claim: claims }));
         let safeguard = Safeguard::choose(cx.status, member, resources);
         guards.extend(safeguard.guard(myid, resources));
         simulate(&mut sim, cx, lost, safeguard);
@@ -123,7 +125,9 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
         None => guards.push(Guard::blocks(GuardFact::NoSuchMember { myid })),
         Some(member) => {
             guards.extend(
-                cx.status.is_scaled_away(member).then(|| Guard::blocks(GuardFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
+                cx.status
+                    .is_scaled_away(member)
+                    .then(|| Guard::blocks(ReplaceFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
             );
             if !cx.status.differs(myid) {
                 guards.extend(check_not_serving(member));
@@ -132,7 +136,7 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
             // restore the template, or a lost member could never be replaced.
             let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();
             let is_repairable = is_unverified && cx.status.scaling == ScalingMethod::Menagerie;
-            guards.extend(is_repairable.then(|| Guard::blocks(GuardFact::Unverified { part: Unverified::Template })));
+            guards.extend(is_repairable.then(|| Guard::blocks(RepairFact::Unverified { part: Unverified::Template })));
             guards.push(check_remaining_quorum(cx, myid));
         }
     }
@@ -152,8 +156,8 @@ fn check_not_serving(member: &Member) -> Option<Guard> {
     let myid = member.myid;
     match member.state {
         _ if has_lost_volume(member) => None,
-        state if state.is_serving() => Some(Guard::blocks(GuardFact::MemberServes { myid })),
-        MemberState::Starting => Some(Guard::blocks(GuardFact::MemberStarts { myid })),
+        state if state.is_serving() => Some(Guard::blocks(ReplaceFact::MemberServes { myid })),
+        MemberState::Starting => Some(Guard::blocks(ReplaceFact::MemberStarts { myid })),
         _ => None,
     }
 }
@@ -162,7 +166,7 @@ fn check_not_serving(member: &Member) -> Option<Guard> {
 fn check_remaining_quorum(cx: &PlanContext<'_>, myid: MyId) -> Guard {
     let voters = cx.voters().count() as u16;
     let serving = cx.voters().filter(|voter| voter.myid != myid && voter.keeps_serving()).count() as u16;
-    let fact = GuardFact::OthersServe { serving, needed: Quorum { voters, serving }.needed() };
+    let fact = GuardFact::Replace(ReplaceFact::OthersServe { serving, needed: Quorum { voters, serving }.needed() });
     if cx.status.has_quorum_without(myid) { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 

@@ -11,7 +11,7 @@ use menagerie_model::{
     MyId,
     actions::{
         intent::Intent,
-        restart::{RestartBy, RestartMethod, TriggerBlocker},
+        restart::{RestartBy, RestartFact, RestartMethod, TriggerBlocker},
     },
     ensemble::{
         driver::{DriverKind, ScalingMethod},
@@ -169,15 +169,15 @@ fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
 pub(crate) fn writes_pause(cx: &PlanContext<'_>) -> Option<Guard> {
     match cx.voters().count() {
         0 => None,
-        1 => Some(Guard::warns(GuardFact::SingleMemberOutage)),
-        _ => quorum_stops(cx).or(Some(Guard::warns(GuardFact::WritesPause { seconds: ELECTION_S }))),
+        1 => Some(Guard::warns(RestartFact::SingleMemberOutage)),
+        _ => quorum_stops(cx).or(Some(Guard::warns(RestartFact::WritesPause { seconds: ELECTION_S }))),
     }
 }
 
 /// Like [`writes_pause`], for a plan that restarts the leader once in each of several rounds.
 pub(crate) fn writes_pause_in_rounds(cx: &PlanContext<'_>, rounds: u16) -> Option<Guard> {
     writes_pause(cx).map(|pause| match pause.fact {
-        GuardFact::WritesPause { seconds } => Guard::warns(GuardFact::WritesPause { seconds: rounds * seconds }),
+        GuardFact::Restart(RestartFact::WritesPause { seconds }) => Guard::warns(RestartFact::WritesPause { seconds: rounds * seconds }),
         _ => pause,
     })
 }
@@ -187,7 +187,7 @@ pub(crate) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
     let votes = cx.status.votes();
     let all = cx.voters().map(|voter| voter.myid).collect::<Vec<_>>();
     let pods: Vec<String> = cx.voters().filter(|voter| votes.is_critical(&all, voter.myid)).map(|voter| voter.pod.clone()).collect();
-    (!pods.is_empty()).then(|| Guard::warns(GuardFact::QuorumStops { pods }))
+    (!pods.is_empty()).then(|| Guard::warns(RestartFact::QuorumStops { pods }))
 }
 
 /// Reports an unusual update strategy. The guard passes, because Menagerie deletes the pods itself.
@@ -196,7 +196,7 @@ pub(crate) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
 fn update_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
     let is_expected = cx.status.scaling == ScalingMethod::Menagerie && cx.update_strategy == "OnDelete";
     let differs = cx.update_strategy != "RollingUpdate" && !is_expected;
-    differs.then(|| Guard::passes(GuardFact::UpdateStrategy { strategy: cx.update_strategy.to_owned() }))
+    differs.then(|| Guard::passes(RestartFact::UpdateStrategy { strategy: cx.update_strategy.to_owned() }))
 }
 
 fn simulate(cx: &PlanContext<'_>) -> QuorumSimulation {

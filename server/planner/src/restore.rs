@@ -9,7 +9,7 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, Permission, Timestamp, VoterState, Zxid,
     actions::{
         intent::Intent,
-        replace::LostMember,
+        replace::{LostMember, ReplaceFact},
         restore::{EXEC, LastWrite, RestoreFact, RestoreStep, VolumeContent},
         settings::{SettingKey, SettingValues},
     },
@@ -80,15 +80,15 @@ pub fn plan(
         guards.extend(check_members(cx, &[], inputs));
         // An approval for an empty ensemble must not hold once that is in use.
         let is_empty = cx.status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
-        guards.extend(backup.is_own.then(|| warns(RestoreFact::WritesUndone { after: backup.last.at.unwrap_or(at) })));
-        guards.extend((!backup.is_own && !is_empty).then(|| warns(RestoreFact::DataReplaced { source: source.clone() })));
-        guards.extend(zxid.map(|_| warns(RestoreFact::StopsAt { last: backup.last })));
-        guards.extend(inputs.log_warnings.iter().cloned().map(warns));
+        guards.extend(backup.is_own.then(|| Guard::warns(RestoreFact::WritesUndone { after: backup.last.at.unwrap_or(at) })));
+        guards.extend((!backup.is_own && !is_empty).then(|| Guard::warns(RestoreFact::DataReplaced { source: source.clone() })));
+        guards.extend(zxid.map(|_| Guard::warns(RestoreFact::StopsAt { last: backup.last })));
+        guards.extend(inputs.log_warnings.iter().cloned().map(Guard::warns));
         guards.extend(check_ttl_znodes(backup));
-        guards.extend(check_settings(&backup.contents, &inputs.settings).map(blocks));
+        guards.extend(check_settings(&backup.contents, &inputs.settings).map(Guard::blocks));
         let schemes: Vec<String> = backup.contents.schemes.iter().cloned().collect();
-        guards.extend((!backup.is_own && !schemes.is_empty()).then(|| warns(RestoreFact::AclSchemes { schemes })));
-        guards.extend((backup.matches_digest == Some(false)).then(|| warns(RestoreFact::DigestDiffers)));
+        guards.extend((!backup.is_own && !schemes.is_empty()).then(|| Guard::warns(RestoreFact::AclSchemes { schemes })));
+        guards.extend((backup.matches_digest == Some(false)).then(|| Guard::warns(RestoreFact::DigestDiffers)));
         guards.extend(check_difference(cx.status));
         guards.extend(guards::clients(cx));
         guards.extend(effects_on_clients(inputs));
@@ -117,8 +117,8 @@ pub fn plan_recovery(cx: &PlanContext<'_>, lost: &[MyId], has_store: bool, input
         let given_up = cx.status.desired_members().filter(|member| lost.contains(&member.myid));
         let given_up: Vec<LostMember> = given_up.map(|member| replace::lost_member(member, &resources_of(member, inputs))).collect();
         let claims: Vec<String> = given_up.iter().flat_map(LostMember::claims).map(|claim| claim.name.clone()).collect();
-        guards.extend((!claims.is_empty()).then(|| warns(RestoreFact::ClaimsDeleted { claims })));
-        guards.extend(given_up.iter().filter_map(|member| member.node.clone()).map(|node| Guard::warns(GuardFact::NodeLost { node })));
+        guards.extend((!claims.is_empty()).then(|| Guard::warns(RestoreFact::ClaimsDeleted { claims })));
+        guards.extend(given_up.iter().filter_map(|member| member.node.clone()).map(|node| Guard::warns(ReplaceFact::NodeLost { node })));
         simulate(&mut sim, cx, given_up, inputs);
     }
     assemble(cx, Intent::Recover { lost }, guards, sim.finish())
@@ -160,14 +160,6 @@ pub fn check_settings(contents: &Contents, settings: &SettingValues) -> Option<R
     (contents.max_buffer > max_buffer).then(|| RestoreFact::NeedsSetting { key: SettingKey::MaxBuffer, value: needed.to_string() })
 }
 
-fn blocks(fact: RestoreFact) -> Guard {
-    Guard::blocks(GuardFact::Restore(fact))
-}
-
-fn warns(fact: RestoreFact) -> Guard {
-    Guard::warns(GuardFact::Restore(fact))
-}
-
 fn can_plan(cx: &PlanContext<'_>) -> bool {
     cx.status.is_native() && !cx.is_stopped()
 }
@@ -178,12 +170,12 @@ fn resources_of(member: &Member, inputs: &RestoreInputs) -> MemberResources {
 
 fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
     if !cx.status.is_native() {
-        return vec![blocks(RestoreFact::Unsupported)];
+        return vec![Guard::blocks(RestoreFact::Unsupported)];
     }
     let (exec, others): (Vec<Permission>, Vec<Permission>) = cx.missing.iter().cloned().partition(|permission| *permission == EXEC);
     let guards = [
-        (!has_store).then(|| blocks(RestoreFact::NoStore)),
-        (!exec.is_empty()).then(|| blocks(RestoreFact::NeedsExec)),
+        (!has_store).then(|| Guard::blocks(RestoreFact::NoStore)),
+        (!exec.is_empty()).then(|| Guard::blocks(RestoreFact::NeedsExec)),
         guards::missing_permissions(&cx.status.name, &others),
         cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true })),
         (!cx.is_stopped() && !cx.status.desired_members().any(Member::votes)).then(|| Guard::blocks(GuardFact::StateUnknown)),
@@ -196,7 +188,7 @@ fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
 
 fn recovery_preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
     let mut guards = preconditions(cx, has_store);
-    guards.extend((can_plan(cx) && !has_lost_quorum(cx)).then(|| blocks(RestoreFact::HasQuorum)));
+    guards.extend((can_plan(cx) && !has_lost_quorum(cx)).then(|| Guard::blocks(RestoreFact::HasQuorum)));
     guards
 }
 
@@ -211,8 +203,8 @@ fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) ->
     let check = |member: &Member| {
         let pod = member.pod.clone();
         match (lost.contains(&member.myid), is_available(member, &resources_of(member, inputs))) {
-            (true, true) => Some(blocks(RestoreFact::MemberNotLost { pod })),
-            (false, false) => Some(blocks(RestoreFact::MemberUnavailable { myid: member.myid, pod })),
+            (true, true) => Some(Guard::blocks(RestoreFact::MemberNotLost { pod })),
+            (false, false) => Some(Guard::blocks(RestoreFact::MemberUnavailable { myid: member.myid, pod })),
             _ => None,
         }
     };
@@ -220,12 +212,12 @@ fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) ->
 }
 
 fn check_ttl_znodes(backup: &BackupFacts) -> Option<Guard> {
-    backup.contents.has_ttl.then(|| warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
+    backup.contents.has_ttl.then(|| Guard::warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
 }
 
 fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
     let members: Vec<MyId> = status.members.iter().map(|member| member.myid).filter(|myid| status.differs(*myid)).collect();
-    (!members.is_empty()).then(|| warns(RestoreFact::MembersDiffer { members }))
+    (!members.is_empty()).then(|| Guard::warns(RestoreFact::MembersDiffer { members }))
 }
 
 /// Says what each surviving volume and the newest backup hold, and so which writes may be lost.
@@ -240,23 +232,23 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
     let used_backup = if in_backup > on_volumes { inputs.backup.as_ref() } else { None };
     let is_doubtful = used_backup.is_some_and(|backup| backup.matches_digest == Some(false));
     let verdict = match on_volumes.max(in_backup) {
-        Some(after) => Some(warns(RestoreFact::WritesMayBeLost { after })),
+        Some(after) => Some(Guard::warns(RestoreFact::WritesMayBeLost { after })),
         None if volumes.iter().any(|(_, content)| *content == VolumeContent::Unread) => None,
-        None => Some(blocks(RestoreFact::NothingLeft)),
+        None => Some(Guard::blocks(RestoreFact::NothingLeft)),
     };
     let holds = volumes.iter().map(|(member, content)| RestoreFact::VolumeHolds { pod: member.pod.clone(), content: *content });
     holds
         .chain([RestoreFact::BackupHolds { last: in_backup }])
-        .map(|fact| Guard::passes(GuardFact::Restore(fact)))
+        .map(Guard::passes)
         .chain(verdict)
         .chain(used_backup.and_then(check_ttl_znodes))
-        .chain(is_doubtful.then(|| warns(RestoreFact::DigestDiffers)))
+        .chain(is_doubtful.then(|| Guard::warns(RestoreFact::DigestDiffers)))
         .collect()
 }
 
 fn effects_on_clients(inputs: &RestoreInputs) -> impl Iterator<Item = Guard> {
     let applications = inputs.backup.iter().flat_map(|backup| &backup.contents.applications).copied().map(RestoreFact::Application);
-    applications.chain([RestoreFact::SessionsClosed]).map(warns)
+    applications.chain([RestoreFact::SessionsClosed]).map(Guard::warns)
 }
 
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: Vec<LostMember>, inputs: &RestoreInputs) {

@@ -4,6 +4,7 @@
 
 use menagerie_model::{
     MemberState, MyId,
+    actions::{repair::RepairFact, size::ScaleFact},
     ensemble::member::Member,
     plan::{Guard, GuardFact},
 };
@@ -36,7 +37,7 @@ fn is_caused_by_down_voter(cx: &PlanContext<'_>, fact: &GuardFact) -> bool {
     match fact {
         GuardFact::NoRollout { running: true } => true,
         GuardFact::OneLeader { leader: None } => cx.voters().count() == 1,
-        GuardFact::SizeUnsettled { declared, replicas, voters, .. } => {
+        GuardFact::Scale(ScaleFact::SizeUnsettled { declared, replicas, voters, .. }) => {
             let excess = cx.voters().filter(|voter| cx.status.position(voter.myid) > *replicas).count();
             declared == replicas && usize::from(*voters) == usize::from(*replicas) + excess
         }
@@ -47,7 +48,7 @@ fn is_caused_by_down_voter(cx: &PlanContext<'_>, fact: &GuardFact) -> bool {
 /// Blocks a stop after which all members would start with an unverified configuration.
 pub(crate) fn check_unverified(cx: &PlanContext<'_>) -> Vec<Guard> {
     let unverified = cx.last_good.unverified(&cx.status.members);
-    unverified.into_iter().map(|part| Guard::blocks(GuardFact::Unverified { part })).collect()
+    unverified.into_iter().map(|part| Guard::blocks(RepairFact::Unverified { part })).collect()
 }
 
 #[cfg(test)]

@@ -20,7 +20,8 @@ use menagerie_model::{
     MyId, Quorum,
     actions::{
         intent::Intent,
-        size::{SIZES, SizeError},
+        restart::RestartFact,
+        size::{SIZES, ScaleFact, SizeError},
     },
     ensemble::{
         driver::ScalingMethod,
@@ -48,7 +49,7 @@ pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Pla
     let error = SizeError::for_size(to).or_else(|| is_settled_at(cx, to, observers).then_some(SizeError::Same));
     let mut guards = preconditions(cx, to);
     let refusal = observers::check(cx, to, observers);
-    let target = GuardFact::TargetSize { to, error };
+    let target = GuardFact::Scale(ScaleFact::TargetSize { to, error });
     guards.push(if error.is_some() { Guard::blocks(target) } else { Guard::passes(target) });
     let mut sim = QuorumSimulation::new(cx);
     guards.extend(check_owner_limits(cx, to));
@@ -59,7 +60,7 @@ pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Pla
         steps::remove_orphaned_votes(&mut sim, cx);
         let stale = steps::stale_claims(cx, members);
         if !stale.is_empty() {
-            guards.push(Guard::warns(GuardFact::StaleVolumes { claims: stale.clone() }));
+            guards.push(Guard::warns(ScaleFact::StaleVolumes { claims: stale.clone() }));
         }
         steps::delete_volumes(&mut sim, cx, stale);
         match cx.size {
@@ -110,7 +111,7 @@ fn preconditions(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
 /// Menagerie's own StatefulSets need the super-user, and members in quorum mode, because a standalone server has no `reconfig`.
 fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
     match cx.status.scaling {
-        ScalingMethod::Other => return vec![Guard::blocks(GuardFact::ServerListFormat { understood: false })],
+        ScalingMethod::Other => return vec![Guard::blocks(ScaleFact::ServerListFormat { understood: false })],
         ScalingMethod::Operator => {
             let problems = guards::operator_problems(cx, OperatorProblem::blocks_scaling);
             return problems.into_iter().chain(by_owner::check_static_lists(cx)).collect();
@@ -119,15 +120,15 @@ fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
     }
     let standalone = cx.status.members.iter().any(|member| member.state == MemberState::Standalone);
     let possible = cx.can_reconfig && !standalone;
-    let fact = GuardFact::ReconfigPossible { possible };
-    vec![Guard::passes(GuardFact::ServerListFormat { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
+    let fact = GuardFact::Scale(ScaleFact::ReconfigPossible { possible });
+    vec![Guard::passes(ScaleFact::ServerListFormat { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
 }
 
 /// Blocks sizes that the operator doesn't support, and warns of a short grace period.
 fn check_owner_limits(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
     let Some(size) = cx.size else { return Vec::new() };
     let fits = (size.min..=size.max).contains(&to) && size.declared.is_some();
-    let fact = GuardFact::OperatorSizeRange { object: size.object.clone(), min: size.min, max: size.max, fits };
+    let fact = GuardFact::Scale(ScaleFact::OperatorSizeRange { object: size.object.clone(), min: size.min, max: size.max, fits });
     let mut guards = vec![if fits { Guard::passes(fact) } else { Guard::blocks(fact) }];
     guards.extend(by_owner::check_grace_period(cx, size, to));
     guards
@@ -151,9 +152,9 @@ fn check_transitions(cx: &PlanContext<'_>, steps: &[menagerie_model::plan::Plann
     even.sort_unstable();
     even.dedup();
     even.retain(|voters| usize::from(*voters) != cx.voters().count());
-    let mut guards: Vec<Guard> = even.into_iter().map(|voters| Guard::warns(GuardFact::TemporarilyEven { voters })).collect();
+    let mut guards: Vec<Guard> = even.into_iter().map(|voters| Guard::warns(ScaleFact::TemporarilyEven { voters })).collect();
     if steps.iter().any(|planned| matches!(planned.step, Step::TakeVote { leads: true, .. })) {
-        guards.push(Guard::warns(GuardFact::WritesPause { seconds: HANDOVER_S }));
+        guards.push(Guard::warns(RestartFact::WritesPause { seconds: HANDOVER_S }));
     }
     guards
 }
@@ -165,14 +166,14 @@ fn check_losses(cx: &PlanContext<'_>, steps: &[menagerie_model::plan::PlannedSte
     let after = survives(to);
     let mut guards = Vec::new();
     if after < before && steps.len() > 1 {
-        guards.push(Guard::warns(GuardFact::RedundancyFalls { from: before, to: after }));
+        guards.push(Guard::warns(ScaleFact::RedundancyFalls { from: before, to: after }));
     }
     // Volumes deleted before any member stops are stale ones, which have their own warning.
     let later = steps.iter().skip_while(|planned| !matches!(planned.step, Step::StopMember { .. } | Step::ShrinkByOwner { .. }));
     let claims: Vec<String> =
         later.filter_map(|planned| if let Step::DeleteVolume { claim } = &planned.step { Some(claim.clone()) } else { None }).collect();
     if !claims.is_empty() {
-        guards.push(Guard::warns(GuardFact::MemberVolumesDeleted { claims }));
+        guards.push(Guard::warns(ScaleFact::MemberVolumesDeleted { claims }));
     }
     guards
 }

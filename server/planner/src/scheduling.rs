@@ -8,7 +8,10 @@
 use std::collections::BTreeMap;
 
 use menagerie_model::{
-    actions::pod_template::{AntiAffinity, PodChange, PodKey},
+    actions::{
+        pod_template::{AntiAffinity, PodChange, PodKey, PodTemplateFact},
+        scheduling::SchedulingFact,
+    },
     kubernetes::node::{Node, NodeFit, PodRequirements},
     plan::{Guard, GuardFact},
 };
@@ -21,7 +24,7 @@ pub(crate) fn check_template(cx: &PlanContext<'_>, changes: &[PodChange], nodes:
     let anti_affinity = changes.iter().filter(|change| change.key == PodKey::AntiAffinity).find_map(|change| change.after.as_deref());
     let anti_affinity = anti_affinity.and_then(AntiAffinity::from_key).and_then(AntiAffinity::required_by_zone);
     let Some(nodes) = nodes else {
-        let warning = is_tighter.then(|| Guard::warns(GuardFact::NodesNotSeen));
+        let warning = is_tighter.then(|| Guard::warns(SchedulingFact::NodesNotSeen));
         return warning.into_iter().chain(anti_affinity.map(|zones| check_current_spread(cx, zones))).collect();
     };
     if !is_tighter && anti_affinity.is_none() {
@@ -30,7 +33,7 @@ pub(crate) fn check_template(cx: &PlanContext<'_>, changes: &[PodChange], nodes:
     let requirements = cx.requirements.clone().with_changes(changes);
     let mut guards = check_pods(&requirements, cx.status.members.len() as u16, nodes);
     let requires_spread = changes.iter().any(|change| change.key == PodKey::ZoneSpread && tightens_scheduling(change));
-    guards.extend((requires_spread && zone_skew(cx, &requirements, nodes) > 1).then(|| Guard::blocks(GuardFact::ZonesUneven)));
+    guards.extend((requires_spread && zone_skew(cx, &requirements, nodes) > 1).then(|| Guard::blocks(PodTemplateFact::ZonesUneven)));
     guards
 }
 
@@ -56,7 +59,7 @@ pub(crate) fn check_pods(requirements: &PodRequirements, members: u16, nodes: &[
     let anti_affinity = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone).filter(|_| fit.fit > 0);
     let anti_affinity = anti_affinity.map(|zones| (zones, fit.domain_count(zones)));
     let guard = |(zones, available): (bool, Option<u16>)| {
-        let fact = GuardFact::AntiAffinityDomains { members, available, zones };
+        let fact = GuardFact::Scheduling(SchedulingFact::AntiAffinityDomains { members, available, zones });
         match available {
             None => Guard::warns(fact),
             Some(available) if available < members => failure(fact),
@@ -64,7 +67,7 @@ pub(crate) fn check_pods(requirements: &PodRequirements, members: u16, nodes: &[
         }
     };
     let no_node_fits = fit.fit == 0;
-    let fact = GuardFact::NodesFit { fit };
+    let fact = GuardFact::Scheduling(SchedulingFact::NodesFit { fit });
     let fit_guard = if no_node_fits { failure(fact) } else { Guard::passes(fact) };
     std::iter::once(fit_guard).chain(anti_affinity.map(guard)).collect()
 }
@@ -85,7 +88,7 @@ fn check_current_spread(cx: &PlanContext<'_>, zones: bool) -> Guard {
     nodes.dedup();
     let members = cx.status.members.len() as u16;
     let nodes = nodes.len() as u16;
-    let fact = GuardFact::AntiAffinityNodes { members, nodes, zones };
+    let fact = GuardFact::Scheduling(SchedulingFact::AntiAffinityNodes { members, nodes, zones });
     if nodes >= members && !zones { Guard::passes(fact) } else { Guard::warns(fact) }
 }
 
@@ -102,7 +105,7 @@ mod tests {
     fn required_spread_is_blocked_if_volumes_are_in_the_wrong_zones() {
         let nodes = ["a", "b", "c"].map(|zone| Node { name: zone.into(), ..node(&[(ZONE, zone)]) });
         let change = [PodChange { key: PodKey::ZoneSpread, before: None, after: Some("required".into()) }];
-        for (zones, expected) in [(["a", "b", "c"], None), (["a", "a", "b"], Some(GuardFact::ZonesUneven))] {
+        for (zones, expected) in [(["a", "b", "c"], None), (["a", "a", "b"], Some(GuardFact::PodTemplate(PodTemplateFact::ZonesUneven)))] {
             let place = |member: &mut menagerie_model::Member| {
                 Arc::make_mut(member.facts.as_mut().unwrap()).node = Some(zones[usize::from(member.myid) - 1].into());
             };

@@ -9,7 +9,9 @@ use menagerie_model::{
     actions::{
         intent::Intent,
         outage::OutageFact,
+        repair::RepairFact,
         settings::{SettingChange, SettingsObject},
+        stop::StopFact,
     },
     ensemble::{operator_problem::OperatorProblem, stopped::Stopped},
     plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, Step, setting_risk},
@@ -37,7 +39,7 @@ pub fn plan(cx: &PlanContext<'_>, reverts: &[SettingChange]) -> Plan {
             sim.record_write(stop::qualified_title(cx), vec![line]);
         }
         if let Some((object, changes)) = rollback_settings(cx, reverts) {
-            guards.push(Guard::warns(GuardFact::Outage(OutageFact::SettingsRolledBack)));
+            guards.push(Guard::warns(OutageFact::SettingsRolledBack));
             let title = format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name);
             let lines = changes.iter().flat_map(|change| configure::diff_lines(object.source, change)).collect();
             sim.push(Step::RestoreSettings { object, changes }, WRITE_S);
@@ -69,7 +71,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
         guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_stop));
         guards.push(check_member_count(stopped));
         guards.extend(check_missing_volumes(cx, stopped));
-        guards.extend(rollback_revision(cx).map(|_| Guard::warns(GuardFact::TemplateRolledBack)));
+        guards.extend(rollback_revision(cx).map(|_| Guard::warns(RepairFact::TemplateRolledBack)));
     }
     guards
 }
@@ -100,7 +102,7 @@ fn check_member_count(stopped: &Stopped) -> Guard {
         (_, true) => GuardOutcome::Passes,
         (_, false) => GuardOutcome::Warns,
     };
-    Guard { outcome, fact: GuardFact::MembersToStart { members, recorded } }
+    Guard { outcome, fact: GuardFact::Stop(StopFact::MembersToStart { members, recorded }) }
 }
 
 /// Warns of members without a volume, which sync from the others.
@@ -112,7 +114,7 @@ fn check_missing_volumes(cx: &PlanContext<'_>, stopped: &Stopped) -> Option<Guar
     let voters = voter_count(cx, stopped);
     let empty_voters = members.iter().filter(|myid| !cx.observers.contains(myid)).count() as u16;
     let with_data = Quorum { voters, serving: voters.saturating_sub(empty_voters) };
-    let fact = || GuardFact::VolumesMissing { members: members.clone() };
+    let fact = || GuardFact::Stop(StopFact::VolumesMissing { members: members.clone() });
     (!members.is_empty()).then(|| if with_data.has_majority() { Guard::warns(fact()) } else { Guard::blocks(fact()) })
 }
 

@@ -8,7 +8,7 @@
 
 use menagerie_model::{
     MyId, VoterState,
-    actions::intent::Intent,
+    actions::{intent::Intent, size::ScaleFact, stop::StopFact},
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         operator_problem::OperatorProblem,
@@ -27,7 +27,7 @@ const TERMINATE_S: u16 = 15;
 pub fn plan(cx: &PlanContext<'_>) -> Plan {
     let mut guards = preconditions(cx);
     let mut sim = QuorumSimulation::new(cx);
-    guards.push(Guard::warns(GuardFact::OutageUntilStart));
+    guards.push(Guard::warns(StopFact::OutageUntilStart));
     guards.extend(guards::clients(cx));
     if is_supported(cx) && !cx.is_stopped() {
         guards.extend(data_loss::retained_volumes(cx, &guards));
@@ -58,7 +58,7 @@ pub(crate) fn is_supported(cx: &PlanContext<'_>) -> bool {
 /// Blocks a stop or a start that the driver doesn't support.
 pub(crate) fn check_supported(cx: &PlanContext<'_>) -> Option<Guard> {
     let is_unsupported = !is_supported(cx) && !cx.is_foreign();
-    is_unsupported.then(|| Guard::blocks(GuardFact::StopUnsupported { driver: cx.status.driver }))
+    is_unsupported.then(|| Guard::blocks(StopFact::StopUnsupported { driver: cx.status.driver }))
 }
 
 /// Returns the object to write, as `Kind name`.
@@ -119,7 +119,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 }
 
 pub(crate) fn check_volumes_retained(cx: &PlanContext<'_>) -> Option<Guard> {
-    cx.deletes_volumes_on_scale.map(|object| Guard::blocks(GuardFact::VolumesDeletedOnScale { object: object.to_owned() }))
+    cx.deletes_volumes_on_scale.map(|object| Guard::blocks(StopFact::VolumesDeletedOnScale { object: object.to_owned() }))
 }
 
 /// Blocks if a member is neither a voter nor an observer. All members start at once, and one that was joining or leaving would have a different server list.
@@ -131,7 +131,7 @@ fn check_all_vote(cx: &PlanContext<'_>) -> Option<Guard> {
         .filter(|member| !member.votes() && !cx.observers.contains(&member.myid))
         .map(|member| member.myid)
         .collect();
-    (!members.is_empty()).then(|| Guard::blocks(GuardFact::MembersWithoutVote { members }))
+    (!members.is_empty()).then(|| Guard::blocks(ScaleFact::MembersWithoutVote { members }))
 }
 
 #[cfg(test)]

@@ -13,10 +13,11 @@ pub mod deployed;
 use menagerie_model::{
     EnsembleStatus, Member,
     actions::{
-        create::{VersionOffer, platform::image_parameters},
+        create::{VersionOffer, fact::CreateFact, platform::image_parameters},
         intent::Intent,
         last_good::LastKnownGood,
-        upgrade::{UpgradeChoice, VersionChange},
+        restart::RestartFact,
+        upgrade::{UpgradeChoice, UpgradeFact, VersionChange},
     },
     ensemble::{
         driver::{DriverKind, ScalingMethod},
@@ -60,21 +61,24 @@ pub struct Target {
 pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
     let version = target.version.clone();
     let mut guards = preconditions(cx);
-    let offered = GuardFact::VersionOffered { version: version.clone(), offered: target.image.is_some() };
+    let offered = GuardFact::Upgrade(UpgradeFact::VersionOffered { version: version.clone(), offered: target.image.is_some() });
     guards.push(if target.image.is_some() { Guard::passes(offered) } else { Guard::blocks(offered) });
     let mut sim = QuorumSimulation::new(cx);
     if let Some(image) = &target.image {
         let from = current_version(cx.status, cx.last_good);
         let change = classify_change(cx.status, from.as_deref(), &version, image);
         if target.has_sasl_in_fips_mode && refuses_digest_md5(&version) && !from.as_deref().is_some_and(refuses_digest_md5) {
-            guards.push(Guard::warns(GuardFact::FipsRefusesSasl { version: version.clone() }));
+            guards.push(Guard::warns(UpgradeFact::FipsRefusesSasl { version: version.clone() }));
         }
-        guards.push(Guard { outcome: change.outcome(), fact: GuardFact::TargetVersion { from, to: version.clone(), change } });
+        guards.push(Guard {
+            outcome: change.outcome(),
+            fact: GuardFact::Upgrade(UpgradeFact::TargetVersion { from, to: version.clone(), change }),
+        });
         if change != VersionChange::SameImage && KnownIssue::for_version(&version).is_some() {
             guards.push(Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }));
         }
         if !target.image_seen {
-            guards.push(Guard::warns(GuardFact::ImagePull { image: image.clone() }));
+            guards.push(Guard::warns(CreateFact::ImagePull { image: image.clone() }));
         }
         if change != VersionChange::SameImage && deployed::applies(cx) {
             guards.extend(deployed::simulate(&mut sim, cx, &version, image));
@@ -99,7 +103,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let mut guards = rollback::common_guards(cx, &tolerated);
     guards.extend(deployment::check_strategy(cx).filter(|_| deployed::applies(cx)));
     if !is_supported(cx) && !deployed::applies(cx) && !cx.is_foreign() {
-        guards.push(Guard::blocks(GuardFact::UpgradeUnsupported { driver: cx.status.driver }));
+        guards.push(Guard::blocks(UpgradeFact::UpgradeUnsupported { driver: cx.status.driver }));
     }
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_upgrade));
     guards.extend(guards::voters_serve(cx, &tolerated));
@@ -124,7 +128,7 @@ fn is_supported(cx: &PlanContext<'_>) -> bool {
 pub(crate) fn operator_pause(cx: &PlanContext<'_>) -> Option<Guard> {
     match cx.voters().count() as u16 {
         1 | 2 => writes_pause(cx),
-        voters => quorum_stops(cx).or(Some(Guard::warns(GuardFact::WritesPause { seconds: ELECTION_S * voters }))),
+        voters => quorum_stops(cx).or(Some(Guard::warns(RestartFact::WritesPause { seconds: ELECTION_S * voters }))),
     }
 }
 

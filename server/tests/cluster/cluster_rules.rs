@@ -5,7 +5,7 @@ mod interference;
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::{
     actions::{intent::Intent, pod_template::PodKey},
-    plan::{Guard, GuardFact, admission::AdmissionFact},
+    plan::{Guard, GuardFact, admission::AdmissionFact, preflight::PreflightFact},
     self_service::policy::{PodAllowLists, Policy, PolicyFact},
 };
 use menagerie_service::Services;
@@ -75,7 +75,10 @@ async fn policy_defaults_satisfy_a_quota_that_blocks_the_plain_plan() {
     assert_eq!(blocker(services, &form).await, Some(GuardFact::Admission(missing)));
     let defaults = ["cpuLimit=2", "readOnlyRoot=on", "imagePullSecrets=registry, mirror", "serviceAccount=zookeeper"];
     save_policy(services, &ensemble, &defaults, PodAllowLists::default()).await;
-    assert_eq!(blocker(services, &form).await, Some(GuardFact::ObjectsMissing { objects: vec!["ServiceAccount zookeeper".into()] }));
+    assert_eq!(
+        blocker(services, &form).await,
+        Some(GuardFact::Preflight(PreflightFact::ObjectsMissing { objects: vec!["ServiceAccount zookeeper".into()] }))
+    );
     kubectl(namespace, &["create", "serviceaccount", "zookeeper"]);
     assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
     wait_until_healthy(services, &name).await;
@@ -115,9 +118,8 @@ async fn priority_class_needs_a_policy_and_the_pod_is_tried_if_permitted() {
     let services = &server.app.services;
     let plain = form(&ensemble.name(), 3);
     let with_class = CreateForm { priority_class: "no-such-class".into(), ..plain.clone() };
-    let passes = async |form: &CreateForm, fact| {
-        services.plan_creation(&admin(), form).await.unwrap().guards.contains(&Guard::passes(GuardFact::Admission(fact)))
-    };
+    let passes =
+        async |form: &CreateForm, fact| services.plan_creation(&admin(), form).await.unwrap().guards.contains(&Guard::passes(fact));
 
     let refusal = blocker(services, &with_class).await;
     assert!(matches!(&refusal, Some(GuardFact::Policy(check)) if matches!(check.fact, PolicyFact::NotGranted { .. })), "{refusal:?}");

@@ -2,7 +2,7 @@
 
 use kube::api::ListParams;
 use menagerie_model::{
-    actions::intent::Intent,
+    actions::{delete::DeleteFact, intent::Intent},
     ensemble::{finding::Finding, operator_problem::OperatorProblem},
     plan::GuardFact,
 };
@@ -72,7 +72,7 @@ async fn delete_policy_removes_volumes_and_blocks_retention() {
     assert_eq!(count_volumes(&ensemble).await, 1);
 
     let plan = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.unwrap();
-    assert_eq!(plan.blocker(), Some(&GuardFact::VolumesNotRetained { object: "StatefulSet zk".into() }));
+    assert_eq!(plan.blocker(), Some(&GuardFact::Delete(DeleteFact::VolumesNotRetained { object: "StatefulSet zk".into() })));
     // If the StatefulSet is deleted outside Menagerie, Kubernetes itself deletes the volume.
     ensemble.stateful_sets().delete("zk", &Default::default()).await.expect("the StatefulSet is deleted");
     wait_until("its volume is gone", 60, async || count_volumes(&ensemble).await == 0).await;

@@ -11,7 +11,7 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName,
-    actions::{intent::Intent, pod_template::PodKey, settings::SettingKey},
+    actions::{intent::Intent, pod_template::PodKey, repair::RepairFact, settings::SettingKey},
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         finding::Finding,
@@ -338,7 +338,7 @@ async fn failed_upgrade_repair_replaces_only_stuck_pod() {
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
     let blocker = async || services.plan(&admin(), &name, &Intent::Repair).await.unwrap().blocker().cloned();
-    wait_until("there is nothing to repair", 20, async || blocker().await == Some(GuardFact::NothingToRepair)).await;
+    wait_until("there is nothing to repair", 20, async || blocker().await == Some(GuardFact::Repair(RepairFact::NothingToRepair))).await;
     let before = ensemble.pod_uids().await;
 
     patch(&ensemble, json!({"spec": {"image": {"tag": "no-such"}}})).await;

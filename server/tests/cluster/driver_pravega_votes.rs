@@ -3,7 +3,11 @@
 //! The image's preStop hook waits for the clients for longer than the grace period, so the member is killed before it gives up its vote.
 
 use kube::api::{DynamicObject, PostParams};
-use menagerie_model::{actions::intent::Intent, operations::Condition, plan::GuardFact};
+use menagerie_model::{
+    actions::{intent::Intent, size::ScaleFact},
+    operations::Condition,
+    plan::GuardFact,
+};
 use serde_json::json;
 use zookeeper_client::Client;
 
@@ -61,7 +65,7 @@ async fn scale_down_removes_vote_of_killed_member() {
     let _clients = [connect_to(&ensemble, "zk-4").await, connect_to(&ensemble, "zk-3").await];
     let has_warning = async || {
         let plan = services.plan(&admin(), &name, &Intent::Scale { to: 3 }).await.expect("a plan");
-        plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::GracePeriodTooShort { seconds: 30, .. }))
+        plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::Scale(ScaleFact::GracePeriodTooShort { seconds: 30, .. })))
     };
     wait_until("the plan warns about the short grace period", 60, has_warning).await;
     let id = start_operation(services, &name, Intent::Scale { to: 3 }).await.expect("the plan has only warnings");

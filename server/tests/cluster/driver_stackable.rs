@@ -10,7 +10,7 @@ use kube::{
 };
 use menagerie_model::{
     Health,
-    actions::{create::VersionOffer, intent::Intent, pod_template::PodKey, restart::RestartBy},
+    actions::{create::VersionOffer, delete::DeleteFact, intent::Intent, pod_template::PodKey, restart::RestartBy},
     ensemble::{
         driver::DriverKind,
         finding::Finding,
@@ -244,7 +244,7 @@ async fn stackable_lifecycle_waits_for_operator() {
     let znode = "apiVersion: zookeeper.stackable.tech/v1alpha1\nkind: ZookeeperZnode\nmetadata: {name: kafka, namespace: @}\nspec: {clusterRef: {name: zk}}";
     apply(&ensemble, &znode.replace('@', &name.namespace)).await;
     let plan = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.expect("a plan");
-    let chroots_lost = GuardFact::ChrootsLost { objects: vec![format!("{}/kafka", name.namespace)] };
+    let chroots_lost = GuardFact::Delete(DeleteFact::ChrootsLost { objects: vec![format!("{}/kafka", name.namespace)] });
     assert!(plan.guards.iter().any(|guard| guard.fact == chroots_lost), "{:?}", plan.guards);
     let id = start_operation(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
     assert_succeeded(&wait_for_end(services, &id, 120).await);

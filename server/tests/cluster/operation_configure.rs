@@ -14,7 +14,7 @@ use menagerie_model::{
     EnsembleName, OperationId,
     actions::{
         intent::Intent,
-        settings::{SettingChange, SettingKey, SettingRisk},
+        settings::{SettingChange, SettingKey, SettingRisk, SettingsFact},
     },
     ensemble::finding::Finding,
     plan::{GuardFact, GuardOutcome, Plan, Step},
@@ -115,7 +115,7 @@ async fn configure_restarts_each_member_leader_last() {
     assert_eq!(writer.sessions(), 1, "the client kept its session");
 
     let replan = async || services.get_configure(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
-    let changes_nothing = async || replan().await.blocker() == Some(&GuardFact::SettingsChanged { count: 0 });
+    let changes_nothing = async || replan().await.blocker() == Some(&GuardFact::Settings(SettingsFact::SettingsChanged { count: 0 }));
     wait_until("repeating the change is a no-op", 20, changes_nothing).await;
 }
 
@@ -159,7 +159,11 @@ async fn configure_validates_fields_and_can_defer_restart() {
 
     let form = settings_form(&[(SettingKey::SnapCount, "5000"), (SettingKey::MaxClientCnxns, "")], true);
     let plan = wait_for_review(services, &name, &form).await;
-    assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::OldUntilRestart));
+    assert!(
+        plan.guards
+            .iter()
+            .any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::Settings(SettingsFact::OldUntilRestart))
+    );
     let id = services
         .request_configure(&admin(), &name, &form, "before the next restart", Some(&plan.fingerprint))
         .await

@@ -9,7 +9,10 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::api::{ListParams, Patch, PatchParams};
 use menagerie_model::{
     EnsembleName, OperationId,
-    actions::pod_template::PodKey,
+    actions::{
+        pod_template::{PodKey, PodTemplateFact},
+        scheduling::SchedulingFact,
+    },
     kubernetes::node::Unschedulable,
     operations::{Condition, FailureReason, OperationState, StepState},
     plan::{GuardFact, Plan, Step},
@@ -131,7 +134,7 @@ async fn template_change_reaches_every_pod_leader_last() {
 
     // Repeating the change is a no-op.
     let repeated = services.get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
-    assert_eq!(repeated.blocker(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
+    assert_eq!(repeated.blocker(), Some(&GuardFact::PodTemplate(PodTemplateFact::PodTemplateChanged { count: 0 })));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -150,7 +153,9 @@ async fn unschedulable_template_affects_only_first_member() {
     let key = format!("example.org/{}", ensemble.namespace);
     let form = pod_form(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
     let unschedulable = services.get_pod_template(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
-    let Some(GuardFact::NodesFit { fit }) = unschedulable.blocker() else { panic!("{:?}", unschedulable.guards) };
+    let Some(GuardFact::Scheduling(SchedulingFact::NodesFit { fit })) = unschedulable.blocker() else {
+        panic!("{:?}", unschedulable.guards)
+    };
     assert_eq!(fit.reasons, [(Unschedulable::Label { pair: format!("{key}=yes") }, 1)]);
     label_node(&ensemble, &key).await;
     let (operation, ()) = tokio::join!(change_template(services, &name, &form, 120), unlabel_during_rollout(&ensemble, &key));

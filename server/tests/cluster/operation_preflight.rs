@@ -9,7 +9,7 @@ use menagerie_model::{
     actions::intent::Intent,
     kubernetes::node::Unschedulable,
     operations::{FailureReason, OperationState},
-    plan::{DiffLine, GuardFact, Plan, PlanVerdict},
+    plan::{DiffLine, GuardFact, Plan, PlanVerdict, preflight::PreflightFact},
 };
 use menagerie_service::Services;
 use serde_json::{Value, json};
@@ -59,8 +59,9 @@ async fn restart_is_blocked_if_pod_cannot_be_recreated() {
     // The template refers to a Secret that doesn't exist.
     let variable = |name: &str| json!({"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": name, "key": "password"}}});
     patch(&ensemble, container_patch(json!({"env": [variable("creds")]}))).await;
-    let missing = wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::ObjectsMissing { .. })).await;
-    assert_eq!(missing.blocker(), Some(&GuardFact::ObjectsMissing { objects: vec!["Secret creds".into()] }));
+    let missing =
+        wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::Preflight(PreflightFact::ObjectsMissing { .. }))).await;
+    assert_eq!(missing.blocker(), Some(&GuardFact::Preflight(PreflightFact::ObjectsMissing { objects: vec!["Secret creds".into()] })));
     let secrets: Api<Secret> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     let creds: Secret = serde_json::from_value(json!({"metadata": {"name": "creds"}, "stringData": {"password": "x"}})).unwrap();
     secrets.create(&PostParams::default(), &creds).await.unwrap();
@@ -75,9 +76,11 @@ async fn restart_is_blocked_if_pod_cannot_be_recreated() {
     let old = "docker.io/local/zookeeper:3.9.7";
     let new = "docker.io/local/zookeeper:3.7.2";
     patch(&ensemble, container_patch(json!({"image": new}))).await;
-    let upgrade = wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::OtherTemplate { .. })).await;
+    let upgrade =
+        wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::Preflight(PreflightFact::OtherTemplate { .. }))).await;
     let image = Some((old.to_owned(), new.to_owned()));
-    let fact = GuardFact::OtherTemplate { pods: vec!["zk-0".into()], image, volumes: false, owns_template: false };
+    let fact =
+        GuardFact::Preflight(PreflightFact::OtherTemplate { pods: vec!["zk-0".into()], image, volumes: false, owns_template: false });
     assert_eq!(upgrade.blocker(), Some(&fact));
     assert!(adds_line(&upgrade, new));
     patch(&ensemble, container_patch(json!({"image": old}))).await;
@@ -88,9 +91,10 @@ async fn restart_is_blocked_if_pod_cannot_be_recreated() {
     let missing_node = json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["gone"]}]});
     let affinity = json!({"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [missing_node]}}}});
     Api::<PersistentVolume>::all(ensemble.client.clone()).patch(&volume, &PatchParams::default(), &Patch::Merge(&affinity)).await.unwrap();
-    let unschedulable = wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::PodUnschedulable { .. })).await;
+    let unschedulable =
+        wait_until_blocked(services, &ensemble, |fact| matches!(fact, GuardFact::Preflight(PreflightFact::PodUnschedulable { .. }))).await;
     assert!(
-        matches!(unschedulable.blocker(), Some(GuardFact::PodUnschedulable { pod, fit }) if pod == "zk-0" && fit.reasons == [(Unschedulable::Volume, fit.nodes)]),
+        matches!(unschedulable.blocker(), Some(GuardFact::Preflight(PreflightFact::PodUnschedulable { pod, fit })) if pod == "zk-0" && fit.reasons == [(Unschedulable::Volume, fit.nodes)]),
         "{:?}",
         unschedulable.guards
     );
@@ -125,7 +129,7 @@ async fn restart_pauses_when_secret_is_deleted() {
     secrets.delete("zk-super", &DeleteParams::default()).await.unwrap();
 
     let paused = wait_for_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
-    let fact = GuardFact::ObjectsMissing { objects: vec!["Secret zk-super".into()] };
+    let fact = GuardFact::Preflight(PreflightFact::ObjectsMissing { objects: vec!["Secret zk-super".into()] });
     assert_eq!(paused.failure, Some(FailureReason::GuardFailed { fact }), "{}", describe_operation(&paused));
     let after = ensemble.pod_uids().await;
     assert_eq!(after.iter().filter(|uid| !before.contains(uid)).count(), 1, "a pod was removed although it could not be recreated");

@@ -6,7 +6,7 @@ use kube::api::EvictParams;
 use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
     Health, Operation, Votes,
-    actions::intent::Intent,
+    actions::{intent::Intent, restart::RestartFact},
     operations::{ControlRequest, FailureReason, OperationState, StepState},
     plan::{Guard, GuardFact, Step},
 };
@@ -49,7 +49,7 @@ async fn restarting_decisive_voter_needs_confirmation() {
     let id = start_operation(services, &name, Intent::RESTART).await.expect("equal votes don't block the plan");
     let writer = Writer::start(&ensemble.client_address().await).await;
     let paused = wait_for_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
-    let fact = GuardFact::QuorumStops { pods: vec!["zk-0".into()] };
+    let fact = GuardFact::Restart(RestartFact::QuorumStops { pods: vec!["zk-0".into()] });
     assert_eq!(paused.failure, Some(FailureReason::GuardFailed { fact: fact.clone() }), "{}", describe_operation(&paused));
     assert_eq!(ensemble.pod_uids().await[0], uids[0], "the decisive voter was not touched");
     writer.assert_undisturbed();
@@ -60,7 +60,11 @@ async fn restarting_decisive_voter_needs_confirmation() {
     // The restart succeeds once the plan warns of the quorum loss and the user confirms it.
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     assert!(plan.guards.contains(&Guard::warns(fact)), "{:?}", plan.guards);
-    assert!(!plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::WritesPause { .. })), "{:?}", plan.guards);
+    assert!(
+        !plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::Restart(RestartFact::WritesPause { .. }))),
+        "{:?}",
+        plan.guards
+    );
     let id = services
         .request(&admin(), &name, Intent::RESTART, "a test wants it", Some(&plan.fingerprint))
         .await

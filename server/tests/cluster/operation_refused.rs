@@ -2,7 +2,10 @@
 
 use kube::api::DeleteParams;
 use menagerie_model::{
-    actions::{intent::Intent, size::SizeError},
+    actions::{
+        intent::Intent,
+        size::{ScaleFact, SizeError},
+    },
     audit::{AuditQuery, AuditResult},
     error::AppError,
     form_field::{Field, FieldError},
@@ -43,7 +46,7 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
     let even_size = services.request_scale(&admin(), &name, "4", "", "why not", Some("")).await.unwrap_err().kind;
     assert_eq!(even_size, AppError::Invalid { field: Field::Members, error: FieldError::Members(SizeError::Even) });
     let scale_plan = services.plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
-    assert!(scale_plan.guards.iter().any(|guard| guard.fact == GuardFact::ServerListFormat { understood: false }));
+    assert!(scale_plan.guards.iter().any(|guard| guard.fact == GuardFact::Scale(ScaleFact::ServerListFormat { understood: false })));
 
     services.control_operation(&admin(), &id, ControlRequest::Pause).await.unwrap();
     let paused = wait_for_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;

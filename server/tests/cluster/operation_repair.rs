@@ -7,7 +7,7 @@ use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName,
     access::Scope,
-    actions::{ActionKind, intent::Intent, last_good::Unverified, settings::SettingKey},
+    actions::{ActionKind, intent::Intent, last_good::Unverified, repair::RepairFact, settings::SettingKey},
     operations::{Operation, OperationState},
     plan::GuardFact,
     self_service::policy::{Policy, Timing},
@@ -63,7 +63,7 @@ async fn repair_and_verify(services: &Services, ensemble: &TestEnsemble, failed:
         describe_operation(&operation)
     );
     wait_until_healthy(services, &name).await;
-    assert_eq!(plan_blocker(services, &name, &Intent::Repair).await, Some(GuardFact::NothingToRepair));
+    assert_eq!(plan_blocker(services, &name, &Intent::Repair).await, Some(GuardFact::Repair(RepairFact::NothingToRepair)));
     assert_eq!(plan_blocker(services, &name, &Intent::Stop).await, None);
     operation
 }
@@ -83,12 +83,12 @@ async fn repair_restores_image_after_failed_upgrade() {
     let name = ensemble.name();
     create_on_old_version(services, &name).await;
     let writer = Writer::start(&ensemble.client_address().await).await;
-    assert_eq!(plan_blocker(services, &name, &Intent::Repair).await, Some(GuardFact::NothingToRepair));
+    assert_eq!(plan_blocker(services, &name, &Intent::Repair).await, Some(GuardFact::Repair(RepairFact::NothingToRepair)));
 
     let id = start_operation(services, &name, upgrade_to(UNPULLABLE_VERSION)).await.expect("the plan only warns");
     let failed = wait_for_end(services, &id, 180).await;
     assert_eq!(failed.row.state, OperationState::Failed, "{}", describe_operation(&failed));
-    let unverified = GuardFact::Unverified { part: Unverified::Template };
+    let unverified = GuardFact::Repair(RepairFact::Unverified { part: Unverified::Template });
     wait_until("a stop is blocked", 30, async || plan_blocker(services, &name, &Intent::Stop).await.as_ref() == Some(&unverified)).await;
     let error = services.request(&admin(), &name, Intent::Stop, "why not", None).await.unwrap_err();
     assert!(format!("{:?}", error.kind).contains("Unverified"), "{error:?}");

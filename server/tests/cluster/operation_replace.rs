@@ -1,7 +1,12 @@
 //! Replacing a permanently lost member, whichever owner manages the ensemble: its pod and volumes are deleted, and the replacement syncs
 //! from the other members.
 
-use menagerie_model::{EnsembleName, MyId, Quorum, actions::intent::Intent, error::AppError, plan::GuardFact};
+use menagerie_model::{
+    EnsembleName, MyId, Quorum,
+    actions::{intent::Intent, replace::ReplaceFact},
+    error::AppError,
+    plan::GuardFact,
+};
 use menagerie_service::Services;
 use menagerie_view::znodes::ZnodeQuery;
 use reqwest::StatusCode;
@@ -49,7 +54,9 @@ async fn replace_and_verify(services: &Services, ensemble: &TestEnsemble, myid: 
     let volume = claim_uid(ensemble, &claim).await;
     let plan = wait_for_plan(services, &name, &Intent::Replace { myid }).await;
     assert!(
-        plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataReplaced { claim: Some(listed), .. } if listed == claims)),
+        plan.guards.iter().any(
+            |guard| matches!(&guard.fact, GuardFact::Replace(ReplaceFact::DataReplaced { claim: Some(listed), .. }) if listed == claims)
+        ),
         "{:?}",
         plan.guards
     );
@@ -78,7 +85,7 @@ async fn replace_recovers_two_corrupt_members_of_five() {
     assert_succeeded(&create(services, &name, 5).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
     let healthy = services.plan(&admin(), &name, &Intent::Replace { myid: 2 }).await.unwrap();
-    assert_eq!(healthy.blocker(), Some(&GuardFact::MemberServes { myid: 2 }));
+    assert_eq!(healthy.blocker(), Some(&GuardFact::Replace(ReplaceFact::MemberServes { myid: 2 })));
 
     for (pod, myid) in [("zk-1", 2), ("zk-4", 5)] {
         corrupt_member(&ensemble, pod);

@@ -6,7 +6,7 @@
 use kube::api::{ListParams, Patch, PatchParams};
 use menagerie_model::{
     EnsembleName, Health, MemberState,
-    actions::{ActionKind, intent::Intent},
+    actions::{ActionKind, intent::Intent, stop::StopFact},
     audit::{AuditAction, AuditQuery, AuditResult},
     ensemble::{driver::DriverKind, finding::Finding},
     plan::{GuardFact, GuardOutcome},
@@ -185,7 +185,7 @@ async fn stop_needs_typed_name_and_start_undoes_manual_stop() {
     let html = server.get(&menagerie_routes::ensemble(&name).to_string()).await.text().await.unwrap();
     assert!(html.contains("No members are running.") && html.contains("/start\"") && !html.contains("/restart\""), "{html}");
     let plan = wait_for_plan(services, &name, &Intent::Start).await;
-    let inferred_size = GuardFact::MembersToStart { members: 1, recorded: false };
+    let inferred_size = GuardFact::Stop(StopFact::MembersToStart { members: 1, recorded: false });
     assert!(plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == inferred_size), "{:?}", plan.guards);
     let id = start_operation(services, &name, Intent::Start).await.expect("the plan is not blocked");
     assert_succeeded(&wait_for_end(services, &id, 120).await);
@@ -200,6 +200,6 @@ async fn stop_is_blocked_for_foreign_stateful_set() {
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = services.plan(&admin(), &name, &Intent::Stop).await.unwrap();
-    assert_eq!(plan.blocker(), Some(&GuardFact::StopUnsupported { driver: DriverKind::StatefulSet }));
+    assert_eq!(plan.blocker(), Some(&GuardFact::Stop(StopFact::StopUnsupported { driver: DriverKind::StatefulSet })));
     assert_eq!(plan.steps, []);
 }

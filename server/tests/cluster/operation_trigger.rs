@@ -14,7 +14,7 @@ use menagerie_model::{
     Operation, OperationId,
     actions::{
         intent::Intent,
-        restart::{RestartBy, TriggerBlocker},
+        restart::{RestartBy, RestartFact, TriggerBlocker},
     },
     ensemble::driver::RolloutBlocker,
     operations::{Condition, FailureReason, OperationState},
@@ -99,7 +99,7 @@ async fn rollout_is_triggered_once_across_failover() {
     let assert_blocked_by = async |strategy: Value, blocker: RolloutBlocker| {
         let patch = Patch::Merge(json!({"spec": {"updateStrategy": strategy}}));
         ensemble.stateful_sets().patch("zk", &PatchParams::default(), &patch).await.expect("the strategy is patched");
-        let expected = GuardFact::NoTrigger { reason: TriggerBlocker::Rollout(blocker) };
+        let expected = GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::Rollout(blocker) });
         let is_blocked = async || services.plan(&admin(), &name, &BY_OWNER).await.unwrap().blocker() == Some(&expected);
         wait_until("the plan is blocked", 20, is_blocked).await;
         assert_eq!(wait_for_plan(services, &name, &Intent::RESTART).await.blocker(), None, "Menagerie can still restart it");

@@ -4,7 +4,11 @@
 use menagerie_core::config::Config;
 use menagerie_model::{
     EnsembleName, MyId,
-    actions::{create::VersionOffer, intent::Intent, upgrade::VersionChange},
+    actions::{
+        create::VersionOffer,
+        intent::Intent,
+        upgrade::{UpgradeFact, VersionChange},
+    },
     ensemble::{driver::DriverKind, finding::Finding},
     error::AppError,
     operations::{Condition, FailureReason, OperationState},
@@ -109,7 +113,7 @@ async fn upgrade_reaches_every_member_leader_last() {
 
     let downgrade = services.plan(&admin(), &name, &upgrade_to("3.8.6")).await.unwrap();
     assert!(
-        matches!(downgrade.blocker(), Some(GuardFact::TargetVersion { change: VersionChange::Downgrade, .. })),
+        matches!(downgrade.blocker(), Some(GuardFact::Upgrade(UpgradeFact::TargetVersion { change: VersionChange::Downgrade, .. }))),
         "{:?}",
         downgrade.guards
     );

@@ -118,7 +118,7 @@ async fn difference_outlives_restarts_and_guards_the_volume_of_a_member_that_is_
     let retain = Patch::Merge(json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}}));
     volumes.patch(&volume, &PatchParams::default(), &retain).await.unwrap();
     let plan = wait_for_plan(fixture.services(), &fixture.ensemble.name(), &Intent::Replace { myid: victim }).await;
-    assert!(plan.guards.contains(&Guard::passes(GuardFact::Agreement(AgreementFact::VolumesRetained { volumes: vec![volume.clone()] }))));
+    assert!(plan.guards.contains(&Guard::passes(AgreementFact::VolumesRetained { volumes: vec![volume.clone()] })));
     volumes.delete(&volume, &DeleteParams::default()).await.unwrap();
 }
 

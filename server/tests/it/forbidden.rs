@@ -3,7 +3,7 @@
 use menagerie_core::config::Route;
 use menagerie_model::{
     Permission,
-    actions::{ActionKind, intent::Intent},
+    actions::{ActionKind, intent::Intent, scheduling::SchedulingFact},
     ensemble::driver::DriverKind,
     error::AppError,
     plan::{Guard, GuardFact, Plan},
@@ -113,7 +113,7 @@ async fn forbidden_kinds_are_reported_on_pages() {
     // If nodes can't be read, the plan warns instead of rejecting the selector.
     let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&home.name(), 1) };
     let plan = server.app.services.plan_creation(&admin(), &form).await.unwrap();
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::NodesNotSeen)), "{:?}", plan.guards);
+    assert!(plan.guards.contains(&Guard::warns(SchedulingFact::NodesNotSeen)), "{:?}", plan.guards);
     reader.remove().await;
 }
 

@@ -108,7 +108,7 @@ impl From<Guard> for GuardResult {
         Self {
             outcome: variant_name(&guard.outcome),
             fact: (messages().plan.guard)(&guard.fact),
-            note: (messages().plan.guard_note)(&guard.fact),
+            note: (messages().plan.guard_note)(&guard.fact).unwrap_or_default(),
         }
     }
 }
@@ -171,7 +171,7 @@ impl From<policy::PolicyCheck> for PolicyCheck {
             rule: check.fact.key().into(),
             result: variant_name(&check.result),
             fact: (messages().policy.check)(&check),
-            note: (messages().policy.check_note)(&check),
+            note: (messages().policy.check_note)(&check).unwrap_or_default(),
             contact: check.contact,
         }
     }

@@ -27,9 +27,9 @@ pub fn guard(fact: &AdmissionFact) -> String {
     }
 }
 
-pub fn guard_note(fact: &AdmissionFact) -> String {
-    match fact {
-        AdmissionFact::PodAdmitted | AdmissionFact::QuotasFit => String::new(),
+pub fn guard_note(fact: &AdmissionFact) -> Option<String> {
+    Some(match fact {
+        AdmissionFact::PodAdmitted | AdmissionFact::QuotasFit => return None,
         AdmissionFact::PodRefused { message } => message!("“{message}”", "原文：“{message}”"),
         AdmissionFact::PodUnchecked => message!(
             "Menagerie tries the pods of its own ensembles if it has the role menagerie-admission.",
@@ -48,5 +48,5 @@ pub fn guard_note(fact: &AdmissionFact) -> String {
             "kubectl describe limitrange {range} shows its bounds and defaults.",
             "kubectl describe limitrange {range} 会显示其范围和默认值。"
         ),
-    }
+    })
 }

@@ -1,4 +1,7 @@
-use menagerie_model::actions::settings::{SettingEffect, SettingError, SettingKey, SettingRisk, SettingUnit};
+use menagerie_model::{
+    actions::settings::{SettingEffect, SettingError, SettingKey, SettingRisk, SettingUnit, SettingsFact},
+    ensemble::driver::DriverKind,
+};
 use menagerie_view::actions::settings::CurrentSetting;
 
 use super::COMMA;
@@ -234,4 +237,82 @@ pub const fn risk_note(risk: &SettingRisk) -> &'static str {
             "在此之前请勿创建带存活时间的 znode：仍使用旧值的成员可能丢弃它。"
         ),
     }
+}
+
+pub fn guard(fact: &SettingsFact) -> String {
+    match fact {
+        SettingsFact::SettingsSource { object: Some(object), .. } => {
+            message!("Settings are stored in {object}.", "其配置保存在 {object} 中。")
+        }
+        SettingsFact::SettingsSource { object: None, .. } => {
+            message!("Menagerie can't change its settings.", "Menagerie 不修改它的配置。")
+        }
+        SettingsFact::SettingsChanged { count: 0 } => message!("No changes.", "没有任何配置项会改变。"),
+        SettingsFact::SettingsChanged { count: n } => {
+            message!("{} will change.", "{}将有新值。", count!(*n, ["setting", "settings"], ["个配置项"]))
+        }
+        SettingsFact::SettingOverridden { object, key } => {
+            message!("The operator of {object} always writes its own {}.", "{object} 的 Operator 总是写入它自己的 {}。", key.key())
+        }
+        SettingsFact::TickTimeChanges => message!("Default session timeouts change with tickTime.", "默认的会话超时随 tickTime 改变。"),
+        SettingsFact::SessionLimitsStay => message!("Session timeouts do not change with tickTime.", "会话超时不随 tickTime 改变。"),
+        SettingsFact::OldUntilRestart => message!("Members keep the old values until they restart.", "成员继续使用旧值。"),
+        SettingsFact::TickTooShort { from, to, .. } => {
+            message!("tickTime cannot go from {from} to {to} in one step.", "tickTime 不能一步从 {from} 改到 {to}。")
+        }
+        SettingsFact::InitLimitShort { given_s, needed_s } => {
+            message!(
+                "A restarted member gets {given_s} s to load its data, which can take {needed_s} s.",
+                "成员重启后只有 {given_s} 秒加载数据，而这可能需要 {needed_s} 秒。"
+            )
+        }
+    }
+}
+
+pub fn guard_note(fact: &SettingsFact) -> Option<String> {
+    Some(match fact {
+        SettingsFact::SettingsSource { driver: DriverKind::Stackable, object: None } => {
+            message!(
+                "The Stackable operator restarts all members when settings change. Edit configOverrides in its ZookeeperCluster.",
+                "配置改变时其 Operator 会自行重启所有成员。请在它自己的对象中修改 configOverrides。"
+            )
+        }
+        SettingsFact::SettingsSource { driver: DriverKind::StatefulSet, object: None } => {
+            message!(
+                "Menagerie didn't create this StatefulSet and doesn't know where its zoo.cfg comes from.",
+                "此 StatefulSet 不是由 Menagerie 创建的，无法得知 zoo.cfg 来自哪里。"
+            )
+        }
+        SettingsFact::SettingsSource { object: None, .. } => {
+            message!("Its operator would overwrite the changes.", "其管理者会把自己的值写回去。")
+        }
+        SettingsFact::SettingOverridden { .. } => message!(
+            "Only the operator that comes with OpenSaola's package can change it.",
+            "只有 OpenSaola 软件包自带的 Operator 才能更改它。"
+        ),
+        SettingsFact::SessionLimitsStay => {
+            message!(
+                "The operator set minSessionTimeout and maxSessionTimeout when the ensemble was created. initLimit and syncLimit count ticks.",
+                "创建集群时 Operator 已写定 minSessionTimeout 和 maxSessionTimeout。initLimit 和 syncLimit 以 tick 计。"
+            )
+        }
+        SettingsFact::TickTimeChanges => {
+            message!(
+                "initLimit and syncLimit count ticks, and sessions last 2 to 20 ticks where nothing else is set.",
+                "initLimit 和 syncLimit 以 tick 计；未另行设置时，会话时长为 2 到 20 个 tick。"
+            )
+        }
+        SettingsFact::OldUntilRestart => return None,
+        SettingsFact::TickTooShort { min, .. } => {
+            message!(
+                "Restarted members would drop out of the quorum between two pings of the leader. Go to {min} or more first.",
+                "重启后的成员会在 Leader 的两次心跳之间掉出法定人数。请先改到 {min} 或更大。"
+            )
+        }
+        SettingsFact::InitLimitShort { .. } => message!(
+            "If it takes longer, the member stays out of the quorum. Raise initLimit.",
+            "如果超时，该成员将无法加入法定人数。请调大 initLimit。"
+        ),
+        SettingsFact::SettingsSource { .. } | SettingsFact::SettingsChanged { .. } => return None,
+    })
 }

@@ -1,9 +1,9 @@
 use menagerie_model::{
-    actions::create::{Preset, VolumePolicy, platform::MissingPrerequisite},
+    actions::create::{Preset, VolumePolicy, fact::CreateFact, platform::MissingPrerequisite},
     ensemble::driver::DriverKind,
 };
 
-use super::COMMA;
+use super::{COMMA, list};
 use crate::create::{CreateMessages, majority, tolerated_losses};
 
 pub const CREATE: CreateMessages = CreateMessages {
@@ -194,3 +194,82 @@ pub const CREATE: CreateMessages = CreateMessages {
         "只要有一个 API server 应答，就可以创建集群。"
     ),
 };
+
+pub fn guard(fact: &CreateFact) -> String {
+    match fact {
+        CreateFact::VolumesTakenOver { claims, known: true } => {
+            message!("The ensemble reuses the data on {}.", "集群重用 {} 上的数据。", list(claims))
+        }
+        CreateFact::VolumesTakenOver { known: false, .. } => {
+            message!("The kept volumes are not from an ensemble that Menagerie created.", "保留的卷不是来自 Menagerie 创建的集群。")
+        }
+        CreateFact::NameFree { taken_by: None } => message!("Name available.", "名称未被占用。"),
+        CreateFact::NameFree { taken_by: Some(by) } => message!("{by} already has this name.", "{by} 已占用该名称。"),
+        CreateFact::ImagePull { image } => message!("{image} may have to be pulled.", "没有已知的节点拥有镜像 {image}。"),
+        CreateFact::PortsOpen { .. } => message!(
+            "No NetworkPolicy: every pod that reaches its members can reach all of their ports.",
+            "没有 NetworkPolicy：能访问其成员的 Pod 可以访问它们的所有端口。"
+        ),
+        CreateFact::DataNotRetained { volumes: VolumePolicy::Ephemeral } => {
+            message!("The data will be stored in the pods.", "它的数据将在 Pod 中。")
+        }
+        CreateFact::DataNotRetained { .. } => message!("Its volumes will be deleted with the ensemble.", "它的卷将随它一起删除。"),
+        CreateFact::NotWatched { namespace, watched } => {
+            message!(
+                "No ready MiddlewareOperator watches {namespace}; the ready ones watch {}.",
+                "没有就绪的 MiddlewareOperator 作用于 {namespace}；已就绪的作用于 {}。",
+                list(watched)
+            )
+        }
+        CreateFact::NamespaceCreated { namespace } => {
+            message!("Namespace {namespace} will be created.", "命名空间 {namespace} 也将被创建。")
+        }
+        CreateFact::NamespaceRestricted { namespace } => message!(
+            "Namespace {namespace} enforces Pod Security “restricted”.",
+            "命名空间 {namespace} 强制执行 Pod 安全级别“restricted”。"
+        ),
+    }
+}
+
+pub fn guard_note(fact: &CreateFact) -> Option<String> {
+    Some(match fact {
+        CreateFact::VolumesTakenOver { known: true, .. } => message!(
+            "Sessions and ephemeral znodes of the old ensemble expire; all other data is restored. Its settings, such as a raised jute.maxbuffer, are not.",
+            "旧集群的会话和临时 znode 会过期；其余数据都会恢复。其配置（如调高的 jute.maxbuffer）不会恢复。"
+        ),
+        CreateFact::VolumesTakenOver { known: false, .. } => message!(
+            "Its servers would not find the data. Restore the ensemble the way it was created.",
+            "它的服务器找不到数据。请按原来的创建方式恢复该集群。"
+        ),
+        CreateFact::PortsOpen { refused: true } => {
+            message!(
+                "Menagerie lacks permission to create one. Apply the current role menagerie-act, or restrict ports 2888, 3888 and 8080 yourself.",
+                "Menagerie 没有创建它的权限。请应用当前的角色 menagerie-act，或自行限制端口 2888、3888 和 8080。"
+            )
+        }
+        CreateFact::PortsOpen { refused: false } => {
+            message!(
+                "Members don't authenticate each other, so anyone who reaches ports 2888 and 3888 could join them. Restrict these ports yourself.",
+                "成员之间没有身份验证，能访问端口 2888 和 3888 的任何人都可能加入集群。请自行限制这些端口。"
+            )
+        }
+        CreateFact::DataNotRetained { volumes: VolumePolicy::Ephemeral } => {
+            message!(
+                "If all pods stop at once, all data is lost. Use this only for data that can be recreated.",
+                "当所有 Pod 同时消失时，取而代之的是一个新的空集群。只适合可以重新生成的数据。"
+            )
+        }
+        CreateFact::DataNotRetained { .. } => {
+            message!("You won't be able to delete the ensemble and keep its data.", "删除它就是删除数据：要求保留卷的删除会被拒绝。")
+        }
+        CreateFact::NotWatched { .. } => {
+            message!("Without an operator there, no pods will be created.", "除非另有 Operator 作用于那里，否则不会创建 Pod。")
+        }
+        CreateFact::ImagePull { .. } => message!("The first start waits until it is pulled.", "首次启动要等镜像拉取完成。"),
+        CreateFact::NamespaceRestricted { .. } => message!(
+            "The pods of pravega's operator can't meet it, so Kubernetes would refuse them. Choose another namespace, or let Menagerie run the ensemble.",
+            "pravega Operator 的 Pod 无法满足该级别，Kubernetes 会拒绝它们。请选择其他命名空间，或由 Menagerie 运行该集群。"
+        ),
+        CreateFact::NameFree { .. } | CreateFact::NamespaceCreated { .. } => return None,
+    })
+}

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     ensemble::storage::{DataAtRisk, VolatileStorage},
-    operations::{DataWatermark, FailureReason},
+    operations::DataWatermark,
 };
 
 use super::{count, list};
@@ -137,8 +137,7 @@ pub fn note(data: &DataAtRisk) -> String {
 }
 
 /// Describes data loss that was detected after a pod was replaced.
-pub fn data_lost(failure: &FailureReason) -> String {
-    let FailureReason::DataLost { pod, before, after } = failure else { return String::new() };
+pub fn data_lost(pod: &str, before: &DataWatermark, after: &DataWatermark) -> String {
     let watermark =
         |watermark: &DataWatermark| message!("{} at zxid {}", "zxid 为 {1}，共 {0}", count::znodes(watermark.znodes), watermark.zxid);
     message!(

@@ -1,3 +1,6 @@
+use menagerie_model::actions::delete::DeleteFact;
+
+use super::{COMMA, count, list};
 use crate::delete::DeleteMessages;
 
 pub const DELETE: DeleteMessages = DeleteMessages {
@@ -17,3 +20,35 @@ pub const DELETE: DeleteMessages = DeleteMessages {
     name: |name| message!("Type “{name}” to confirm", "输入“{name}”以确认"),
     name_hint: text!("The name of the ensemble, without its namespace.", "集群的名称，不含命名空间。"),
 };
+
+pub fn guard(fact: &DeleteFact) -> String {
+    match fact {
+        DeleteFact::SeveralObjects { objects } => message!("Its members belong to {}.", "它的成员分属 {}。", list(objects)),
+        DeleteFact::VolumesDeleted { claims } => message!("{} will be deleted.", "将删除 {}。", count::volumes(claims.len() as u64)),
+        DeleteFact::ChrootsLost { objects } => {
+            message!("Znodes of other programs are lost: {}.", "其他程序的 znode 将丢失：{}。", list(objects))
+        }
+        DeleteFact::VolumesRetained { claims } => message!("{} will be kept.", "将保留 {}。", count::volumes(claims.len() as u64)),
+        DeleteFact::VolumesNotRetained { object } => message!("{object} takes its volumes with it.", "{object} 会连同卷一起删除。"),
+    }
+}
+
+pub fn guard_note(fact: &DeleteFact) -> Option<String> {
+    Some(match fact {
+        DeleteFact::SeveralObjects { .. } => {
+            message!("Delete them with kubectl, then their volumes.", "Menagerie 一次只删除一个对象。请用 kubectl 删除它们，然后再删除卷。")
+        }
+        DeleteFact::VolumesDeleted { claims } => message!("All data is lost: {}.", "所有数据都会丢失：{}。", claims.join(COMMA)),
+        DeleteFact::VolumesRetained { claims } => plural!(
+            claims.len(),
+            ["It stays in the namespace: {}.", "They stay in the namespace: {}."],
+            ["它们留在命名空间中：{}。"],
+            claims.join(COMMA)
+        ),
+        DeleteFact::VolumesNotRetained { .. } => message!(
+            "Its policy says Delete. Set it to Retain first, or choose to delete the data.",
+            "它的策略是 Delete。请先改为 Retain，或选择同时删除数据。"
+        ),
+        DeleteFact::ChrootsLost { .. } => return None,
+    })
+}

@@ -258,8 +258,8 @@ pub fn guard(fact: &RestoreFact) -> String {
     }
 }
 
-pub const fn guard_note(fact: &RestoreFact) -> &'static str {
-    match fact {
+pub const fn guard_note(fact: &RestoreFact) -> Option<&'static str> {
+    Some(match fact {
         RestoreFact::Unsupported => {
             text!("Restore into a new ensemble instead, or adopt this one first.", "请改为恢复到新集群，或先接管此集群。")
         }
@@ -290,7 +290,7 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
                 "Pod 进入等待后会读取它；如果它的数据最新，就使用它。"
             )
         }
-        RestoreFact::VolumeHolds { .. } | RestoreFact::BackupHolds { .. } => "",
+        RestoreFact::VolumeHolds { .. } | RestoreFact::BackupHolds { .. } => return None,
         RestoreFact::NothingLeft => {
             text!("Create a new ensemble, and restore a portable backup into it.", "请新建一个集群，并把可移植备份恢复到其中。")
         }
@@ -374,7 +374,7 @@ pub const fn guard_note(fact: &RestoreFact) -> &'static str {
                 "没有数据被替换。请为集群配置这些数据所需的堆内存和参数，然后重试。"
             )
         }
-    }
+    })
 }
 
 pub const fn step(step: &RestoreStep) -> &'static str {

@@ -90,9 +90,9 @@ pub fn guard(fact: &ExpansionFact) -> String {
     }
 }
 
-pub const fn guard_note(fact: &ExpansionFact) -> &'static str {
-    match fact {
-        ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { class: None } => "",
+pub const fn guard_note(fact: &ExpansionFact) -> Option<&'static str> {
+    Some(match fact {
+        ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { class: None } => return None,
         ExpansionFact::ClassForbids { .. } => {
             text!(
                 "If its provisioner can expand volumes, a cluster administrator can set allowVolumeExpansion on it.",
@@ -112,5 +112,5 @@ pub const fn guard_note(fact: &ExpansionFact) -> &'static str {
                 "之后新增或替换的成员仍使用该容量，届时请再次扩容。"
             )
         }
-    }
+    })
 }

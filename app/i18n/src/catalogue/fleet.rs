@@ -20,9 +20,11 @@ pub const FLEET: FleetMessages = FleetMessages {
     },
     title: text!("Fleet", "集群总览"),
     headline,
-    reading: |clusters| match count_reachable(clusters) {
-        0 => String::new(),
-        n => message!("{} connected.", "已连接 {}。", count!(n, ["cluster", "clusters"], ["个 Kubernetes 集群"])),
+    reading: |clusters| {
+        Some(match count_reachable(clusters) {
+            0 => return None,
+            n => message!("{} connected.", "已连接 {}。", count!(n, ["cluster", "clusters"], ["个 Kubernetes 集群"])),
+        })
     },
     unreachable,
     all: text!("All", "全部"),

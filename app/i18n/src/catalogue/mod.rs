@@ -61,7 +61,6 @@ mod repair;
 mod replace;
 mod request;
 mod restart;
-mod risk;
 mod roles;
 mod scale;
 mod search;
@@ -178,7 +177,7 @@ const COMMA: &str = text!(", ", "、");
 const SPACE: &str = text!(" ", "");
 
 /// Joins items for a sentence: `1`, `1 and 2`, `1, 2 and 3`.
-fn list(items: &[impl ToString]) -> String {
+pub(crate) fn list(items: &[impl ToString]) -> String {
     list_with(text!(" and ", " 和 "), items)
 }
 
@@ -198,4 +197,8 @@ fn permissions(items: &[Permission]) -> String {
 fn capitalise(clause: &str) -> String {
     let mut chars = clause.chars();
     chars.next().into_iter().flat_map(char::to_uppercase).chain(chars).collect()
+}
+
+fn with_note(sentence: String, note: Option<String>) -> String {
+    PUNCTUATION.join(&[sentence, note.unwrap_or_default()])
 }

@@ -1,12 +1,12 @@
 //! Messages about scheduling: which nodes could run a pod, and why the others could not.
 
 use menagerie_model::{
+    actions::scheduling::SchedulingFact,
     kubernetes::node::{NodeFit, Unschedulable},
-    plan::GuardFact,
 };
 
 use super::count;
-use crate::plan::{FitSummary, SchedulingNote, unschedulable_reasons};
+use crate::plan::{FitSummary, unschedulable_reasons};
 
 /// Summarises which nodes fit a pod.
 ///
@@ -85,33 +85,57 @@ pub fn anti_affinity(members: u16, available: Option<u16>, zones: bool) -> Strin
     }
 }
 
-pub fn guard(fact: &GuardFact) -> String {
+pub fn guard(fact: &SchedulingFact) -> String {
     match fact {
-        GuardFact::NodesFit { fit: node_fit } => fit(node_fit),
-        GuardFact::AntiAffinityDomains { members, available, zones } => anti_affinity(*members, *available, *zones),
-        _ => String::new(),
+        SchedulingFact::NodesNotSeen => message!("Unknown whether the new pods fit on a node.", "不知道是否有节点能接纳新的 Pod。"),
+        SchedulingFact::AntiAffinityNodes { members, nodes, zones: false } => {
+            message!(
+                "{} must run on different nodes; they run on {nodes} now.",
+                "{}必须运行在不同节点上；现在运行在 {nodes} 个节点上。",
+                count::members(*members)
+            )
+        }
+        SchedulingFact::AntiAffinityNodes { members, zones: true, .. } => {
+            message!("{} must run in different zones.", "{}必须运行在不同可用区。", count::members(*members))
+        }
+        SchedulingFact::NodesFit { fit: node_fit } => fit(node_fit),
+        SchedulingFact::AntiAffinityDomains { members, available, zones } => anti_affinity(*members, *available, *zones),
     }
 }
 
-pub fn note(fact: &GuardFact) -> String {
-    match SchedulingNote::choose(fact) {
-        SchedulingNote::AwaitsAutoscaler => message!(
+pub fn guard_note(fact: &SchedulingFact) -> Option<String> {
+    Some(match fact {
+        SchedulingFact::NodesNotSeen => message!(
+            "Menagerie lacks permission to read nodes. If none fits, the change stops at the first member.",
+            "Menagerie 没有权限读取节点。若没有合适的节点，会停在第一个成员并说明，其他成员不受影响。"
+        ),
+        SchedulingFact::AntiAffinityNodes { zones: true, .. } => message!(
+            "The nodes' zones are unknown. If there are too few, a member stays Pending and the others are not touched.",
+            "这里不知道节点在哪些可用区。没有剩余可用区的成员会等待；其他成员不受影响。"
+        ),
+        SchedulingFact::AntiAffinityNodes { members, nodes, .. } if nodes < members => message!(
+            "If there are too few nodes, a member stays Pending and the others are not touched.",
+            "没有剩余节点的成员会等待；其他成员不受影响。"
+        ),
+        SchedulingFact::NodesFit { fit } if fit.fit == 0 && fit.may_grow => message!(
             "A new pod stays Pending until an autoscaler adds a node that fits.",
             "这些节点属于节点池，自动扩缩容可能会新增节点。在出现合适的节点之前，新的 Pod 会等待。"
         ),
-        SchedulingNote::StaysPending => message!(
+        SchedulingFact::NodesFit { fit } if fit.fit == 0 => message!(
             "A new pod would stay Pending. Requests are compared with each node's allocatable resources.",
             "新的 Pod 会等待一个并不存在的节点。数量与节点可供 Pod 使用的总量比较。"
         ),
-        SchedulingNote::FitIsEstimate => message!(
+        SchedulingFact::NodesFit { .. } => message!(
             "Based on labels, taints and allocatable resources, not on current usage or volume location.",
             "依据标签、污点和节点可供 Pod 使用的总量；不考虑当前空闲多少，也不考虑卷绑定在哪里。"
         ),
-        SchedulingNote::TooFewDomains => message!("The remaining members stay Pending.", "没有位置的成员会等待，直到出现合适的位置。"),
-        SchedulingNote::ZonesUnknown => message!(
+        SchedulingFact::AntiAffinityDomains { members, available: Some(available), .. } if available < members => {
+            message!("The remaining members stay Pending.", "没有位置的成员会等待，直到出现合适的位置。")
+        }
+        SchedulingFact::AntiAffinityDomains { available: None, .. } => message!(
             "If there are too few zones, a member stays Pending and the others are not touched.",
             "没有剩余可用区的成员会等待；其他成员不受影响。"
         ),
-        SchedulingNote::Nothing => String::new(),
-    }
+        SchedulingFact::AntiAffinityDomains { .. } | SchedulingFact::AntiAffinityNodes { .. } => return None,
+    })
 }

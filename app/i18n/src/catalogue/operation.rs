@@ -5,10 +5,7 @@ use menagerie_model::{
     plan::Step,
 };
 
-use super::{
-    COMMA, data_at_risk, exact_backups, expand_volumes, fleet::FLEET, guard::GUARDS, owner, plan::PLAN, restart, time::TIME,
-    upgrade::UPGRADE,
-};
+use super::{COMMA, data_at_risk, exact_backups, expand_volumes, fleet::FLEET, guard::GUARDS, owner, plan::PLAN, restart, time::TIME};
 use crate::{
     number::thousands,
     operation::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
@@ -327,7 +324,7 @@ fn failure(failure: &FailureReason) -> String {
         }
         FailureReason::GuardFailed { fact } => message!("A check failed: {}", "有一项检查不再通过：{}", (GUARDS.fact)(fact)),
         FailureReason::OwnerIdle { problem } => owner::fact_with_advice(problem),
-        FailureReason::DataLost { .. } => data_at_risk::data_lost(failure),
+        FailureReason::DataLost { pod, before, after } => data_at_risk::data_lost(pod, before, after),
         FailureReason::EnsembleGone => message!("The ensemble no longer exists.", "集群已消失。"),
         FailureReason::DeletionHangs { object, finalizers } => {
             message!(
@@ -336,7 +333,7 @@ fn failure(failure: &FailureReason) -> String {
                 finalizers.join(COMMA)
             )
         }
-        FailureReason::TriggerIgnored { .. } => restart::trigger_ignored(failure),
+        FailureReason::TriggerIgnored { object, after_s, removed } => restart::trigger_ignored(object, *after_s, removed),
         FailureReason::PodUnschedulable { pod, message } => {
             message!(
                 "{pod} can't be scheduled: “{}”. The other members were not touched. Revert the pod template.",
@@ -348,11 +345,11 @@ fn failure(failure: &FailureReason) -> String {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
         }
         FailureReason::RestoreFailed { reason, has_switched } => exact_backups::failure(reason, *has_switched),
-        FailureReason::ImageNotPulled { pod, image, reason, .. } => {
+        FailureReason::ImageNotPulled { pod, image, reason, driver, .. } => {
             message!(
                 "{pod} can't pull the image {image}: {reason}. {}",
                 "{pod} 无法获得镜像 {image}：{reason}。{}",
-                (UPGRADE.pull_advice)(failure)
+                super::upgrade::pull_advice(*driver)
             )
         }
     }

@@ -2,7 +2,7 @@
 
 use menagerie_model::ensemble::operator_problem::{DriftedField, OperatorProblem, UnappliedChange};
 
-use super::{COMMA, SPACE, capitalise};
+use super::{COMMA, capitalise, with_note};
 use crate::owner::OwnerMessages;
 
 pub const OWNER: OwnerMessages = OwnerMessages {
@@ -174,8 +174,8 @@ fn fact(problem: &OperatorProblem) -> String {
     }
 }
 
-const fn advice(problem: &OperatorProblem) -> &'static str {
-    match problem {
+const fn advice(problem: &OperatorProblem) -> Option<&'static str> {
+    Some(match problem {
         OperatorProblem::Refused { .. } => {
             text!(
                 "correct what OpenSaola reports, in the object or its package; running members are not affected.",
@@ -257,11 +257,11 @@ const fn advice(problem: &OperatorProblem) -> &'static str {
         OperatorProblem::Paused { .. } | OperatorProblem::Stopped { .. } => {
             text!("resume it when you need it again.", "不再需要时请撤销。")
         }
-        OperatorProblem::Upgrading { .. } | OperatorProblem::EphemeralData { .. } => "",
-    }
+        OperatorProblem::Upgrading { .. } | OperatorProblem::EphemeralData { .. } => return None,
+    })
 }
 
 /// Returns the problem and its advice as two sentences.
 pub fn fact_with_advice(problem: &OperatorProblem) -> String {
-    format!("{}{SPACE}{}", fact(problem), capitalise(advice(problem)))
+    with_note(fact(problem), advice(problem).map(capitalise))
 }

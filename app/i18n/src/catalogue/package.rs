@@ -17,25 +17,27 @@ pub const PACKAGE: PackageMessages = PackageMessages {
         PackageState::Failed => text!("not installed", "无法安装"),
         PackageState::Gone => text!("missing", "已不存在"),
     },
-    state_detail: |state| match state {
-        PackageState::Enabled => "",
-        PackageState::Disabled => {
-            text!("Not used for new ensembles; those that use it can still be changed.", "不会再用它创建新集群；使用它的集群仍可更改。")
-        }
-        PackageState::Installing => text!(
-            "OpenSaola has not finished installing it. If this persists, check that OpenSaola is running.",
-            "已请求 OpenSaola 安装，尚未应答。若一直如此，说明 OpenSaola 没有运行。"
-        ),
-        PackageState::Failed => {
-            text!(
-                "New ensembles can't be created: the failed installation disabled the previous package. Heal enables that one again.",
-                "无法创建新集群：安装它时移除了之前使用的软件包。“修复”会启用之前的软件包。"
-            )
-        }
-        PackageState::Gone => text!(
-            "After the next restart of OpenSaola, ensembles that use it can't be changed or deleted. Publish it again.",
-            "OpenSaola 重新启动后，其使用者既不能更改也不能删除。请重新发布它。"
-        ),
+    state_detail: |state| {
+        Some(match state {
+            PackageState::Enabled => return None,
+            PackageState::Disabled => {
+                text!("Not used for new ensembles; those that use it can still be changed.", "不会再用它创建新集群；使用它的集群仍可更改。")
+            }
+            PackageState::Installing => text!(
+                "OpenSaola has not finished installing it. If this persists, check that OpenSaola is running.",
+                "已请求 OpenSaola 安装，尚未应答。若一直如此，说明 OpenSaola 没有运行。"
+            ),
+            PackageState::Failed => {
+                text!(
+                    "New ensembles can't be created: the failed installation disabled the previous package. Heal enables that one again.",
+                    "无法创建新集群：安装它时移除了之前使用的软件包。“修复”会启用之前的软件包。"
+                )
+            }
+            PackageState::Gone => text!(
+                "After the next restart of OpenSaola, ensembles that use it can't be changed or deleted. Publish it again.",
+                "OpenSaola 重新启动后，其使用者既不能更改也不能删除。请重新发布它。"
+            ),
+        })
     },
     reinstall_warning: |enabled| {
         message!(

@@ -1,5 +1,5 @@
 use menagerie_model::{
-    Timestamp,
+    MyId, Timestamp,
     actions::{
         ActionKind, expand_volumes::VolumePurpose, intent::Intent, pod_template::PodTemplateSource, restart::RestartBy,
         settings::SettingsSource,
@@ -8,10 +8,12 @@ use menagerie_model::{
 };
 
 use super::{
-    adoption, capitalise, count, exact_backups, expand_volumes, guard::GUARDS, outage, quorum_bar::QUORUM_BAR, repair, replace, restart,
-    scale, security, time::TIME,
+    adoption, capitalise, count, exact_backups, expand_volumes, guard::GUARDS, list, outage, quorum_bar::QUORUM_BAR, repair, replace,
+    restart, security, time::TIME,
 };
-use crate::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms};
+use crate::plan::{
+    Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, is_stateful_set, leaderless_ms, sorted_ids,
+};
 
 pub const PLAN: PlanMessages = PlanMessages {
     title: |plan| {
@@ -247,7 +249,23 @@ fn step(step: &Step) -> String {
             message!("Member {myid} · {pod}, the leader, last", "成员 {myid} · {pod}，Leader，最后")
         }
         Step::StartMember { myid, pod } => message!("Start member {myid} · {pod}, without a vote", "启动成员 {myid} · {pod}，暂无投票权"),
-        Step::GiveVote { .. } | Step::TakeVote { .. } | Step::SetObservers { .. } => scale::step(step),
+        Step::GiveVote { myid, others } if others.is_empty() => message!("Member {myid} gets its vote", "成员 {myid} 获得投票权"),
+        Step::GiveVote { myid, others } => message!("Members {} get their votes", "成员 {} 获得投票权", ids(*myid, others)),
+        Step::TakeVote { myid, leads: false, others } if others.is_empty() => {
+            message!("Member {myid} loses its vote", "成员 {myid} 失去投票权")
+        }
+        Step::TakeVote { myid, leads: true, others } if others.is_empty() => {
+            message!("Member {myid}, the leader, loses its vote", "成员 {myid}（Leader）失去投票权")
+        }
+        Step::TakeVote { myid, leads: false, others } => message!("Members {} lose their votes", "成员 {} 失去投票权", ids(*myid, others)),
+        Step::TakeVote { myid, leads: true, others } => {
+            message!("Members {} lose their votes, the leader among them", "成员 {}（包括 Leader）失去投票权", ids(*myid, others))
+        }
+        Step::SetObservers { myids } => match myids.as_slice() {
+            [] => message!("No member is an observer any more", "不再有 Observer"),
+            [myid] => message!("Member {myid} is the only observer", "成员 {myid} 作为 Observer"),
+            [myid, others @ ..] => message!("Members {} are the observers", "成员 {} 作为 Observer", ids(*myid, others)),
+        },
         Step::StopMember { myid, pod } => message!("Stop member {myid} · {pod}", "停止成员 {myid} · {pod}"),
         Step::GrowByOwner { members, .. } => message!("Grow to {}", "扩容到 {}", count::members(*members)),
         Step::ShrinkByOwner { pod, members, .. } => {
@@ -277,11 +295,19 @@ fn step(step: &Step) -> String {
         Step::Watch { seconds } => message!("Watch for {seconds} s", "观察 {seconds} 秒"),
         Step::WriteImage { image, .. } => message!("Write the image {image}", "写入镜像 {image}"),
         Step::AwaitRollout { version, .. } => message!("Wait until every member runs {version}", "等待每个成员运行 {version}"),
-        Step::RestoreImage { .. }
-        | Step::ClearUpgrade { .. }
-        | Step::RestoreTemplate { .. }
-        | Step::RestoreSettings { .. }
-        | Step::ReplacePods { .. } => repair::step(step),
+        Step::RestoreImage { image, .. } => message!("Set the image to {image}", "将镜像设为 {image}"),
+        Step::ClearUpgrade { object, .. } => {
+            message!("Clear the failed upgrade in the status of {object}", "清除 {object} 状态中失败的升级")
+        }
+        Step::RestoreTemplate { revision, .. } => message!("Restore the pod template {revision}", "恢复 Pod 模板 {revision}"),
+        Step::RestoreSettings { changes, .. } => {
+            let keys: Vec<String> = changes.iter().map(|change| change.key.key().to_owned()).collect();
+            message!("Restore {}", "恢复 {}", list(&keys))
+        }
+        Step::ReplacePods { pods } => match pods.as_slice() {
+            [one] => message!("Replace the pod {}", "替换 Pod {}", one.pod),
+            many => message!("Replace {}", "替换 {}", count!(many.len() as u64, ["pod", "pods"], ["个 Pod"])),
+        },
         Step::SaveMemberData { myid, pod } => replace::save_step(*myid, pod),
         Step::ReplaceMember { lost } => replace::step(lost),
         Step::ExpandClaims { claims, storage } => {
@@ -512,4 +538,8 @@ const fn action_title(action: ActionKind) -> &'static str {
         ActionKind::Configure => text!("Configure", "修改配置"),
         ActionKind::PodTemplate => text!("Pod template", "修改 Pod 模板"),
     }
+}
+
+fn ids(first: MyId, others: &[MyId]) -> String {
+    list(&sorted_ids(first, others))
 }

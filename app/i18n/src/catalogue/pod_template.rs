@@ -1,11 +1,9 @@
 use menagerie_model::{
-    actions::pod_template::{AntiAffinity, PodFieldError, PodKey, PodTemplateSource, ReadOnlyReason},
+    actions::pod_template::{AntiAffinity, PodFieldError, PodKey, PodTemplateFact, PodTemplateSource, ReadOnlyReason},
     ensemble::driver::DriverKind,
-    plan::GuardFact,
 };
 use menagerie_view::actions::pod_template::{CurrentPodField, CurrentVolume};
 
-use super::count;
 use crate::pod_template::PodTemplateMessages;
 
 pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
@@ -293,65 +291,47 @@ fn error(error: &PodFieldError) -> String {
     }
 }
 
-pub fn guard(fact: &GuardFact) -> String {
+pub fn guard(fact: &PodTemplateFact) -> String {
     match fact {
-        GuardFact::PodTemplateSource { object: Some(object), .. } => {
+        PodTemplateFact::ZonesUneven => message!(
+            "The members' volumes aren't spread evenly over the zones, so some pods couldn't start. Choose preferred.",
+            "成员的卷在各可用区分布不均，部分 Pod 将无法启动。请选择 preferred。"
+        ),
+        PodTemplateFact::PodTemplateSource { object: Some(object), .. } => {
             message!("The pod template is stored in {object}.", "其 Pod 模板在 {object} 中。")
         }
-        GuardFact::PodTemplateSource { object: None, .. } => {
+        PodTemplateFact::PodTemplateSource { object: None, .. } => {
             message!("Menagerie can't change its pod template.", "Menagerie 不修改它的 Pod 模板。")
         }
-        GuardFact::PodTemplateChanged { count: 0 } => message!("No changes.", "没有任何字段会改变。"),
-        GuardFact::PodTemplateChanged { count } => {
+        PodTemplateFact::PodTemplateChanged { count: 0 } => message!("No changes.", "没有任何字段会改变。"),
+        PodTemplateFact::PodTemplateChanged { count } => {
             message!("{} will change.", "{}将有新值。", count!(*count, ["field", "fields"], ["个字段"]))
         }
-        GuardFact::HeapPressure { data_mb, heap_mb } => message!(
+        PodTemplateFact::HeapPressure { data_mb, heap_mb } => message!(
             "The new heap is {heap_mb} MiB; the data alone takes {data_mb} MiB.",
             "新的堆内存为 {heap_mb} MiB，而仅数据就占 {data_mb} MiB。"
         ),
-        GuardFact::NodesNotSeen => message!("Unknown whether the new pods fit on a node.", "不知道是否有节点能接纳新的 Pod。"),
-        GuardFact::AntiAffinityNodes { members, nodes, zones: false } => {
-            message!(
-                "{} must run on different nodes; they run on {nodes} now.",
-                "{}必须运行在不同节点上；现在运行在 {nodes} 个节点上。",
-                count::members(*members)
-            )
-        }
-        GuardFact::AntiAffinityNodes { members, zones: true, .. } => {
-            message!("{} must run in different zones.", "{}必须运行在不同可用区。", count::members(*members))
-        }
-        _ => String::new(),
     }
 }
 
-pub fn note(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::PodTemplateSource { driver: DriverKind::StatefulSet, object: None } => message!(
+pub fn guard_note(fact: &PodTemplateFact) -> Option<String> {
+    Some(match fact {
+        PodTemplateFact::PodTemplateSource { driver: DriverKind::StatefulSet, object: None } => message!(
             "Menagerie didn't create this StatefulSet. Change the template where it is defined (Helm, Git, kubectl).",
             "此 StatefulSet 不是由 Menagerie 创建的。请在其定义处（Helm、Git、kubectl）修改模板。"
         ),
-        GuardFact::PodTemplateSource { driver: DriverKind::Stackable, object: None } => {
+        PodTemplateFact::PodTemplateSource { driver: DriverKind::Stackable, object: None } => {
             message!("It has several role groups; change each in its own object.", "它有多个角色组；请在它自己的对象中逐个修改。")
         }
-        GuardFact::PodTemplateSource { object: None, .. } => {
+        PodTemplateFact::PodTemplateSource { object: None, .. } => {
             message!("Its operator would overwrite the changes.", "其管理者会把自己的值写回去。")
         }
-        GuardFact::HeapPressure { .. } => message!(
+        PodTemplateFact::HeapPressure { .. } => message!(
             "Allow three times the data. With less, a member may run out of memory when it restarts.",
             "堆内存应为数据量的三倍以上；不足时，成员重启后可能耗尽内存。"
         ),
-        GuardFact::NodesNotSeen => message!(
-            "Menagerie lacks permission to read nodes. If none fits, the change stops at the first member.",
-            "Menagerie 没有权限读取节点。若没有合适的节点，会停在第一个成员并说明，其他成员不受影响。"
-        ),
-        GuardFact::AntiAffinityNodes { zones: true, .. } => message!(
-            "The nodes' zones are unknown. If there are too few, a member stays Pending and the others are not touched.",
-            "这里不知道节点在哪些可用区。没有剩余可用区的成员会等待；其他成员不受影响。"
-        ),
-        GuardFact::AntiAffinityNodes { members, nodes, .. } if nodes < members => message!(
-            "If there are too few nodes, a member stays Pending and the others are not touched.",
-            "没有剩余节点的成员会等待；其他成员不受影响。"
-        ),
-        _ => String::new(),
-    }
+        PodTemplateFact::PodTemplateSource { .. } | PodTemplateFact::PodTemplateChanged { .. } | PodTemplateFact::ZonesUneven => {
+            return None;
+        }
+    })
 }

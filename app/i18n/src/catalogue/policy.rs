@@ -9,7 +9,7 @@ use menagerie_model::{
 };
 use menagerie_view::self_service::policy_preview::{OverCeiling, PolicyPreview};
 
-use super::{COMMA, count, create::CREATE, list, time::TIME};
+use super::{COMMA, SPACE, count, create::CREATE, list, time::TIME};
 use crate::{policy::PolicyMessages, to_strings};
 
 pub const POLICY: PolicyMessages = PolicyMessages {
@@ -158,48 +158,51 @@ fn ceiling(check: &CeilingCheck, policy: &str) -> String {
     }
 }
 
-fn check_note(check: &PolicyCheck) -> String {
+fn check_note(check: &PolicyCheck) -> Option<String> {
     if check.result == CheckResult::Passes {
-        return String::new();
+        return None;
     }
+    let contact = if check.contact.is_empty() { text!("an administrator", "管理员") } else { &check.contact };
+    let ask = message!("Ask {contact} about this rule.", "此规则的联系人：{contact}。");
     let hint = match &check.fact {
-        PolicyFact::Unavailable => return message!("The change can start once Postgres is back.", "Postgres 恢复后即可开始变更。"),
+        PolicyFact::Unavailable => return Some(message!("The change can start once Postgres is back.", "Postgres 恢复后即可开始变更。")),
         PolicyFact::Unreadable => {
-            return message!("An administrator can upgrade Menagerie, or replace the policy.", "管理员可以升级 Menagerie，或替换该策略。");
+            return Some(message!(
+                "An administrator can upgrade Menagerie, or replace the policy.",
+                "管理员可以升级 Menagerie，或替换该策略。"
+            ));
         }
         PolicyFact::Preset { allowed, .. } | PolicyFact::CustomSize { allowed } => {
-            message!("Allowed: {}. ", "允许：{}。", allowed.iter().copied().map(CREATE.preset).collect::<Vec<_>>().join(COMMA))
+            message!("Allowed: {}.", "允许：{}。", allowed.iter().copied().map(CREATE.preset).collect::<Vec<_>>().join(COMMA))
         }
         PolicyFact::PodEntries { key, allowed, .. } if allowed.is_empty() => {
-            message!("It allows no {}. ", "该策略不允许设置任何{}。", pod_field(*key))
+            message!("It allows no {}.", "该策略不允许设置任何{}。", pod_field(*key))
         }
         PolicyFact::Version { allowed, .. } | PolicyFact::PodEntries { allowed, .. } => {
-            message!("Allowed: {}. ", "允许：{}。", allowed.join(COMMA))
+            message!("Allowed: {}.", "允许：{}。", allowed.join(COMMA))
         }
         PolicyFact::NotGranted { .. } => message!(
-            "It grants rights, so the policy of the namespace or a wider one must list it. ",
+            "It grants rights, so the policy of the namespace or a wider one must list it.",
             "它会授予权限，因此必须列在命名空间或更大范围的策略中。"
         ),
         PolicyFact::HidesUsage => {
-            message!("Only an administrator who can change that policy can hide the ensemble. ", "只有能修改该策略的管理员才能隐藏此集群。")
+            message!("Only an administrator who can change that policy can hide the ensemble.", "只有能修改该策略的管理员才能隐藏此集群。")
         }
         PolicyFact::Ceiling(_) => {
-            message!(
-                "Stopped ensembles, kept volumes and approved requests count too. ",
-                "已停止的集群、保留的卷和已批准的申请也计算在内。"
-            )
+            message!("Stopped ensembles, kept volumes and approved requests count too.", "已停止的集群、保留的卷和已批准的申请也计算在内。")
         }
         PolicyFact::Window { estimate_s: seconds @ 1.., .. } => {
             message!(
-                "It takes {}, which must fit before the window closes. ",
+                "It takes {}, which must fit before the window closes.",
                 "变更耗时{}，须能在窗口关闭前完成。",
                 (TIME.about)(u64::from(*seconds) * 1000)
             )
         }
-        PolicyFact::Action { .. } | PolicyFact::RestartsMembers | PolicyFact::Window { .. } | PolicyFact::Freeze { .. } => String::new(),
+        PolicyFact::Action { .. } | PolicyFact::RestartsMembers | PolicyFact::Window { .. } | PolicyFact::Freeze { .. } => {
+            return Some(ask);
+        }
     };
-    let contact = if check.contact.is_empty() { text!("an administrator", "管理员") } else { &check.contact };
-    message!("{hint}Ask {contact} about this rule.", "{hint}此规则的联系人：{contact}。")
+    Some(format!("{hint}{SPACE}{ask}"))
 }
 
 const fn pod_field(key: PodKey) -> &'static str {

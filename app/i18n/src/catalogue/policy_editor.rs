@@ -83,8 +83,8 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     back: text!("Back to the form", "返回表单"),
 };
 
-const fn hint(field: PolicyField) -> &'static str {
-    match field {
+const fn hint(field: PolicyField) -> Option<&'static str> {
+    Some(match field {
         PolicyField::Team => text!("Such as Checkout.", "例如：结算团队。"),
         PolicyField::Contact => text!("Shown when a rule stops a change, such as #platform.", "变更被规则拦下时显示，例如 #platform。"),
         PolicyField::Presets => text!(
@@ -111,6 +111,8 @@ const fn hint(field: PolicyField) -> &'static str {
             "For new ensembles, such as cpuLimit=2, imagePullSecrets=registry or readOnlyRoot=on.",
             "用于新集群，例如 cpuLimit=2、imagePullSecrets=registry 或 readOnlyRoot=on。"
         ),
-        PolicyField::Tolerations | PolicyField::NodeSelectors | PolicyField::Labels | PolicyField::Annotations | PolicyField::Rules => "",
-    }
+        PolicyField::Tolerations | PolicyField::NodeSelectors | PolicyField::Labels | PolicyField::Annotations | PolicyField::Rules => {
+            return None;
+        }
+    })
 }

@@ -26,7 +26,7 @@ use super::{
     node, operator, package_error,
     pod_template::POD_TEMPLATE,
     policy::POLICY,
-    publish, security,
+    publish, security, with_note,
     znode_change::{self, ZNODE_CHANGE},
 };
 use crate::{
@@ -414,10 +414,9 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             text!("Not started: another operation is running on this ensemble.", "没有写入：另一个操作正占用此集群。"),
             text!("Wait until it has finished.", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
         ),
-        AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => (
-            message!("Blocked by a policy.", "策略不允许此变更。"),
-            format!("{}{SPACE}{}", (POLICY.check)(check), (POLICY.check_note)(check)),
-        ),
+        AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => {
+            (message!("Blocked by a policy.", "策略不允许此变更。"), with_note((POLICY.check)(check), (POLICY.check_note)(check)))
+        }
         AppError::Blocked { fact } => (message!("Blocked by a failed check.", "没有写入：检查未通过。"), (GUARDS.fact)(fact)),
         AppError::InvalidState => pair(
             text!("Too late: the operation has already moved on.", "太晚了：操作已进入下一阶段。"),
@@ -770,7 +769,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
 fn setting_error(field: Field, cause: &SettingError) -> String {
     match field {
         Field::Setting(key) => (CONFIGURE.error)(key, cause),
-        _ => String::new(),
+        _ => message!("This value is not valid.", "此值无效。"),
     }
 }
 

@@ -6,7 +6,9 @@ use super::COMMA;
 
 /// Describes a release's known issue in one sentence. Returns an empty string if there is none.
 pub fn known_issue(version: &str) -> String {
-    let Some(issue) = KnownIssue::for_version(version) else { return String::new() };
+    let Some(issue) = KnownIssue::for_version(version) else {
+        return message!("ZooKeeper {version} has a known issue.", "ZooKeeper {version} 存在已知问题。");
+    };
     let reference = issue.reference;
     let fixed = issue.fixed_in;
     match issue.flaw {

@@ -2,8 +2,7 @@
 
 use menagerie_model::{
     Member, MyId,
-    actions::replace::{AgreementFact, LostMember},
-    plan::GuardFact,
+    actions::replace::{AgreementFact, LostMember, ReplaceFact},
 };
 
 use super::{ensemble::ENSEMBLE, health::HEALTH, list};
@@ -23,63 +22,6 @@ fn member(member: &Member) -> String {
     let node =
         member.facts.as_ref().and_then(|facts| facts.node.as_ref()).map_or(String::new(), |node| message!(", on {node}", "，位于 {node}"));
     message!("{state}; pod: {pod}{node}", "{state}；Pod 状态：{pod}{node}")
-}
-
-pub fn guard(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::NoSuchMember { myid } => message!("There is no member {myid}.", "没有成员 {myid}。"),
-        GuardFact::MemberServes { myid } => message!("Member {myid} is healthy.", "成员 {myid} 正常。"),
-        GuardFact::MemberStarts { myid } => message!("Member {myid} is starting.", "成员 {myid} 正在启动。"),
-        GuardFact::MemberScaledAway { myid, replicas } => {
-            message!("Member {myid} has a vote, but replicas is {replicas}.", "成员 {myid} 有投票权，但 replicas 为 {replicas}。")
-        }
-        GuardFact::OthersServe { serving, needed } => {
-            message!("Without it, {serving} voters are up; {needed} needed.", "除它之外有 {serving} 个投票成员在服务，需要 {needed} 个。")
-        }
-        GuardFact::DataReplaced { myid, claim: Some(claim) } => {
-            message!("Deletes the data of member {myid}: {claim}.", "将删除成员 {myid} 的数据：{claim}。")
-        }
-        GuardFact::DataReplaced { myid, claim: None } => message!("Deletes the pod of member {myid}.", "将删除成员 {myid} 的 Pod。"),
-        GuardFact::SingleVoterDiverged { myid } => {
-            message!("Member {myid} has other data. The remaining voters agree.", "成员 {myid} 的数据不同，其余投票成员一致。")
-        }
-        GuardFact::NodeLost { node } => message!("Node {node} is gone or unreachable.", "节点 {node} 已不存在或无法访问。"),
-        _ => String::new(),
-    }
-}
-
-pub const fn note(fact: &GuardFact) -> &'static str {
-    match fact {
-        GuardFact::NoSuchMember { .. } => text!("Choose one of the ensemble's members.", "请选择集群中的一个成员。"),
-        GuardFact::MemberServes { .. } => text!(
-            "Only members that are down can be replaced. To restart healthy members, use Restart.",
-            "只能替换没有服务的成员。要重启正常的成员，请使用“重启”。"
-        ),
-        GuardFact::MemberStarts { .. } => text!("Wait a minute: it may rejoin.", "请稍等一分钟：它可能会自行加入。"),
-        GuardFact::MemberScaledAway { .. } => {
-            text!(
-                "It has no pod because the number of replicas was reduced. To bring it back or remove its vote, use Scale.",
-                "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。"
-            )
-        }
-        GuardFact::OthersServe { .. } => {
-            text!("The others hold all committed data and copy it to the new member.", "其他成员保存着所有已提交的数据，并会复制给新成员。")
-        }
-        GuardFact::DataReplaced { .. } => {
-            text!("The new member starts empty and copies everything from the others.", "新成员从空数据启动，并从其他成员复制全部数据。")
-        }
-        GuardFact::SingleVoterDiverged { .. } => text!(
-            "A comparison has proven that. Clients of this member lose what only it has.",
-            "这已通过对比证实。该成员的客户端将无法再读到只有它才有的内容。"
-        ),
-        GuardFact::NodeLost { .. } => {
-            text!(
-                "The pod is removed without waiting for the node. If the node only lost its network, switch it off first: the old server may still run.",
-                "将不等待该节点而直接移除 Pod。如果节点只是断网，请先关闭它：旧的服务可能仍在运行。"
-            )
-        }
-        _ => "",
-    }
 }
 
 pub fn agreement(fact: &AgreementFact) -> String {
@@ -178,3 +120,52 @@ pub const STEP_NOTE: &str = text!(
     "Its volume claim and its pod are deleted. The next step waits until the new member has copied the data and serves.",
     "删除它的 PVC 和 Pod。随后等待新成员复制完数据并开始服务。"
 );
+
+pub fn guard(fact: &ReplaceFact) -> String {
+    match fact {
+        ReplaceFact::MemberServes { myid } => message!("Member {myid} is healthy.", "成员 {myid} 正常。"),
+        ReplaceFact::MemberStarts { myid } => message!("Member {myid} is starting.", "成员 {myid} 正在启动。"),
+        ReplaceFact::MemberScaledAway { myid, replicas } => {
+            message!("Member {myid} has a vote, but replicas is {replicas}.", "成员 {myid} 有投票权，但 replicas 为 {replicas}。")
+        }
+        ReplaceFact::OthersServe { serving, needed } => {
+            message!("Without it, {serving} voters are up; {needed} needed.", "除它之外有 {serving} 个投票成员在服务，需要 {needed} 个。")
+        }
+        ReplaceFact::DataReplaced { myid, claim: Some(claim) } => {
+            message!("Deletes the data of member {myid}: {claim}.", "将删除成员 {myid} 的数据：{claim}。")
+        }
+        ReplaceFact::DataReplaced { myid, claim: None } => message!("Deletes the pod of member {myid}.", "将删除成员 {myid} 的 Pod。"),
+        ReplaceFact::NodeLost { node } => message!("Node {node} is gone or unreachable.", "节点 {node} 已不存在或无法访问。"),
+    }
+}
+
+pub fn guard_note(fact: &ReplaceFact) -> String {
+    match fact {
+        ReplaceFact::MemberServes { .. } => message!(
+            "Only members that are down can be replaced. To restart healthy members, use Restart.",
+            "只能替换没有服务的成员。要重启正常的成员，请使用“重启”。"
+        ),
+        ReplaceFact::MemberStarts { .. } => message!("Wait a minute: it may rejoin.", "请稍等一分钟：它可能会自行加入。"),
+        ReplaceFact::MemberScaledAway { .. } => {
+            message!(
+                "It has no pod because the number of replicas was reduced. To bring it back or remove its vote, use Scale.",
+                "有人更改了副本数，因此它没有 Pod。如需恢复该成员或移除其投票权，请使用“扩缩容”。"
+            )
+        }
+        ReplaceFact::OthersServe { .. } => {
+            message!(
+                "The others hold all committed data and copy it to the new member.",
+                "其他成员保存着所有已提交的数据，并会复制给新成员。"
+            )
+        }
+        ReplaceFact::DataReplaced { .. } => {
+            message!("The new member starts empty and copies everything from the others.", "新成员从空数据启动，并从其他成员复制全部数据。")
+        }
+        ReplaceFact::NodeLost { .. } => {
+            message!(
+                "The pod is removed without waiting for the node. If the node only lost its network, switch it off first: the old server may still run.",
+                "将不等待该节点而直接移除 Pod。如果节点只是断网，请先关闭它：旧的服务可能仍在运行。"
+            )
+        }
+    }
+}

@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 
-use super::{PAGES, count, shell::SHELL};
+use super::{PAGES, count, shell::SHELL, with_note};
 use crate::request::RequestMessages;
 
 pub const REQUEST: RequestMessages = RequestMessages {
@@ -224,7 +224,7 @@ fn cause(cause: &Cause) -> String {
 }
 
 fn check(fact: &GuardFact) -> String {
-    message!("{} {}", "{}{}", (PAGES.plan.guard)(fact), (PAGES.plan.guard_note)(fact)).trim_end().to_owned()
+    with_note((PAGES.plan.guard)(fact), (PAGES.plan.guard_note)(fact))
 }
 
 fn problem(error: &AppError) -> String {

@@ -1,13 +1,11 @@
 //! Messages about restart methods, and about restarts that the ensemble's owner performs.
 
 use menagerie_model::{
-    actions::restart::{RestartTrigger, TriggerBlocker},
+    actions::restart::{RestartFact, RestartTrigger, TriggerBlocker},
     ensemble::driver::{DriverKind, RolloutBlocker},
-    operations::FailureReason,
-    plan::GuardFact,
 };
 
-use super::{COMMA, time::TIME};
+use super::{COMMA, list_with, time::TIME};
 use crate::restart::RestartMessages;
 
 pub const RESTART: RestartMessages = RestartMessages {
@@ -99,54 +97,6 @@ fn unavailable(reason: &TriggerBlocker) -> String {
     }
 }
 
-pub fn guard(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::SizeUnsettled { object, declared, replicas, voters } => {
-            let voters = count!(*voters, ["member has", "members have"], ["个成员"]);
-            message!(
-                "{object} is between two sizes: it declares {declared}, its StatefulSet wants {replicas}, and {voters} a vote.",
-                "{object} 处于两个规模之间：声明 {declared} 个，其 StatefulSet 需要 {replicas} 个，{voters}有投票权。"
-            )
-        }
-        GuardFact::NoTrigger { reason } => unavailable(reason),
-        GuardFact::TriggerIgnored { object } => {
-            message!("It may have no effect: it only sets an annotation on {object}.", "可能无人处理：它只在 {object} 上做标记。")
-        }
-        GuardFact::LeaderNotLast { elections } => {
-            message!(
-                "The leader may not restart last: up to {}.",
-                "Leader 不是最后：最多 {}。",
-                count!(*elections, ["election", "elections"], ["次选举"])
-            )
-        }
-        GuardFact::CannotPause => message!("It can't be paused once started.", "一旦开始就不能暂停。"),
-        _ => String::new(),
-    }
-}
-
-pub fn note(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::SizeUnsettled { .. } => {
-            message!("Its operator is still scaling it. Wait until that has finished.", "其 Operator 仍在增加或移除成员。请等它结束。")
-        }
-        GuardFact::NoTrigger { .. } => {
-            message!("Let Menagerie restart the members instead.", "请让 Menagerie 重启成员：它一次删除一个 Pod。")
-        }
-        GuardFact::TriggerIgnored { .. } => message!(
-            "The public pravega operator ignores it. If no pod changes within a minute, the step fails and the annotation is removed.",
-            "pravega 的公开 Operator 不认识该标记。一分钟内没有 Pod 变化时，该步骤失败，标记被移除。"
-        ),
-        GuardFact::LeaderNotLast { .. } => message!(
-            "Highest number first; the next pod follows as soon as the last one is Ready, which may be before it has rejoined the quorum.",
-            "从编号最大的开始；Kubernetes 认为它就绪后立即轮到下一个，此时它可能尚未加入法定人数。"
-        ),
-        GuardFact::CannotPause => {
-            message!("It continues even if a voter is lost.", "运行此集群的一方会自行继续，即使期间失去一个投票成员。")
-        }
-        _ => String::new(),
-    }
-}
-
 pub fn step(trigger: &RestartTrigger) -> String {
     match trigger {
         RestartTrigger::Flag { .. } => message!("Set the restart trigger in {}", "告知 {} 重启其成员", trigger.object()),
@@ -178,9 +128,8 @@ pub const fn step_note(trigger: &RestartTrigger) -> &'static str {
 }
 
 /// Describes a restart trigger that no operator reacted to.
-pub fn trigger_ignored(failure: &FailureReason) -> String {
-    let FailureReason::TriggerIgnored { object, after_s, removed } = failure else { return String::new() };
-    let time = (TIME.duration)(u64::from(*after_s) * 1000);
+pub fn trigger_ignored(object: &str, after_s: u32, removed: &[String]) -> String {
+    let time = (TIME.duration)(u64::from(after_s) * 1000);
     let cleanup = if removed.is_empty() {
         message!("No cleanup was needed.", "没有需要移除的内容。")
     } else {
@@ -190,4 +139,67 @@ pub fn trigger_ignored(failure: &FailureReason) -> String {
         "No operator reacted to the restart of {object} within {time}. {cleanup} Let Menagerie restart it.",
         "无人处理 {object} 的重启：{time} 内没有 Pod 或修订版本变化。{cleanup}请让 Menagerie 重启它。"
     )
+}
+
+pub fn guard(fact: &RestartFact) -> String {
+    match fact {
+        RestartFact::WritesPause { seconds } => {
+            message!("All clients are disconnected for about {seconds} s.", "所有客户端将断开约 {seconds} 秒。")
+        }
+        RestartFact::SingleMemberOutage => {
+            message!("Clients are disconnected while the only member restarts.", "唯一的成员重启期间，客户端全部断开。")
+        }
+        RestartFact::QuorumStops { pods } => {
+            message!("The ensemble stops while {} restarts.", "{} 重启期间，集群停止服务。", list_with(text!(" or ", " 或 "), pods))
+        }
+        RestartFact::UpdateStrategy { strategy } => {
+            message!("The StatefulSet's update strategy is {strategy}.", "StatefulSet 的更新策略是 {strategy}。")
+        }
+        RestartFact::NoTrigger { reason } => unavailable(reason),
+        RestartFact::TriggerIgnored { object } => {
+            message!("It may have no effect: it only sets an annotation on {object}.", "可能无人处理：它只在 {object} 上做标记。")
+        }
+        RestartFact::LeaderNotLast { elections } => {
+            message!(
+                "The leader may not restart last: up to {}.",
+                "Leader 不是最后：最多 {}。",
+                count!(*elections, ["election", "elections"], ["次选举"])
+            )
+        }
+        RestartFact::CannotPause => message!("It can't be paused once started.", "一旦开始就不能暂停。"),
+    }
+}
+
+pub fn guard_note(fact: &RestartFact) -> String {
+    match fact {
+        RestartFact::WritesPause { .. } | RestartFact::SingleMemberOutage => {
+            message!(
+                "They reconnect and keep their sessions. Requests in progress fail, and some of their writes may have been applied.",
+                "客户端会重新连接并保持会话。进行中的请求会失败，其中的写入可能已经执行。"
+            )
+        }
+        RestartFact::QuorumStops { .. } => {
+            message!(
+                "Without it there is no quorum: reads and writes fail until it is back, and clients reconnect then.",
+                "没有它就没有法定人数：在它恢复之前读写都会失败，之后客户端会重新连接。"
+            )
+        }
+        RestartFact::UpdateStrategy { .. } => {
+            message!("No effect here: Menagerie restarts the pods one at a time.", "这里逐个删除 Pod，因此没有影响。")
+        }
+        RestartFact::NoTrigger { .. } => {
+            message!("Let Menagerie restart the members instead.", "请让 Menagerie 重启成员：它一次删除一个 Pod。")
+        }
+        RestartFact::TriggerIgnored { .. } => message!(
+            "The public pravega operator ignores it. If no pod changes within a minute, the step fails and the annotation is removed.",
+            "pravega 的公开 Operator 不认识该标记。一分钟内没有 Pod 变化时，该步骤失败，标记被移除。"
+        ),
+        RestartFact::LeaderNotLast { .. } => message!(
+            "Highest number first; the next pod follows as soon as the last one is Ready, which may be before it has rejoined the quorum.",
+            "从编号最大的开始；Kubernetes 认为它就绪后立即轮到下一个，此时它可能尚未加入法定人数。"
+        ),
+        RestartFact::CannotPause => {
+            message!("It continues even if a voter is lost.", "运行此集群的一方会自行继续，即使期间失去一个投票成员。")
+        }
+    }
 }

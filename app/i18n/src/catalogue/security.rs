@@ -242,8 +242,8 @@ pub fn guard(fact: &SecurityFact) -> String {
     }
 }
 
-pub const fn guard_note(fact: &SecurityFact) -> &'static str {
-    match fact {
+pub const fn guard_note(fact: &SecurityFact) -> Option<&'static str> {
+    Some(match fact {
         SecurityFact::Unsupported => text!(
             "Adopt a plain or Helm-made StatefulSet first. For an operator's ensemble, change its own object.",
             "普通或由 Helm 创建的 StatefulSet 请先接管。由 Operator 管理的集群请修改其自身的对象。"
@@ -333,6 +333,6 @@ pub const fn guard_note(fact: &SecurityFact) -> &'static str {
             "Finish it on the Security page, or with a change that has no fields.",
             "请在“安全”页面完成它，或提交一个不带任何字段的更改。"
         ),
-        _ => "",
-    }
+        _ => return None,
+    })
 }

@@ -49,21 +49,23 @@ pub const SHELL: ShellMessages = ShellMessages {
     },
     no_role: text!("no role", "没有角色"),
     more_roles: |n| format!("+{n}"),
-    cluster: |cluster, now| match ClusterStatus::choose(cluster) {
-        ClusterStatus::NoAccess { since, reason } => {
-            message!("no access since {}: {}", "自 {} 起无法访问：{}", (TIME.timestamp)(since, now), no_access(reason))
-        }
-        ClusterStatus::Unreachable { since } => message!("has not answered since {}", "自 {} 起没有应答", (TIME.timestamp)(since, now)),
-        ClusterStatus::Loading => message!("loading", "正在首次读取"),
-        ClusterStatus::MissingPermissions => {
-            message!("missing permissions: {}", "无法完整读取，没有权限：{}", permissions(&cluster.forbidden))
-        }
-        ClusterStatus::Ready => String::new(),
+    cluster: |cluster, now| {
+        Some(match ClusterStatus::choose(cluster) {
+            ClusterStatus::NoAccess { since, reason } => {
+                message!("no access since {}: {}", "自 {} 起无法访问：{}", (TIME.timestamp)(since, now), no_access(reason))
+            }
+            ClusterStatus::Unreachable { since } => message!("has not answered since {}", "自 {} 起没有应答", (TIME.timestamp)(since, now)),
+            ClusterStatus::Loading => message!("loading", "正在首次读取"),
+            ClusterStatus::MissingPermissions => {
+                message!("missing permissions: {}", "无法完整读取，没有权限：{}", permissions(&cluster.forbidden))
+            }
+            ClusterStatus::Ready => return None,
+        })
     },
     forbidden: |cluster, missing| {
         message!("Menagerie lacks permission to {} on {cluster}.", "Menagerie 在 {cluster} 上没有权限：{}。", permissions(missing))
     },
-    forbidden_detail: |missing| missing.iter().map(permission_impact).collect::<Vec<_>>().join(SPACE),
+    forbidden_detail: |missing| missing.iter().filter_map(permission_impact).collect::<Vec<_>>().join(SPACE),
     read_only: text!("Read-only.", "仅可读取。"),
     read_only_detail: text!(
         "The database does not respond. Actions are disabled, because they can't be recorded.",
@@ -167,8 +169,8 @@ pub const SHELL: ShellMessages = ShellMessages {
     to_fleet: text!("To the fleet", "前往集群总览"),
 };
 
-fn permission_impact(missing: &Permission) -> &'static str {
-    match Unavailable::without(missing) {
+fn permission_impact(missing: &Permission) -> Option<&'static str> {
+    Some(match Unavailable::without(missing) {
         Unavailable::Ensembles => text!("Ensembles there can't be found.", "在那里找不到任何集群。"),
         Unavailable::Pods => text!("Pods and their addresses are unknown.", "成员的 Pod 和地址未知。"),
         Unavailable::ClientAddresses => text!("Client addresses are unknown.", "客户端地址未知。"),
@@ -181,6 +183,6 @@ fn permission_impact(missing: &Permission) -> &'static str {
         Unavailable::OpenSaola => text!("OpenSaola can't be offered for new ensembles.", "不知道 OpenSaola 能否创建集群。"),
         Unavailable::DisruptionBudgets => text!("Conflicting disruption budgets are noticed late.", "与新集群冲突的中断预算会较晚发现。"),
         Unavailable::PortForward => text!("Members without a direct route can't be polled.", "没有路由可达的成员无法询问。"),
-        Unavailable::Other => "",
-    }
+        Unavailable::Other => return None,
+    })
 }

@@ -1,73 +1,8 @@
 //! Messages about the guards of stop and start, and about stopped ensembles.
 
-use menagerie_model::{Timestamp, ensemble::driver::DriverKind, plan::GuardFact};
+use menagerie_model::{Timestamp, actions::stop::StopFact, ensemble::driver::DriverKind};
 
 use super::{COMMA, count, list, time::TIME};
-
-pub fn guard(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::IsStopped { stopped: true } => message!("It is stopped.", "它已停止。"),
-        GuardFact::IsStopped { stopped: false } => message!("It is not stopped.", "它没有停止。"),
-        GuardFact::StopUnsupported { driver } => {
-            message!("Menagerie can't stop or start {}.", "Menagerie 无法停止或启动{}。", ensemble_kind(*driver))
-        }
-        GuardFact::OutageUntilStart => message!("The ensemble is unavailable until the next start.", "再次启动之前没有任何服务。"),
-        GuardFact::DataInPods { pods } => {
-            message!(
-                "{} without a volume: {}.",
-                "{}没有卷：{}。",
-                count!(pods.len() as u64, ["member is", "members are"], ["个成员"]),
-                pods.join(COMMA)
-            )
-        }
-        GuardFact::VolumesDeletedOnScale { object } => {
-            message!("{object} deletes the volumes of removed members.", "{object} 会删除不再需要的成员的卷。")
-        }
-        GuardFact::MembersWithoutVote { members } => message!("Without a vote: member {}.", "没有投票权：成员 {}。", list(members)),
-        GuardFact::MembersToStart { members: 0, .. } => message!("No volumes are left.", "其成员的卷都不在了。"),
-        GuardFact::MembersToStart { members, .. } => message!("{} will come back.", "{}将恢复。", count::members(*members)),
-        GuardFact::VolumesMissing { members } => message!("The volume of member {} is gone.", "成员 {} 的卷不在了。", list(members)),
-        _ => String::new(),
-    }
-}
-
-pub fn note(fact: &GuardFact) -> String {
-    match fact {
-        GuardFact::IsStopped { stopped: true } => message!("Start it first.", "请先启动它；在此之前只能启动或删除。"),
-        GuardFact::IsStopped { stopped: false } => message!("Only stopped ensembles can be started.", "只有已停止的集群才能启动。"),
-        GuardFact::StopUnsupported { driver } => unsupported_reason(*driver).into(),
-        GuardFact::OutageUntilStart => message!("Clients can't connect. All volumes are kept.", "所有客户端都会等待或失败。卷保持不变。"),
-        GuardFact::DataInPods { .. } => message!(
-            "Their data is stored in the pods and would be lost. Add volumes, or delete the ensemble.",
-            "它们的数据在 Pod 里，会丢失。请给它们配卷，或删除此集群。"
-        ),
-        GuardFact::VolumesDeletedOnScale { .. } => {
-            message!(
-                "Its persistentVolumeClaimRetentionPolicy says whenScaled: Delete. Set it to Retain first.",
-                "其 persistentVolumeClaimRetentionPolicy 为 whenScaled: Delete。请先改为 Retain。"
-            )
-        }
-        GuardFact::MembersWithoutVote { .. } => {
-            message!("Scaling has not finished. Scale to the target size first.", "有一次扩缩容没有结束。请先调整到所需的数量。")
-        }
-        GuardFact::MembersToStart { members: 0, .. } => {
-            message!("There is no data to start from. Delete the ensemble and create a new one.", "没有什么可以恢复。请删除它并重新创建。")
-        }
-        GuardFact::MembersToStart { recorded: false, .. } => {
-            message!(
-                "Taken from the number of volumes, because the ensemble was not stopped by Menagerie.",
-                "没有人记录它原有多少成员：这里按卷的数量计算。它是在 Menagerie 之外停止的吗？"
-            )
-        }
-        GuardFact::VolumesMissing { .. } => {
-            message!(
-                "Members without a volume copy the data from the others. If a majority has none, the start is blocked: empty members could outvote the one with the data.",
-                "没有卷的成员会从其他成员复制数据。若多数成员失去了卷，则不启动：空成员可能以多数压过有数据的成员。"
-            )
-        }
-        _ => String::new(),
-    }
-}
 
 const fn ensemble_kind(driver: DriverKind) -> &'static str {
     match driver {
@@ -107,4 +42,60 @@ pub fn finding(members: u16, since: Option<Timestamp>, by: Option<&str>, now: Ti
 pub fn headline(since: Option<Timestamp>, by: Option<&str>, now: Timestamp) -> String {
     let since = since.map_or(String::new(), |since| message!(" since {}", "自 {} 起", (TIME.timestamp)(since, now)));
     message!("Stopped{since}{}", "{since}{}已按要求停止", by.map_or(String::new(), |by| message!(" by {by}", "由 {by} ")))
+}
+
+pub fn guard(fact: &StopFact) -> String {
+    match fact {
+        StopFact::StopUnsupported { driver } => {
+            message!("Menagerie can't stop or start {}.", "Menagerie 无法停止或启动{}。", ensemble_kind(*driver))
+        }
+        StopFact::OutageUntilStart => message!("The ensemble is unavailable until the next start.", "再次启动之前没有任何服务。"),
+        StopFact::DataInPods { pods } => {
+            message!(
+                "{} without a volume: {}.",
+                "{}没有卷：{}。",
+                count!(pods.len() as u64, ["member is", "members are"], ["个成员"]),
+                pods.join(COMMA)
+            )
+        }
+        StopFact::VolumesDeletedOnScale { object } => {
+            message!("{object} deletes the volumes of removed members.", "{object} 会删除不再需要的成员的卷。")
+        }
+        StopFact::MembersToStart { members: 0, .. } => message!("No volumes are left.", "其成员的卷都不在了。"),
+        StopFact::MembersToStart { members, .. } => message!("{} will come back.", "{}将恢复。", count::members(*members)),
+        StopFact::VolumesMissing { members } => message!("The volume of member {} is gone.", "成员 {} 的卷不在了。", list(members)),
+    }
+}
+
+pub fn guard_note(fact: &StopFact) -> Option<String> {
+    Some(match fact {
+        StopFact::StopUnsupported { driver } => unsupported_reason(*driver).into(),
+        StopFact::OutageUntilStart => message!("Clients can't connect. All volumes are kept.", "所有客户端都会等待或失败。卷保持不变。"),
+        StopFact::DataInPods { .. } => message!(
+            "Their data is stored in the pods and would be lost. Add volumes, or delete the ensemble.",
+            "它们的数据在 Pod 里，会丢失。请给它们配卷，或删除此集群。"
+        ),
+        StopFact::VolumesDeletedOnScale { .. } => {
+            message!(
+                "Its persistentVolumeClaimRetentionPolicy says whenScaled: Delete. Set it to Retain first.",
+                "其 persistentVolumeClaimRetentionPolicy 为 whenScaled: Delete。请先改为 Retain。"
+            )
+        }
+        StopFact::MembersToStart { members: 0, .. } => {
+            message!("There is no data to start from. Delete the ensemble and create a new one.", "没有什么可以恢复。请删除它并重新创建。")
+        }
+        StopFact::MembersToStart { recorded: false, .. } => {
+            message!(
+                "Taken from the number of volumes, because the ensemble was not stopped by Menagerie.",
+                "没有人记录它原有多少成员：这里按卷的数量计算。它是在 Menagerie 之外停止的吗？"
+            )
+        }
+        StopFact::VolumesMissing { .. } => {
+            message!(
+                "Members without a volume copy the data from the others. If a majority has none, the start is blocked: empty members could outvote the one with the data.",
+                "没有卷的成员会从其他成员复制数据。若多数成员失去了卷，则不启动：空成员可能以多数压过有数据的成员。"
+            )
+        }
+        StopFact::MembersToStart { .. } => return None,
+    })
 }

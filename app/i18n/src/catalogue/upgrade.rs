@@ -1,4 +1,7 @@
-use menagerie_model::{actions::upgrade::VersionChange, ensemble::driver::DriverKind, operations::FailureReason};
+use menagerie_model::{
+    actions::upgrade::{UpgradeFact, VersionChange},
+    ensemble::driver::DriverKind,
+};
 
 use crate::upgrade::UpgradeMessages;
 
@@ -6,7 +9,6 @@ pub const UPGRADE: UpgradeMessages = UpgradeMessages {
     choose: text!("Version", "升级到哪个版本"),
     choose_note: text!("versions enabled in the configuration", "配置为此集群提供的版本"),
     change,
-    change_note,
     current: |version| match version {
         Some(version) => message!("Current version: {version}.", "现在运行 {version}。"),
         None => message!("Current version unknown.", "无人知道现在运行的版本。"),
@@ -17,7 +19,6 @@ pub const UPGRADE: UpgradeMessages = UpgradeMessages {
         "请在配置的 [[versions]] 中添加版本，写明镜像和运行它的驱动。"
     ),
     managed_elsewhere,
-    pull_advice,
 };
 
 const fn change(change: VersionChange) -> &'static str {
@@ -35,10 +36,10 @@ const fn change(change: VersionChange) -> &'static str {
     }
 }
 
-const fn change_note(change: VersionChange) -> &'static str {
-    match change {
+const fn change_note(change: VersionChange) -> Option<&'static str> {
+    Some(match change {
         VersionChange::SameImage => text!("Members on an older image get it with a restart.", "仍在运行旧镜像的成员，重启后即可获得它。"),
-        VersionChange::Same | VersionChange::Patch => "",
+        VersionChange::Same | VersionChange::Patch => return None,
         VersionChange::Minor => text!(
             "Both releases run side by side during the upgrade. Read the release notes first.",
             "升级期间两个版本的成员同时运行。请先阅读发行说明。"
@@ -64,7 +65,7 @@ const fn change_note(change: VersionChange) -> &'static str {
             "ZooKeeper 不保证旧版本能读取新版本写入的数据：数据可能丢失。"
         ),
         VersionChange::Unknown => text!("The versions can't be compared.", "两者之一不是版本号，因此无法判断是升级还是降级。"),
-    }
+    })
 }
 
 const fn managed_elsewhere(driver: DriverKind) -> &'static str {
@@ -86,18 +87,52 @@ const fn managed_elsewhere(driver: DriverKind) -> &'static str {
     }
 }
 
-const fn pull_advice(failure: &FailureReason) -> &'static str {
-    match failure {
-        FailureReason::ImageNotPulled { driver: DriverKind::Pravega | DriverKind::OpenSaola | DriverKind::StatefulSet, .. } => {
+pub const fn pull_advice(driver: DriverKind) -> &'static str {
+    match driver {
+        DriverKind::Pravega | DriverKind::OpenSaola | DriverKind::StatefulSet => {
             text!(
                 "The other members were not touched. Repair the ensemble to go back to the previous image.",
                 "其他成员没有被触碰。请修复集群以恢复之前的镜像。"
             )
         }
-        FailureReason::ImageNotPulled { .. } => text!(
+        DriverKind::Stackable | DriverKind::Foreign => text!(
             "The other members were not touched. Correct the image where it is defined.",
             "其他成员没有被触碰。请在定义镜像的地方更正它。"
         ),
-        _ => "",
     }
+}
+
+pub fn guard(fact: &UpgradeFact) -> String {
+    match fact {
+        UpgradeFact::FipsRefusesSasl { version } => message!(
+            "The members have SASL logins, and {version} refuses DIGEST-MD5 in FIPS mode.",
+            "成员配置了 SASL 登录，而 {version} 在 FIPS 模式下拒绝 DIGEST-MD5。"
+        ),
+        UpgradeFact::VersionOffered { version, offered: true } => message!("{version} is available.", "可以选择 {version}。"),
+        UpgradeFact::VersionOffered { version, offered: false } => {
+            message!("“{version}” is not available for this ensemble.", "没有为此集群提供“{version}”。")
+        }
+        UpgradeFact::TargetVersion { from: Some(from), to, change } => {
+            message!("From {from} to {to}: {}.", "从 {from} 到 {to}：{}。", (UPGRADE.change)(*change))
+        }
+        UpgradeFact::TargetVersion { from: None, to, change } => message!("To {to}: {}.", "到 {to}：{}。", (UPGRADE.change)(*change)),
+        UpgradeFact::UpgradeUnsupported { .. } => {
+            message!("Menagerie can't change the image of this ensemble.", "此集群的镜像不由 Menagerie 决定。")
+        }
+    }
+}
+
+pub fn guard_note(fact: &UpgradeFact) -> Option<String> {
+    Some(match fact {
+        UpgradeFact::FipsRefusesSasl { .. } => {
+            message!(
+                "Set fips-mode=false in zoo.cfg first; an adopted ensemble has that in its ConfigMap NAME-start. Otherwise the members stay healthy, but every login with a password fails.",
+                "请先在 zoo.cfg 中设置 fips-mode=false；已接管的集群将该文件保存在 ConfigMap NAME-start 中。否则成员保持健康，但所有密码登录都会失败。"
+            )
+        }
+        UpgradeFact::VersionOffered { offered: false, .. } => UPGRADE.none_detail.into(),
+        UpgradeFact::TargetVersion { change, .. } => change_note(*change)?.into(),
+        UpgradeFact::UpgradeUnsupported { driver } => (UPGRADE.managed_elsewhere)(*driver).into(),
+        UpgradeFact::VersionOffered { .. } => return None,
+    })
 }

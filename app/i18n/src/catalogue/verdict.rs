@@ -109,8 +109,8 @@ fn advice(status: &EnsembleStatus, now: Timestamp) -> String {
     }
 }
 
-fn avoid(status: &EnsembleStatus) -> String {
-    match Avoid::choose(status) {
+fn avoid(status: &EnsembleStatus) -> Option<String> {
+    Some(match Avoid::choose(status) {
         Avoid::DeletingVolumes => message!("deleting volumes.", "删除卷。"),
         Avoid::AnyDisruption => {
             message!("deleting volumes, restarting members that are up, scaling.", "删除卷、重启仍有应答的成员、扩缩容。")
@@ -121,8 +121,8 @@ fn avoid(status: &EnsembleStatus) -> String {
         Avoid::HeapPressure => message!("lowering the heap or adding a lot of data.", "调小堆内存，或写入大量数据。"),
         Avoid::LosingAnotherVoter => message!("restarting or deleting any other voter.", "重启或删除其他任何投票成员。"),
         Avoid::ChangesWhileUnknown => message!("restarting or scaling before the members respond.", "在状态未知时重启或扩缩容。"),
-        Avoid::Nothing => String::new(),
-    }
+        Avoid::Nothing => return None,
+    })
 }
 
 fn one_of(ids: &[MyId]) -> String {

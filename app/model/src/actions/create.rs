@@ -1,5 +1,6 @@
 //! The form that creates an ensemble, and the validated spec built from it.
 
+pub mod fact;
 pub mod platform;
 mod preset;
 mod retained;

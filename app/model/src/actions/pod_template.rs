@@ -16,12 +16,15 @@ pub mod value;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
+
+use crate::ensemble::driver::DriverKind;
+
 pub use error::PodFieldError;
 
 pub use jvm_options::is_tuning;
 pub use pairs::{is_reserved, pairs};
 pub use probe::PROBE_TIMINGS;
-use serde::{Deserialize, Serialize};
 pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
 
 pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, NodeRule, PodKey, PodValueFormat, Toleration, TolerationEffect};
@@ -74,4 +77,19 @@ impl PodChange {
     pub fn is_untouched(&self, values: &PodValues) -> bool {
         values.get(&self.key) == self.before.as_ref()
     }
+}
+
+/// A fact about a change of the pod template.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PodTemplateFact {
+    /// The object that holds the pod template, or `None` if Menagerie can't change it for this kind of ensemble.
+    #[serde(rename = "PodTemplateKept")]
+    PodTemplateSource { driver: DriverKind, object: Option<String> },
+    /// The number of pod template fields that would change.
+    PodTemplateChanged { count: u16 },
+    /// The data would take more than a third of the lowered heap, both in MiB.
+    #[serde(rename = "HeapCrowded")]
+    HeapPressure { data_mb: u32, heap_mb: u32 },
+    /// A required spread over zones would have to move members, whose volumes may be bound to their zones.
+    ZonesUneven,
 }

@@ -52,3 +52,21 @@ pub enum AgreementFact {
     /// The member's data couldn't be saved.
     SaveFailed { myid: MyId, reason: String },
 }
+
+/// A fact about the replacement of a member.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ReplaceFact {
+    /// The member to replace is serving.
+    MemberServes { myid: MyId },
+    /// The member to replace is starting and may serve soon.
+    MemberStarts { myid: MyId },
+    /// The member has a vote but is beyond the StatefulSet's replicas, so no new pod would be created.
+    #[serde(rename = "MemberUnwanted")]
+    MemberScaledAway { myid: MyId, replicas: u16 },
+    /// The number of other voters that serve, and the number that a quorum needs.
+    OthersServe { serving: u16, needed: u16 },
+    /// The member's remaining data is deleted.
+    DataReplaced { myid: MyId, claim: Option<String> },
+    /// The member's node is gone or unreachable, so nothing confirms that its server has stopped.
+    NodeLost { node: String },
+}

@@ -114,3 +114,30 @@ pub struct RestartMethod {
     #[serde(rename = "why_not")]
     pub blocker: Option<TriggerBlocker>,
 }
+
+/// A fact about a restart.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RestartFact {
+    /// Writes stop for about this long during leader election.
+    WritesPause { seconds: u16 },
+    /// The quorum is lost while any of these pods restarts.
+    QuorumStops { pods: Vec<String> },
+    /// The ensemble has one member, so it is unavailable during a restart.
+    #[serde(rename = "SingleMemberAway")]
+    SingleMemberOutage,
+    /// The StatefulSet's update strategy is not RollingUpdate; deleting pods still works.
+    UpdateStrategy { strategy: String },
+    /// Triggering a restart by the owner would have no effect.
+    NoTrigger {
+        #[serde(rename = "why")]
+        reason: TriggerBlocker,
+    },
+    /// The trigger marks this object, but the upstream operator ignores the mark.
+    #[serde(rename = "TriggerUnheard")]
+    TriggerIgnored { object: String },
+    /// Members restart by ordinal regardless of the leader, which causes up to this many elections.
+    LeaderNotLast { elections: u16 },
+    /// The owner continues on its own once it has started.
+    #[serde(rename = "NotHeldBack")]
+    CannotPause,
+}

@@ -10,9 +10,12 @@ pub mod zoo_cfg;
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
+use crate::ensemble::driver::DriverKind;
+
 pub use error::SettingError;
 
-use serde::{Deserialize, Serialize};
 pub use source::{SettingsObject, SettingsSource};
 pub use table::{PROMETHEUS_PROVIDER, Setting, SettingKey, SettingUnit};
 
@@ -77,6 +80,34 @@ pub enum SettingRisk {
     MaxBufferLowered,
     /// The start script sets `jute.maxbuffer` itself, or starts the server in an unknown way.
     StartScriptUnknown,
+}
+
+/// A fact about a change of settings.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SettingsFact {
+    /// The object that holds the settings, or `None` if Menagerie can't change them for this kind of ensemble.
+    #[serde(rename = "SettingsKept")]
+    SettingsSource { driver: DriverKind, object: Option<String> },
+    /// The number of settings that would change.
+    SettingsChanged { count: u16 },
+    /// The underlying operator writes its own value for this setting, whatever is declared.
+    SettingOverridden { object: String, key: SettingKey },
+    /// Session timeouts and all limits measured in ticks change with `tickTime`.
+    TickTimeChanges,
+    /// Like `TickTimeChanges`, but the operator has written fixed session timeout limits, which don't follow `tickTime`.
+    SessionLimitsStay,
+    /// Members keep the old values until they restart.
+    OldUntilRestart,
+    /// Followers with the new tick would time out between two pings of a leader with the old one. `min` is the smallest safe tick.
+    #[serde(rename = "TickFallsOut")]
+    TickTooShort {
+        from: u32,
+        to: u32,
+        #[serde(rename = "least")]
+        min: u32,
+    },
+    /// A starting member has less time to sync than it needs on a slow disk.
+    InitLimitShort { given_s: u32, needed_s: u32 },
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::QuorumBar;
+use crate::{MyId, QuorumBar};
 
 /// The allowed sizes. Every write waits for a majority, so more voters make writes slower, not safer.
 pub const SIZES: [u16; 5] = [1, 3, 5, 7, 9];
@@ -68,6 +68,68 @@ pub enum StaticListRisk {
     Differing,
     /// Nothing restarts the members, so none reads the new list.
     NotRead,
+}
+
+/// A fact about a scaling.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ScaleFact {
+    /// A non-serving voter that the scaling itself brings back (`stays`) or removes.
+    #[serde(rename = "VoterPutRight")]
+    VoterFixedByScaling { myid: MyId, stays: bool },
+    /// Whether Menagerie knows how the members' server lists are generated.
+    #[serde(rename = "LayoutUnderstood")]
+    ServerListFormat { understood: bool },
+    /// The requested number of voters.
+    TargetSize {
+        to: u16,
+        #[serde(rename = "fault")]
+        error: Option<SizeError>,
+    },
+    /// The sizes that the operator supports. No other size is ever written to its object.
+    #[serde(rename = "OwnerSizes")]
+    OperatorSizeRange {
+        object: String,
+        #[serde(rename = "least")]
+        min: u16,
+        #[serde(rename = "most")]
+        max: u16,
+        fits: bool,
+    },
+    /// The members have static server lists, so scaling would lose the data or the quorum.
+    ListsStatic {
+        object: String,
+        stateful_set: String,
+        #[serde(rename = "why")]
+        reason: StaticListRisk,
+    },
+    /// Clients are connected, so a removed member is killed before it gives up its vote. `field` is the setting that gives it more time.
+    #[serde(rename = "StopsTooSoon")]
+    GracePeriodTooShort { object: String, field: String, seconds: u32 },
+    /// The ensemble briefly has an even number of voters.
+    #[serde(rename = "EvenOnTheWay")]
+    TemporarilyEven { voters: u16 },
+    /// New members would get the volumes of former members.
+    StaleVolumes { claims: Vec<String> },
+    /// The ensemble survives fewer failures afterwards.
+    RedundancyFalls { from: u16, to: u16 },
+    /// The volumes of removed members are deleted.
+    MemberVolumesDeleted { claims: Vec<String> },
+    /// Whether the members allow `reconfig` and the super-user's Secret exists.
+    ReconfigPossible { possible: bool },
+    /// Only Menagerie's own ensembles can get observers.
+    ObserversUnsupported,
+    /// Voters and observers together exceed the limit.
+    TooManyMembers { limit: u16 },
+    /// These members have no vote, so a scaling hasn't finished.
+    MembersWithoutVote { members: Vec<MyId> },
+    /// The operator hasn't finished scaling. Holds its declared size, the StatefulSet's replicas and the number of voters.
+    SizeUnsettled {
+        object: String,
+        declared: u16,
+        #[serde(rename = "wanted")]
+        replicas: u16,
+        voters: u16,
+    },
 }
 
 #[cfg(test)]

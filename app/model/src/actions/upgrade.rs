@@ -2,7 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::ensemble::release::{VersionNumber, parse_version};
+use crate::ensemble::{
+    driver::DriverKind,
+    release::{VersionNumber, parse_version},
+};
 
 /// Older servers can't be upgraded to 3.5 or later, because leader election between them fails.
 const MIN_UPGRADABLE_TO_3_5: VersionNumber = (3, 4, 6);
@@ -64,6 +67,20 @@ pub struct UpgradeChoice {
     pub version: String,
     pub image: String,
     pub change: VersionChange,
+}
+
+/// A fact about an upgrade.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UpgradeFact {
+    /// Whether the configuration offers the version for the ensemble's driver.
+    VersionOffered { version: String, offered: bool },
+    /// The running and the requested version.
+    TargetVersion { from: Option<String>, to: String, change: VersionChange },
+    /// The members have SASL passwords, which this version refuses unless FIPS mode is turned off.
+    FipsRefusesSasl { version: String },
+    /// With this driver the owner chooses the image, so Menagerie doesn't change it.
+    #[serde(rename = "ImageElsewhere")]
+    UpgradeUnsupported { driver: DriverKind },
 }
 
 #[cfg(test)]

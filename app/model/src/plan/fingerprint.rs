@@ -3,7 +3,11 @@
 use serde::Serialize;
 
 use super::{GuardFact, GuardOutcome, Plan, Step};
-use crate::{EnsembleName, actions::intent::Intent, self_service::policy::PolicyDecision};
+use crate::{
+    EnsembleName,
+    actions::{create::fact::CreateFact, intent::Intent},
+    self_service::policy::PolicyDecision,
+};
 
 /// The part of a plan that is hashed into its fingerprint.
 ///
@@ -37,7 +41,7 @@ impl Plan {
 impl GuardFact {
     /// Returns whether the fact could change the user's decision. An image that a node has pulled meanwhile only saves time.
     const fn affects_fingerprint(&self) -> bool {
-        !matches!(self, GuardFact::ImagePull { .. })
+        !matches!(self, GuardFact::Create(CreateFact::ImagePull { .. }))
     }
 
     /// Clears the parts that change on their own, such as the restart count and message of a crashing pod.

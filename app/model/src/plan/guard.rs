@@ -25,16 +25,16 @@ pub enum GuardOutcome {
 }
 
 impl Guard {
-    pub const fn blocks(fact: GuardFact) -> Self {
-        Self { outcome: GuardOutcome::Blocks, fact }
+    pub fn blocks(fact: impl Into<GuardFact>) -> Self {
+        Self { outcome: GuardOutcome::Blocks, fact: fact.into() }
     }
 
-    pub const fn warns(fact: GuardFact) -> Self {
-        Self { outcome: GuardOutcome::Warns, fact }
+    pub fn warns(fact: impl Into<GuardFact>) -> Self {
+        Self { outcome: GuardOutcome::Warns, fact: fact.into() }
     }
 
-    pub const fn passes(fact: GuardFact) -> Self {
-        Self { outcome: GuardOutcome::Passes, fact }
+    pub fn passes(fact: impl Into<GuardFact>) -> Self {
+        Self { outcome: GuardOutcome::Passes, fact: fact.into() }
     }
 
     /// Returns the first permanent blocker, or else the first of any kind.

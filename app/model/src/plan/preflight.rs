@@ -1,6 +1,8 @@
 //! What Kubernetes would do with new pods, as far as it can be found out beforehand.
 
-use super::{DiffLine, Guard, GuardFact};
+use serde::{Deserialize, Serialize};
+
+use super::{DiffLine, Guard};
 use crate::kubernetes::{node::NodeFit, quantity::Quantity};
 
 /// The cluster state that the checks use.
@@ -68,6 +70,38 @@ impl QuotaUsage {
 
     pub fn guard(&self) -> Guard {
         let Self { quota, resource, used, hard } = self.clone();
-        Guard::blocks(GuardFact::QuotaExceeded { quota, resource, used, hard })
+        Guard::blocks(PreflightFact::QuotaExceeded { quota, resource, used, hard })
     }
+}
+
+/// A fact about the pods that will replace deleted ones.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PreflightFact {
+    /// No node could run this pod's replacement.
+    #[serde(rename = "NoPlaceFor")]
+    PodUnschedulable { pod: String, fit: NodeFit },
+    /// The pod template refers to these objects, which don't exist.
+    ObjectsMissing { objects: Vec<String> },
+    /// Kubernetes only recreates `pod` once all pods with lower ordinals are Ready, and `lower` isn't.
+    LowerPodUnready { pod: String, lower: String },
+    /// The image must be pulled, because no node is known to have it or because the pull policy is `Always`.
+    #[serde(rename = "ImageNotThere")]
+    ImagePullRequired { image: String, always: bool },
+    /// These pods will be recreated from a different template. `image` has the old and new server image if they differ, `volumes` says
+    /// whether the data would move, and `owns_template` whether only Menagerie changes the template.
+    OtherTemplate {
+        pods: Vec<String>,
+        image: Option<(String, String)>,
+        volumes: bool,
+        #[serde(rename = "ours")]
+        owns_template: bool,
+    },
+    /// A quota is already exceeded, so a new pod would be refused.
+    QuotaExceeded { quota: String, resource: String, used: String, hard: String },
+    /// These template fields violate the namespace's Pod Security level, so a new pod would be refused.
+    PodSecurity { level: String, fields: Vec<String> },
+    /// This claim was expanded, but new claims get the smaller size of the StatefulSet's template.
+    VolumeExpanded { claim: String, size: String, template: String },
+    /// These pods were resized in place, and come back with the template's resources.
+    PodsResized { pods: Vec<String> },
 }

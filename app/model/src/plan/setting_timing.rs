@@ -2,7 +2,7 @@
 //! of session timeouts fit together.
 
 use crate::{
-    actions::settings::{SettingChange, SettingKey, SettingRisk, SettingValues, SettingsSource},
+    actions::settings::{SettingChange, SettingKey, SettingRisk, SettingValues, SettingsFact, SettingsSource},
     plan::{Guard, GuardFact},
 };
 
@@ -21,18 +21,22 @@ pub fn check_timing(source: SettingsSource, values: &SettingValues, changes: &[S
     let tick_too_short = old_value(SettingKey::TickTime).zip(tick).zip(sync).and_then(|((old_tick, tick), sync)| {
         // The leader pings every half of its own tick, and a follower times out after its own tick times syncLimit. Require twice the ping
         // interval as a margin.
-        (touches(SettingKey::TickTime) && tick * sync < old_tick).then(|| GuardFact::TickTooShort {
-            from: old_tick as u32,
-            to: tick as u32,
-            min: old_tick.div_ceil(sync.max(1)) as u32,
+        (touches(SettingKey::TickTime) && tick * sync < old_tick).then(|| {
+            GuardFact::Settings(SettingsFact::TickTooShort {
+                from: old_tick as u32,
+                to: tick as u32,
+                min: old_tick.div_ceil(sync.max(1)) as u32,
+            })
         })
     });
     let is_touched = touches(SettingKey::TickTime) || touches(SettingKey::InitLimit);
     let init_too_short = tick.zip(init).zip(data_bytes).filter(|_| is_touched).and_then(|((tick, init), data_bytes)| {
         let given_ms = tick * init;
         let needed_ms = data_bytes / SYNC_BYTES_PER_MS;
-        (given_ms < needed_ms)
-            .then_some(GuardFact::InitLimitShort { given_s: (given_ms / 1000) as u32, needed_s: (needed_ms / 1000) as u32 })
+        (given_ms < needed_ms).then_some(GuardFact::Settings(SettingsFact::InitLimitShort {
+            given_s: (given_ms / 1000) as u32,
+            needed_s: (needed_ms / 1000) as u32,
+        }))
     });
     // An operator has limits of its own, which aren't among the values.
     let sessions =
@@ -88,7 +92,7 @@ mod tests {
         ] {
             let guards = check(from, sync, &[change(SettingKey::TickTime, from, to)], 0);
             let actual = guards.iter().find_map(|guard| match guard.fact {
-                GuardFact::TickTooShort { min, .. } => Some((guard.outcome, min)),
+                GuardFact::Settings(SettingsFact::TickTooShort { min, .. }) => Some((guard.outcome, min)),
                 _ => None,
             });
             assert_eq!(actual, min.map(|min| (crate::plan::GuardOutcome::Blocks, min)), "{from} to {to}");
@@ -125,7 +129,7 @@ mod tests {
     #[test]
     fn short_init_limit_warns() {
         let short = check("2000", "10", &[change(SettingKey::InitLimit, "10", "1")], 300_000_000);
-        assert_eq!(short, [Guard::warns(GuardFact::InitLimitShort { given_s: 2, needed_s: 30 })]);
+        assert_eq!(short, [Guard::warns(SettingsFact::InitLimitShort { given_s: 2, needed_s: 30 })]);
         assert_eq!(check("2000", "10", &[change(SettingKey::InitLimit, "10", "20")], 300_000_000), []);
     }
 }

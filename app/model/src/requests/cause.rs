@@ -5,10 +5,13 @@ use strum::IntoStaticStr;
 
 use crate::{
     Timestamp,
-    actions::replace::AgreementFact,
+    actions::{
+        replace::{AgreementFact, ReplaceFact},
+        size::ScaleFact,
+    },
     error::AppError,
     opensaola::PackageBlocker,
-    plan::{Guard, GuardFact, GuardOutcome},
+    plan::{Guard, GuardFact, GuardOutcome, preflight::PreflightFact},
     self_service::{capacity::CeilingResult, policy::PolicyFact},
 };
 
@@ -116,19 +119,22 @@ fn is_temporary_blocker(fact: &GuardFact) -> bool {
             | GuardFact::DataDiffers { .. }
             | GuardFact::Agreement(AgreementFact::Disputed { .. } | AgreementFact::Unproven)
             | GuardFact::DryRun { .. }
-            | GuardFact::PodUnschedulable { .. }
-            | GuardFact::LowerPodUnready { .. }
-            | GuardFact::MembersWithoutVote { .. }
-            | GuardFact::SizeUnsettled { .. }
-            | GuardFact::MemberStarts { .. }
-            | GuardFact::OthersServe { .. }
+            | GuardFact::Preflight(PreflightFact::PodUnschedulable { .. })
+            | GuardFact::Preflight(PreflightFact::LowerPodUnready { .. })
+            | GuardFact::Scale(ScaleFact::MembersWithoutVote { .. })
+            | GuardFact::Scale(ScaleFact::SizeUnsettled { .. })
+            | GuardFact::Replace(ReplaceFact::MemberStarts { .. })
+            | GuardFact::Replace(ReplaceFact::OthersServe { .. })
     )
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{EnsembleName, OperationId};
+    use crate::{
+        EnsembleName, OperationId,
+        actions::{create::fact::CreateFact, repair::RepairFact},
+    };
 
     #[test]
     fn only_busy_or_unhealthy_ensembles_are_waited_for() {
@@ -137,8 +143,8 @@ mod tests {
             (AppError::Busy { operation: OperationId("1".into()) }, true),
             (AppError::ClusterUnreachable { cluster: "alpha".into() }, true),
             (blocked(GuardFact::OneLeader { leader: None }), true),
-            (blocked(GuardFact::NothingToRepair), false),
-            (blocked(GuardFact::NameFree { taken_by: Some("StatefulSet zk".into()) }), false),
+            (blocked(GuardFact::Repair(RepairFact::NothingToRepair)), false),
+            (blocked(GuardFact::Create(CreateFact::NameFree { taken_by: Some("StatefulSet zk".into()) })), false),
             (AppError::NoEnsemble { name: EnsembleName::new("alpha", "orders", "zk") }, false),
             (AppError::PlanOutdated, false),
         ] {

@@ -6,7 +6,7 @@ use super::{Cause, warnings};
 use crate::{
     EnsembleName, Verb,
     access::{Rights, RoleRequest, Scope},
-    actions::intent::Intent,
+    actions::{create::fact::CreateFact, intent::Intent},
     audit::AuditAction,
     plan::{GuardFact, Plan},
     requests::{bulk::BulkChange, direct_change::DirectChange},
@@ -117,8 +117,9 @@ impl Subject {
 
     /// Returns why a fresh plan is not for the requested change, if it isn't.
     pub fn mismatch(&self, plan: &Plan) -> Option<Cause> {
-        let is_lost_adoption =
-            |fact: &GuardFact| matches!(fact, GuardFact::VolumesTakenOver { .. }) && plan.guards.iter().all(|guard| guard.fact != *fact);
+        let is_lost_adoption = |fact: &GuardFact| {
+            matches!(fact, GuardFact::Create(CreateFact::VolumesTakenOver { .. })) && plan.guards.iter().all(|guard| guard.fact != *fact)
+        };
         match self {
             Self::Operation { uid, .. } if *uid != plan.uid => Some(Cause::EnsembleGone),
             // Without the volumes that it was to adopt, a new ensemble would start empty.

@@ -69,7 +69,7 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
         (!content.is_empty()).then(|| view! { <strong>{label}</strong>{format!("{separator}{content}{separator}")} })
     };
     let advice = sentence(text.advice, cure.unwrap_or(verdict.advice)).filter(|_| !has_only_alerts);
-    let avoid = sentence(text.avoid, verdict.avoid);
+    let avoid = verdict.avoid.and_then(|avoid| sentence(text.avoid, avoid));
     let alerts = has_only_alerts.then(|| {
         let href = routes::ensemble_alerts(&status.name, &Default::default()).to_string();
         view! { <a href=href>{(finding_text.firing_alerts)(page.alerts)}</a> }

@@ -70,12 +70,11 @@ fn PackageItem(cluster: String, package: PackageRow, can_manage: bool, is_any_en
     let text = &messages().package;
     let state = package.state;
     let description = match &package.would_replace {
-        Some(working) => (text.reinstall_warning)(working),
+        Some(working) => Some((text.reinstall_warning)(working)),
         // Another package is enabled, so the failed install did no damage.
-        None if state == PackageState::Failed && is_any_enabled => String::new(),
-        None => (text.state_detail)(state).to_owned(),
+        None if state == PackageState::Failed && is_any_enabled => None,
+        None => (text.state_detail)(state).map(str::to_owned),
     };
-    let description = Some(description).filter(|description| !description.is_empty());
     let notes = description.into_iter().chain(package.errors).map(|note| view! { <p class="dim small">{note}</p> }).collect_view();
     let unused = (package.users.is_empty() && package.operators.is_empty()).then(|| view! { <span class="dim">{text.unused}</span> });
     let movable = package.movable;

@@ -99,7 +99,7 @@ fn pod_fields(state: &FormState) -> AnyView {
 }
 
 fn policy_field(state: &FormState, field: PolicyField, rows: u8) -> AnyView {
-    text_field(state, FieldName::Policy(field), (messages().policy_editor.hint)(field), rows)
+    text_field(state, FieldName::Policy(field), (messages().policy_editor.hint)(field).unwrap_or_default(), rows)
 }
 
 pub fn text_field(state: &FormState, field: FieldName, hint: &'static str, rows: u8) -> AnyView {

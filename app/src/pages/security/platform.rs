@@ -39,6 +39,6 @@ pub fn user(name: &EnsembleName, login: &PlatformLogin) -> AnyView {
                 <div class="row"><a class="btn" href=rotate>{text.rotate}</a></div>
             </div>
         </Panel>
-        <p class="soft">{(messages().plan.guard)(&limits)}{punctuation().space}{(messages().plan.guard_note)(&limits)}</p>
+        <p class="soft">{(messages().plan.guard)(&limits)}{punctuation().space}{(messages().plan.guard_note)(&limits).unwrap_or_default()}</p>
     })
 }

@@ -134,7 +134,10 @@ fn to_size(current: &Current) -> EnsembleSize {
 
 fn refusal(field: &str, check: &PolicyCheck) -> EntryError {
     let text = &messages().policy;
-    EntryError::new(field, format!("with the entries before it applied: {} {}", (text.check)(check), (text.check_note)(check)).trim_end())
+    EntryError::new(
+        field,
+        format!("with the entries before it applied: {} {}", (text.check)(check), (text.check_note)(check).unwrap_or_default()).trim_end(),
+    )
 }
 
 /// Returns the use after a change. Storage grows only by a creation, because added members may find kept volumes.

@@ -22,8 +22,9 @@ use menagerie_model::{
     },
     kubernetes::quantity::Quantity,
     plan::{
-        Guard, GuardFact,
+        Guard,
         admission::{Admission, AdmissionFact, Amounts, CPU_LIMIT, ContainerLimit},
+        preflight::PreflightFact,
     },
 };
 use serde_json::{Value, json};
@@ -108,7 +109,7 @@ impl Cluster {
             has_other_quotas,
             limits,
         };
-        let missing = missing_account.map(|object| Guard::blocks(GuardFact::ObjectsMissing { objects: vec![object] }));
+        let missing = missing_account.map(|object| Guard::blocks(PreflightFact::ObjectsMissing { objects: vec![object] }));
         Some(missing.into_iter().chain(admission.guards()).collect())
     }
 

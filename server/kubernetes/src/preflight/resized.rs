@@ -6,7 +6,10 @@ use k8s_openapi::api::{
 };
 use kube::Api;
 use menagerie_core::observed::ObservedEnsemble;
-use menagerie_model::{kubernetes::quantity::Quantity, plan::GuardFact};
+use menagerie_model::{
+    kubernetes::quantity::Quantity,
+    plan::{GuardFact, preflight::PreflightFact},
+};
 
 use super::{ok_or_log, stateful_set_name};
 use crate::{Cluster, write::with_timeout};
@@ -58,7 +61,7 @@ fn largest_expansion<'a>(template: &PersistentVolumeClaim, claims: impl Iterator
     };
     let (template_bytes, template) = request(template)?;
     let ((bytes, size), claim) = claims.filter_map(|claim| request(claim).zip(claim.metadata.name.clone())).max()?;
-    (bytes > template_bytes).then_some(GuardFact::VolumeExpanded { claim, size, template })
+    (bytes > template_bytes).then_some(GuardFact::Preflight(PreflightFact::VolumeExpanded { claim, size, template }))
 }
 
 /// Distinguishes a resize from values set by a LimitRange or a webhook, which the next pod also gets.
@@ -95,7 +98,8 @@ mod tests {
         };
         let expansion = |sizes: [&str; 2]| largest_expansion(&claim("2Gi"), sizes.map(claim).iter());
         assert_eq!(expansion(["2048Mi", "1Gi"]), None);
-        let expected = GuardFact::VolumeExpanded { claim: "data-zk-0".into(), size: "10Gi".into(), template: "2Gi".into() };
+        let expected =
+            GuardFact::Preflight(PreflightFact::VolumeExpanded { claim: "data-zk-0".into(), size: "10Gi".into(), template: "2Gi".into() });
         assert_eq!(expansion(["10Gi", "3Gi"]), Some(expected));
     }
 

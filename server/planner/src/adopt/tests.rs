@@ -40,7 +40,7 @@ fn single_member_pauses_once_and_is_warned() {
     let plan = plan(&original(1).context(), &AdoptionInputs { has_second_round: false, can_back_up: false, ..inputs() });
     assert_eq!(steps(&plan), "check begin 1 commit finish watch");
     for fact in [AdoptionFact::Pause { seconds: 16 }, AdoptionFact::NoBackup] {
-        assert!(plan.guards.contains(&Guard::warns(GuardFact::Adoption(fact))));
+        assert!(plan.guards.contains(&Guard::warns(fact)));
     }
 }
 

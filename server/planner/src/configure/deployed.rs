@@ -5,7 +5,7 @@
 use menagerie_model::{
     actions::{deployment::DeploymentFact, intent::Intent, settings::SettingChange},
     plan::{
-        DiffLine, Guard, GuardFact, Plan, Step,
+        DiffLine, Guard, Plan, Step,
         deployed_settings::{DeployedSettings, SOURCE},
         setting_timing::check_timing,
     },
@@ -40,9 +40,9 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool, inputs
     let mut guards = guards_for(cx, changes, later);
     let mut sim = QuorumSimulation::new(cx);
     let changed = inputs.as_ref().ok().and_then(|inputs| inputs.changed_config_map.clone());
-    guards.extend(changed.map(|name| Guard::warns(GuardFact::Deployment(DeploymentFact::ConfigMapChanged { name }))));
+    guards.extend(changed.map(|name| Guard::warns(DeploymentFact::ConfigMapChanged { name })));
     match inputs {
-        Err(fact) => guards = vec![Guard::blocks(GuardFact::Deployment(fact.clone()))],
+        Err(fact) => guards = vec![Guard::blocks(fact.clone())],
         Ok(_) if changes.is_empty() => {}
         Ok(inputs) => {
             guards.extend(check_timing(SOURCE, &inputs.running.values, changes, cx.status.data_size));
@@ -69,14 +69,17 @@ fn simulate_deployment(
     sim.push(step, if settings.is_empty() { 1 } else { DEPLOY_S });
     let deployer = cx.status.deployer.as_ref().filter(|_| !settings.is_empty())?;
     sim.record_write(deployer.to_string(), inputs.fragment.iter().cloned().map(DiffLine::Added).collect());
-    Some(Guard::warns(GuardFact::Deployment(DeploymentFact::AwaitsSettings { settings })))
+    Some(Guard::warns(DeploymentFact::AwaitsSettings { settings }))
 }
 
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
 
-    use menagerie_model::actions::settings::{SettingKey, SettingRisk, zoo_cfg};
+    use menagerie_model::{
+        actions::settings::{SettingKey, SettingRisk, zoo_cfg},
+        plan::GuardFact,
+    };
 
     use super::*;
     use crate::example::{Example, ensemble};

@@ -1,5 +1,8 @@
 use menagerie_model::{
-    actions::settings::{SettingChange, SettingKey, SettingRisk},
+    actions::{
+        restart::RestartFact,
+        settings::{SettingChange, SettingKey, SettingRisk, SettingsFact},
+    },
     ensemble::{
         driver::{DriverKind, LayerCondition},
         operator_problem::{OperatorProblem, UnappliedChange},
@@ -26,7 +29,7 @@ fn warnings(plan: &Plan) -> Vec<&GuardFact> {
 fn settings_are_written_before_rolling_restart() {
     let plan = ensemble(3).led_by(2).configure(&sync_limit_change(), false);
     assert_eq!(step_labels(&plan), ["check", "settings in ConfigMap orders-start", "restart 1", "restart 3", "restart 2 leader", "watch"]);
-    assert_eq!(warnings(&plan), [&GuardFact::WritesPause { seconds: 2 }]);
+    assert_eq!(warnings(&plan), [&GuardFact::Restart(RestartFact::WritesPause { seconds: 2 })]);
     let lines = [DiffLine::Removed("syncLimit=10".into()), DiffLine::Added("syncLimit=12".into())];
     assert_eq!((plan.writes[0].object.as_str(), plan.writes[0].step), ("ConfigMap prod/orders-start", 1));
     assert_eq!(plan.writes[0].lines, lines);
@@ -36,7 +39,7 @@ fn settings_are_written_before_rolling_restart() {
 fn deferred_restart_only_writes_and_warns() {
     let plan = ensemble(3).configure(&sync_limit_change(), true);
     assert_eq!(step_labels(&plan), ["check", "settings in ConfigMap orders-start"]);
-    assert_eq!(warnings(&plan), [&GuardFact::OldUntilRestart]);
+    assert_eq!(warnings(&plan), [&GuardFact::Settings(SettingsFact::OldUntilRestart)]);
 }
 
 #[test]
@@ -50,7 +53,7 @@ fn operator_settings_are_written_to_spec() {
 #[test]
 fn tick_time_change_warns() {
     let plan = ensemble(3).configure(&[change(SettingKey::TickTime, "2000", "3000")], true);
-    assert!(warnings(&plan).contains(&&GuardFact::TickTimeChanges));
+    assert!(warnings(&plan).contains(&&GuardFact::Settings(SettingsFact::TickTimeChanges)));
 }
 
 #[test]
@@ -61,16 +64,17 @@ fn setting_overridden_by_operator_is_blocked() {
         ensemble.status.chain[1].conditions = if by_pravega { vec![condition] } else { vec![] };
         ensemble.configure(&[change(SettingKey::SkipAcl, "", to)], true).blocker().cloned()
     };
-    let overridden = GuardFact::SettingOverridden { object: "ZookeeperCluster orders".into(), key: SettingKey::SkipAcl };
+    let overridden =
+        GuardFact::Settings(SettingsFact::SettingOverridden { object: "ZookeeperCluster orders".into(), key: SettingKey::SkipAcl });
     assert_eq!((blocker_for(true, "no"), blocker_for(true, "yes"), blocker_for(false, "no")), (Some(overridden), None, None));
 }
 
 #[test]
 fn each_blocker_is_reported() {
-    let unmanaged = |driver| GuardFact::SettingsSource { driver, object: None };
+    let unmanaged = |driver| GuardFact::Settings(SettingsFact::SettingsSource { driver, object: None });
     let empty = ensemble(3).configure(&[], false);
     assert_eq!(empty.verdict, PlanVerdict::Blocked);
-    assert_eq!(empty.blocker(), Some(&GuardFact::SettingsChanged { count: 0 }));
+    assert_eq!(empty.blocker(), Some(&GuardFact::Settings(SettingsFact::SettingsChanged { count: 0 })));
     assert_eq!(empty.steps, []);
     assert_eq!(ensemble(3).third_party().configure(&sync_limit_change(), false).blocker(), Some(&unmanaged(DriverKind::StatefulSet)));
     assert_eq!(ensemble(3).owned_by("Kafka").configure(&sync_limit_change(), true).blocker(), Some(&unmanaged(DriverKind::Foreign)));

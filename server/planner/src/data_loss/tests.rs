@@ -1,6 +1,6 @@
 use menagerie_model::{
     Votes,
-    actions::restart::RestartBy,
+    actions::{delete::DeleteFact, restart::RestartBy},
     ensemble::{
         member::{Observation, Source, Srvr},
         operator_problem::OperatorProblem,
@@ -114,8 +114,9 @@ fn pending_or_stopped_members_risk_no_data() {
 
 #[test]
 fn lost_data_is_not_reported_as_retained() {
-    let reports_retained =
-        |example: Example| example.delete(false).guards.into_iter().any(|guard| matches!(guard.fact, GuardFact::VolumesRetained { .. }));
+    let reports_retained = |example: Example| {
+        example.delete(false).guards.into_iter().any(|guard| matches!(guard.fact, GuardFact::Delete(DeleteFact::VolumesRetained { .. })))
+    };
     let [durable, deleting, ..] = locations();
     assert!(reports_retained(stored_in(3, &durable)));
     assert!(!reports_retained(stored_in(3, &StorageLocation::Pod)), "the retained claims hold no data");

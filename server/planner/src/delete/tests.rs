@@ -1,4 +1,5 @@
 use menagerie_model::{
+    actions::delete::DeleteFact,
     ensemble::{operator_problem::OperatorProblem, storage::StorageLocation},
     plan::{DiffLine, GuardFact, GuardOutcome, PlanVerdict},
 };
@@ -44,7 +45,10 @@ fn broken_ensemble_can_be_deleted() {
 #[test]
 fn unrequested_volume_deletion_blocks() {
     let example = ensemble(3).run_by_pravega().deleting_volumes_on_delete("ZookeeperCluster orders");
-    assert_eq!(example.delete(false).blocker(), Some(&GuardFact::VolumesNotRetained { object: "ZookeeperCluster orders".into() }));
+    assert_eq!(
+        example.delete(false).blocker(),
+        Some(&GuardFact::Delete(DeleteFact::VolumesNotRetained { object: "ZookeeperCluster orders".into() }))
+    );
     assert_eq!(example.delete(true).blocker(), None);
 }
 

@@ -35,9 +35,9 @@ fn only_smaller_volumes_grow() {
     let plan = expand(&ensemble(3), &claims(["1024Mi", "2048Mi", "10Gi"]));
     assert_eq!(step_labels(&plan), ["expand 1 claims"]);
     assert_eq!(plan.writes[0].object, "PersistentVolumeClaim prod/data-orders-0");
-    assert!(plan.guards.contains(&warns(ExpansionFact::Irreversible { added_bytes: 1 << 30 })));
+    assert!(plan.guards.contains(&Guard::warns(ExpansionFact::Irreversible { added_bytes: 1 << 30 })));
     let plan = expand(&ensemble(3), &claims(["2Gi", "3G", "10Gi"]));
-    assert!(plan.guards.contains(&blocks(ExpansionFact::NothingToGrow { storage: "2Gi".into() })));
+    assert!(plan.guards.contains(&Guard::blocks(ExpansionFact::NothingToGrow { storage: "2Gi".into() })));
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn unbound_claim_does_not_hold_up_the_others() {
     claims[1].capacity = None;
     let plan = expand(&ensemble(3), &claims);
     assert_eq!(step_labels(&plan), ["expand 2 claims"]);
-    assert!(plan.guards.contains(&warns(ExpansionFact::ClaimsSkipped { claims: vec!["data-orders-1".into()] })));
+    assert!(plan.guards.contains(&Guard::warns(ExpansionFact::ClaimsSkipped { claims: vec!["data-orders-1".into()] })));
 }
 
 #[test]

@@ -1,7 +1,9 @@
 use menagerie_model::{
     actions::{
-        restart::{RestartBy, TriggerBlocker},
+        delete::DeleteFact,
+        restart::{RestartBy, RestartFact, TriggerBlocker},
         settings::{SettingChange, SettingKey},
+        size::ScaleFact,
     },
     ensemble::{
         deployer::{Deployer, DeployerKind},
@@ -30,7 +32,7 @@ fn unfinished_operator_scaling_blocks_changes() {
     ];
     for (example, (declared, replicas, voters)) in cases {
         let object = "ZookeeperCluster orders".to_owned();
-        let fact = GuardFact::SizeUnsettled { object, declared, replicas, voters };
+        let fact = GuardFact::Scale(ScaleFact::SizeUnsettled { object, declared, replicas, voters });
         let change = [SettingChange { key: SettingKey::TickTime, before: None, after: Some("3000".into()) }];
         let plans = [
             example.restart(),
@@ -101,17 +103,18 @@ fn deployer_warns_of_changes_but_not_of_restart() {
 fn several_stateful_sets_only_restart_directly() {
     let several = || ensemble(3).in_stateful_sets(3);
     assert_ne!(several().restart().verdict, PlanVerdict::Blocked);
-    let at_once = GuardFact::NoTrigger { reason: TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: "3".into() }) };
+    let at_once =
+        GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: "3".into() }) });
     assert_eq!(several().restart_by(RestartBy::Owner).blocker(), Some(&at_once));
     let objects = ["StatefulSet orders-1", "StatefulSet orders-2", "StatefulSet orders-3"].map(str::to_owned).to_vec();
-    assert_eq!(several().delete(false).blocker(), Some(&GuardFact::SeveralObjects { objects }));
+    assert_eq!(several().delete(false).blocker(), Some(&GuardFact::Delete(DeleteFact::SeveralObjects { objects })));
     assert_ne!(ensemble(3).in_stateful_sets(1).delete(false).verdict, PlanVerdict::Blocked);
 }
 
 #[test]
 fn permanent_blocker_precedes_temporary_one() {
     let example = ensemble(3).third_party().down(3);
-    let permanent = GuardFact::ServerListFormat { understood: false };
+    let permanent = GuardFact::Scale(ScaleFact::ServerListFormat { understood: false });
     assert_eq!(example.scale(5).blocker(), Some(&permanent));
     assert_eq!(crate::scale::blocker(&example.context()), Some(permanent));
 }

@@ -4,6 +4,7 @@
 
 use menagerie_model::{
     MyId, Quorum,
+    actions::restart::RestartFact,
     plan::{GuardFact, GuardOutcome},
 };
 
@@ -176,7 +177,7 @@ impl Engine {
             Effect::Restart(id) | Effect::ReplaceMember(id)
                 if view.critical_voters.contains(id) && !operation.accepted_outages.contains(id) =>
             {
-                Some(GuardFact::QuorumStops { pods: vec![] })
+                Some(GuardFact::Restart(RestartFact::QuorumStops { pods: vec![] }))
             }
             Effect::Restart(id) | Effect::ReplaceMember(id) if runs(id) && serving < voters => {
                 Some(GuardFact::AllVotersServe { serving, voters })

@@ -1,4 +1,8 @@
-use menagerie_model::{actions::last_good::Unverified, ensemble::finding::DownCause, plan::GuardFact};
+use menagerie_model::{
+    actions::{last_good::Unverified, repair::RepairFact, replace::ReplaceFact, restart::RestartFact},
+    ensemble::finding::DownCause,
+    plan::GuardFact,
+};
 
 use super::{
     action::Action,
@@ -214,17 +218,24 @@ fn checker_detects_each_known_bug() {
     let without = |ignores_guard| Engine { ignores_guard, ..Engine::CORRECT };
     let omitting = |omits_action| Engine { omits_action, ..Engine::CORRECT };
     let with_bug = |bug| Engine { bug: Some(bug), ..Engine::CORRECT };
-    let quorum_guards =
-        |fact: &GuardFact| matches!(fact, GuardFact::VoterDown { .. } | GuardFact::AllVotersServe { .. } | GuardFact::QuorumStops { .. });
+    let quorum_guards = |fact: &GuardFact| {
+        matches!(fact, GuardFact::VoterDown { .. } | GuardFact::AllVotersServe { .. } | GuardFact::Restart(RestartFact::QuorumStops { .. }))
+    };
     let serving_guards = |fact: &GuardFact| matches!(fact, GuardFact::VoterDown { .. } | GuardFact::AllVotersServe { .. });
     let drain_guards = |fact: &GuardFact| {
         let is_terminating = matches!(fact, GuardFact::VoterDown { cause: Some(DownCause::Terminating), .. });
-        is_terminating || matches!(fact, GuardFact::AllVotersServe { .. } | GuardFact::QuorumStops { .. })
+        is_terminating || matches!(fact, GuardFact::AllVotersServe { .. } | GuardFact::Restart(RestartFact::QuorumStops { .. }))
     };
-    let replace_guards =
-        |fact: &GuardFact| matches!(fact, GuardFact::OthersServe { .. } | GuardFact::MemberServes { .. } | GuardFact::QuorumStops { .. });
+    let replace_guards = |fact: &GuardFact| {
+        matches!(
+            fact,
+            GuardFact::Replace(ReplaceFact::OthersServe { .. })
+                | GuardFact::Replace(ReplaceFact::MemberServes { .. })
+                | GuardFact::Restart(RestartFact::QuorumStops { .. })
+        )
+    };
     let data_guards = |fact: &GuardFact| matches!(fact, GuardFact::DataAtRisk(_));
-    let template_guards = |fact: &GuardFact| matches!(fact, GuardFact::Unverified { part: Unverified::Template });
+    let template_guards = |fact: &GuardFact| matches!(fact, GuardFact::Repair(RepairFact::Unverified { part: Unverified::Template }));
     let only_templates = |action| !matches!(action, Action::Template(_));
     let no_repair = |action| matches!(action, Action::Repair | Action::Scale(_) | Action::Template(Template::New));
     let no_replacement = |action| matches!(action, Action::Replace(_) | Action::Scale(_));

@@ -2,6 +2,7 @@ use menagerie_model::{
     actions::{
         pod_template::{PodChange, PodKey},
         settings::{SettingChange, SettingKey},
+        stop::StopFact,
     },
     ensemble::{finding::Finding, storage::StorageLocation},
 };
@@ -76,7 +77,7 @@ fn stopped_ensemble_tries_the_change_on_its_first_member() {
 #[test]
 fn trial_never_scales_away_a_member_whose_volume_would_go_with_it() {
     let plan = more_heap(&ensemble(1).stopped(true).deleting_volumes_on_scale("StatefulSet orders"));
-    assert!(matches!(plan.blocker(), Some(GuardFact::VolumesDeletedOnScale { .. })), "{plan:?}");
+    assert!(matches!(plan.blocker(), Some(GuardFact::Stop(StopFact::VolumesDeletedOnScale { .. }))), "{plan:?}");
 }
 
 #[test]
@@ -84,5 +85,5 @@ fn start_takes_back_settings_that_failed_their_trial() {
     let plan = start::plan(&ensemble(3).stopped(true).context(), &[setting()]);
     let [Step::RestoreSettings { changes, .. }, Step::StartAll { .. }, ..] = steps(&plan)[..] else { panic!("{plan:?}") };
     assert_eq!(changes, &[setting()]);
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::Outage(OutageFact::SettingsRolledBack))));
+    assert!(plan.guards.contains(&Guard::warns(OutageFact::SettingsRolledBack)));
 }

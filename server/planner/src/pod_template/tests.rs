@@ -1,6 +1,10 @@
 use menagerie_model::{
     MyId,
-    actions::pod_template::{PodChange, PodKey},
+    actions::{
+        pod_template::{PodChange, PodKey, PodTemplateFact},
+        restart::RestartFact,
+        scheduling::SchedulingFact,
+    },
     ensemble::{driver::DriverKind, finding::Finding},
     kubernetes::node::{Node, PodRequirements, Unschedulable},
     plan::{DiffLine, GuardFact, GuardOutcome, Plan},
@@ -29,7 +33,7 @@ fn template_is_written_before_rolling_restart() {
     let changes = [change(PodKey::HeapMb, "256", "300"), change(PodKey::Labels, "team=a\ntier=1", "team=b\ntier=1")];
     let plan = ensemble(3).led_by(2).pod_template(&changes);
     assert_eq!(step_labels(&plan), ["check", "template in StatefulSet orders", "restart 1", "restart 3", "restart 2 leader", "watch"]);
-    assert_eq!(warnings(&plan), [&GuardFact::WritesPause { seconds: 2 }]);
+    assert_eq!(warnings(&plan), [&GuardFact::Restart(RestartFact::WritesPause { seconds: 2 })]);
     let removed = |line: &str| DiffLine::Removed(line.into());
     let added = |line: &str| DiffLine::Added(line.into());
     assert_eq!(
@@ -53,7 +57,10 @@ fn lowered_heap_must_fit_data() {
         let mut example = ensemble(3);
         example.status.data_size = data_mb.map(|mb| mb * 1024 * 1024);
         let plan = example.pod_template(&[change(PodKey::HeapMb, before, after)]);
-        plan.guards.iter().find(|guard| matches!(guard.fact, GuardFact::HeapPressure { .. })).map(|guard| guard.outcome)
+        plan.guards
+            .iter()
+            .find(|guard| matches!(guard.fact, GuardFact::PodTemplate(PodTemplateFact::HeapPressure { .. })))
+            .map(|guard| guard.outcome)
     };
     for (before, after, data_mb, expected) in [
         ("1024", "600", Some(200), None),
@@ -72,22 +79,30 @@ fn operator_rolls_pods_itself() {
     let plan = ensemble(3).run_by_pravega().pod_template(&heap_change());
     assert_eq!(step_labels(&plan), ["check", "template in ZookeeperCluster orders", "pods of ZookeeperCluster orders", "watch"]);
     assert_eq!(plan.writes[0].lines[1], DiffLine::Added("spec.pod.env.ZK_SERVER_HEAP: 300".into()));
-    assert_eq!(warnings(&plan), [&GuardFact::WritesPause { seconds: 6 }], "each of the three may lead when its turn comes");
+    assert_eq!(
+        warnings(&plan),
+        [&GuardFact::Restart(RestartFact::WritesPause { seconds: 6 })],
+        "each of the three may lead when its turn comes"
+    );
 }
 
 #[test]
 fn tighter_scheduling_warns_without_node_access() {
     let selector = [change(PodKey::NodeSelector, "", "disk=ssd")];
-    assert!(warnings(&ensemble(3).pod_template(&selector)).contains(&&GuardFact::NodesNotSeen));
+    assert!(warnings(&ensemble(3).pod_template(&selector)).contains(&&GuardFact::Scheduling(SchedulingFact::NodesNotSeen)));
     let revert = [change(PodKey::NodeSelector, "disk=ssd", "")];
-    assert!(!warnings(&ensemble(3).pod_template(&revert)).contains(&&GuardFact::NodesNotSeen));
+    assert!(!warnings(&ensemble(3).pod_template(&revert)).contains(&&GuardFact::Scheduling(SchedulingFact::NodesNotSeen)));
     for (before, after, more) in [("250m", "1", true), ("1", "1000m", false), ("1", "500m", false), ("", "1", true)] {
-        let warns = warnings(&ensemble(3).pod_template(&[change(PodKey::Cpu, before, after)])).contains(&&GuardFact::NodesNotSeen);
+        let warns = warnings(&ensemble(3).pod_template(&[change(PodKey::Cpu, before, after)]))
+            .contains(&&GuardFact::Scheduling(SchedulingFact::NodesNotSeen));
         assert_eq!(warns, more, "{before} to {after}");
     }
     let check_spread = |nodes, mode: &str| {
         let plan = ensemble(3).on_nodes(nodes).pod_template(&[change(PodKey::AntiAffinity, "preferred", mode)]);
-        plan.guards.iter().find(|guard| matches!(guard.fact, GuardFact::AntiAffinityNodes { .. })).map(|guard| guard.outcome)
+        plan.guards
+            .iter()
+            .find(|guard| matches!(guard.fact, GuardFact::Scheduling(SchedulingFact::AntiAffinityNodes { .. })))
+            .map(|guard| guard.outcome)
     };
     assert_eq!(check_spread(1, "required_hostname"), Some(GuardOutcome::Warns));
     assert_eq!(check_spread(3, "required_hostname"), Some(GuardOutcome::Passes), "already on separate nodes");
@@ -128,9 +143,9 @@ fn two_down_voters_are_tolerated_if_quorum_is_safe() {
 
 #[test]
 fn each_blocker_is_reported() {
-    let unmanaged = |driver| GuardFact::PodTemplateSource { driver, object: None };
+    let unmanaged = |driver| GuardFact::PodTemplate(PodTemplateFact::PodTemplateSource { driver, object: None });
     let empty = ensemble(3).pod_template(&[]);
-    assert_eq!(empty.blocker(), Some(&GuardFact::PodTemplateChanged { count: 0 }));
+    assert_eq!(empty.blocker(), Some(&GuardFact::PodTemplate(PodTemplateFact::PodTemplateChanged { count: 0 })));
     assert_eq!(empty.steps, []);
     assert_eq!(ensemble(3).third_party().pod_template(&heap_change()).blocker(), Some(&unmanaged(DriverKind::StatefulSet)));
     assert_eq!(ensemble(3).owned_by("Kafka").pod_template(&heap_change()).blocker(), Some(&unmanaged(DriverKind::Foreign)));
@@ -149,7 +164,7 @@ fn template_must_fit_at_least_one_node() {
     let nodes = || vec![node(&[("disk", "ssd")]), node(&[]), node(&[])];
     let fit = |plan: &Plan| {
         plan.guards.iter().find_map(|guard| match &guard.fact {
-            GuardFact::NodesFit { fit } => Some((guard.outcome, fit.fit, fit.reasons.clone())),
+            GuardFact::Scheduling(SchedulingFact::NodesFit { fit }) => Some((guard.outcome, fit.fit, fit.reasons.clone())),
             _ => None,
         })
     };
@@ -158,7 +173,7 @@ fn template_must_fit_at_least_one_node() {
     assert_eq!(fit(&ensemble(3).with_nodes(nodes()).pod_template(&ssd)), Some((GuardOutcome::Passes, 1, missing_label(2))));
     let none = ensemble(3).with_nodes(vec![node(&[])]).pod_template(&ssd);
     assert_eq!(fit(&none), Some((GuardOutcome::Blocks, 0, missing_label(1))));
-    assert!(!warnings(&none).contains(&&GuardFact::NodesNotSeen));
+    assert!(!warnings(&none).contains(&&GuardFact::Scheduling(SchedulingFact::NodesNotSeen)));
     // A node pool may add a node that fits, so this only warns.
     let pool = ensemble(3).with_nodes(vec![node(&[("karpenter.sh/nodepool", "default")])]).pod_template(&ssd);
     assert_eq!(fit(&pool).map(|fit| fit.0), Some(GuardOutcome::Warns));
@@ -179,7 +194,7 @@ fn required_anti_affinity_needs_enough_domains() {
     let check_spread = |nodes: Vec<Node>, mode: &str| {
         let plan = ensemble(3).with_nodes(nodes).pod_template(&[change(PodKey::AntiAffinity, "preferred", mode)]);
         plan.guards.iter().find_map(|guard| match guard.fact {
-            GuardFact::AntiAffinityDomains { members: 3, available, .. } => Some((guard.outcome, available)),
+            GuardFact::Scheduling(SchedulingFact::AntiAffinityDomains { members: 3, available, .. }) => Some((guard.outcome, available)),
             _ => None,
         })
     };

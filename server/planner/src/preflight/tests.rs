@@ -1,6 +1,6 @@
 use menagerie_model::{
     kubernetes::node::{NodeFit, Unschedulable},
-    plan::GuardOutcome,
+    plan::{GuardOutcome, preflight::PreflightFact},
 };
 
 use super::*;
@@ -56,7 +56,8 @@ fn foreign_image_or_volume_change_blocks_restart() {
         PodPreflight { change: Some(change), ..pod(name) }
     };
     let outcomes = |pods: Vec<PodPreflight>, owns_template| -> Vec<(GuardOutcome, usize)> {
-        let pod_count = |fact: &GuardFact| if let GuardFact::OtherTemplate { pods, .. } = fact { pods.len() } else { 0 };
+        let pod_count =
+            |fact: &GuardFact| if let GuardFact::Preflight(PreflightFact::OtherTemplate { pods, .. }) = fact { pods.len() } else { 0 };
         guards(&Preflight { pods, owns_template, ..Preflight::default() })
             .iter()
             .map(|guard| (guard.outcome, pod_count(&guard.fact)))

@@ -6,6 +6,7 @@ use menagerie_model::{
     Member, MemberState,
     actions::{
         intent::Intent,
+        repair::RepairFact,
         restart::PlannedPod,
         settings::{SettingChange, SettingsObject},
     },
@@ -53,11 +54,11 @@ pub fn needs_settings_rollback(cx: &PlanContext<'_>) -> bool {
 pub(super) fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     let mut guards = preconditions(cx);
     if !is_needed(cx) {
-        guards.push(Guard::blocks(GuardFact::NothingToRepair));
+        guards.push(Guard::blocks(RepairFact::NothingToRepair));
         return assemble(cx, Intent::Repair, guards, QuorumSimulation::new(cx).finish());
     }
     if needs_template_rollback(cx) {
-        let fact = GuardFact::PreviousTemplate { revision: target.revision.clone() };
+        let fact = GuardFact::Repair(RepairFact::PreviousTemplate { revision: target.revision.clone() });
         guards.push(Guard { outcome: if target.revision.is_some() { GuardOutcome::Passes } else { GuardOutcome::Blocks }, fact });
     }
     guards.extend(

@@ -1,4 +1,4 @@
-use menagerie_model::{MemberState, plan::PlanVerdict};
+use menagerie_model::{MemberState, actions::repair::RepairFact, plan::PlanVerdict};
 
 use super::*;
 use crate::example::{Example, ensemble, step_labels};
@@ -49,7 +49,7 @@ fn running_upgrade_is_repairable_only_when_stuck() {
     if let Some(facts) = starting.status.members[2].facts_mut() {
         facts.reason = Some("ContainerCreating".into());
     }
-    assert_eq!(starting.repair().blocker(), Some(&GuardFact::NothingToRepair));
+    assert_eq!(starting.repair().blocker(), Some(&GuardFact::Repair(RepairFact::NothingToRepair)));
 }
 
 #[test]
@@ -59,12 +59,12 @@ fn each_blocker_is_reported() {
     let mut single = half_upgraded().with_problem(failed());
     single.status.members.truncate(3);
     single.status.members.drain(..2);
-    assert!(single.repair().guards.contains(&Guard::blocks(GuardFact::PreviousImage { image: None })), "no member is serving");
+    assert!(single.repair().guards.contains(&Guard::blocks(RepairFact::PreviousImage { image: None })), "no member is serving");
     let mut mixed = half_upgraded().with_problem(failed());
     if let Some(facts) = mixed.status.members[1].facts_mut() {
         facts.image = Some("zookeeper:3.7.2".into());
     }
-    assert!(mixed.repair().guards.contains(&Guard::blocks(GuardFact::PreviousImage { image: None })), "the image is ambiguous");
+    assert!(mixed.repair().guards.contains(&Guard::blocks(RepairFact::PreviousImage { image: None })), "the image is ambiguous");
     let two_down = half_upgraded().with_problem(failed()).down(2);
     let down = |guard: &Guard| guard.outcome == GuardOutcome::Blocks && matches!(guard.fact, GuardFact::VoterDown { myid: 2, .. });
     assert!(two_down.repair().guards.iter().any(down), "{:?}", two_down.repair().guards);

@@ -16,7 +16,7 @@ pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard>
     if !status.has_data_difference() {
         let has_copies_to_compare = others().filter(|member| member.state.is_serving()).count() > 1;
         let is_unknown = has_copies_to_compare && !status.others_agree(myid);
-        return is_unknown.then_some(Guard::warns(GuardFact::Agreement(AgreementFact::Unknown)));
+        return is_unknown.then_some(Guard::warns(AgreementFact::Unknown));
     }
     if status.is_outlier(myid) {
         return Some(Guard::warns(GuardFact::SingleVoterDiverged { myid }));
@@ -27,7 +27,7 @@ pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard>
     let concerns_other_voter =
         |finding: &&Finding| others().any(|other| other.votes() && finding.differing_members().contains(&other.myid));
     let blocker = status.findings.iter().filter(concerns_other_voter).find_map(guards::difference_blocker);
-    blocker.or(Some(Guard::blocks(GuardFact::Agreement(AgreementFact::Unproven))))
+    blocker.or(Some(Guard::blocks(AgreementFact::Unproven)))
 }
 
 /// The effect of a claim's deletion on its PersistentVolume, worst first.
@@ -70,11 +70,11 @@ impl Safeguard {
         let volumes = resources.volumes.clone();
         match self {
             Self::NotNeeded | Self::Export => None,
-            Self::RetainedVolumes => Some(Guard::passes(GuardFact::Agreement(AgreementFact::VolumesRetained { volumes }))),
+            Self::RetainedVolumes => Some(Guard::passes(AgreementFact::VolumesRetained { volumes })),
             Self::Missing if resources.volume_fate == VolumeFate::Unknown => {
-                Some(Guard::blocks(GuardFact::Agreement(AgreementFact::ReclaimPolicyUnread { myid })))
+                Some(Guard::blocks(AgreementFact::ReclaimPolicyUnread { myid }))
             }
-            Self::Missing => Some(Guard::blocks(GuardFact::Agreement(AgreementFact::DataUnkept { myid, volumes }))),
+            Self::Missing => Some(Guard::blocks(AgreementFact::DataUnkept { myid, volumes })),
         }
     }
 }

@@ -1,4 +1,11 @@
-use menagerie_model::{actions::replace::AgreementFact, ensemble::finding::Finding, plan::PlanVerdict};
+use menagerie_model::{
+    actions::{
+        repair::RepairFact,
+        replace::{AgreementFact, ReplaceFact},
+    },
+    ensemble::finding::Finding,
+    plan::PlanVerdict,
+};
 
 use super::*;
 use crate::example::{Example, ensemble, step_labels};
@@ -17,12 +24,16 @@ fn replace_deletes_claim_then_pod() {
 fn other_voters_must_form_quorum() {
     let cases: [(Example, MyId, Option<GuardFact>); 8] = [
         (ensemble(5).down(2).down(3), 2, None),
-        (ensemble(5).down(2).down(3).down(4), 2, Some(GuardFact::OthersServe { serving: 2, needed: 3 })),
-        (ensemble(2).down(2), 2, Some(GuardFact::OthersServe { serving: 1, needed: 2 })),
-        (ensemble(3), 2, Some(GuardFact::MemberServes { myid: 2 })),
+        (ensemble(5).down(2).down(3).down(4), 2, Some(GuardFact::Replace(ReplaceFact::OthersServe { serving: 2, needed: 3 }))),
+        (ensemble(2).down(2), 2, Some(GuardFact::Replace(ReplaceFact::OthersServe { serving: 1, needed: 2 }))),
+        (ensemble(3), 2, Some(GuardFact::Replace(ReplaceFact::MemberServes { myid: 2 }))),
         (ensemble(3).down(2), 4, Some(GuardFact::NoSuchMember { myid: 4 })),
-        (ensemble(3).scaled_externally(2), 3, Some(GuardFact::MemberScaledAway { myid: 3, replicas: 2 })),
-        (ensemble(3).with_revision("a").failing_on_revision(2, "b"), 2, Some(GuardFact::Unverified { part: Unverified::Template })),
+        (ensemble(3).scaled_externally(2), 3, Some(GuardFact::Replace(ReplaceFact::MemberScaledAway { myid: 3, replicas: 2 }))),
+        (
+            ensemble(3).with_revision("a").failing_on_revision(2, "b"),
+            2,
+            Some(GuardFact::Repair(RepairFact::Unverified { part: Unverified::Template })),
+        ),
         (ensemble(3).down(2).owned_by("Kafka"), 2, Some(GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() })),
     ];
     for (example, myid, fact) in cases {
@@ -30,7 +41,7 @@ fn other_voters_must_form_quorum() {
         assert_eq!(blocker(&example.context(), myid), fact);
     }
     let single = ensemble(1).down(1).replace(1);
-    assert!(single.guards.contains(&Guard::blocks(GuardFact::OthersServe { serving: 0, needed: 1 })), "no other copy exists");
+    assert!(single.guards.contains(&Guard::blocks(ReplaceFact::OthersServe { serving: 0, needed: 1 })), "no other copy exists");
     let differs = Finding::MemberDiverged { myid: 3 };
     assert!(matches!(ensemble(3).down(2).with_finding(differs).replace(2).blocker(), Some(GuardFact::DataDiffers { .. })));
 }
@@ -87,7 +98,7 @@ fn leader_that_agrees_with_the_voters_is_kept_when_an_observer_differs() {
 fn unknown_agreement_only_warns_if_no_difference_was_seen() {
     let unknown = ensemble(3).down(2).replace(2);
     assert_eq!(unknown.blocker(), None);
-    assert!(unknown.guards.contains(&Guard::warns(GuardFact::Agreement(AgreementFact::Unknown))));
+    assert!(unknown.guards.contains(&Guard::warns(AgreementFact::Unknown)));
     let proven = ensemble(3).down(2).agreeing(&[1, 3]).replace(2);
     assert!(proven.guards.iter().all(|guard| !matches!(guard.fact, GuardFact::Agreement(_))));
 }

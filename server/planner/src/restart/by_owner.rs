@@ -10,7 +10,7 @@
 use menagerie_model::{
     actions::{
         intent::Intent,
-        restart::{PlannedPod, RestartBy, RestartTrigger},
+        restart::{PlannedPod, RestartBy, RestartFact, RestartTrigger},
     },
     ensemble::{driver::ScalingMethod, member::Member, operator_problem::OperatorProblem, storage::Termination},
     plan::{DiffLine, Guard, GuardFact, Plan, Step},
@@ -36,7 +36,7 @@ pub(super) fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
     match triggers(cx, by) {
         // Another guard already reports the unknown owner.
         Err(_) if cx.is_foreign() => {}
-        Err(reason) => guards.push(Guard::blocks(GuardFact::NoTrigger { reason })),
+        Err(reason) => guards.push(Guard::blocks(RestartFact::NoTrigger { reason })),
         Ok(triggers) if !cx.is_stopped() => {
             guards.extend(data_loss::guards(cx, Termination::RollingOnReady));
             guards.extend(limitations(cx, &triggers));
@@ -55,15 +55,17 @@ fn limitations(cx: &PlanContext<'_>, triggers: &[RestartTrigger]) -> Vec<Guard> 
         _ if quorum_stops(cx).is_some() => quorum_stops(cx),
         _ => {
             let per_election_s = if cx.status.scaling == ScalingMethod::Other { UNKNOWN_PROBE_ELECTION_S } else { ELECTION_S };
-            Some(Guard::warns(GuardFact::WritesPause { seconds: per_election_s * (voters - 1) }))
+            Some(Guard::warns(RestartFact::WritesPause { seconds: per_election_s * (voters - 1) }))
         }
     };
     let ignored = triggers.iter().find_map(|trigger| match trigger {
-        RestartTrigger::Action { cluster, .. } => Some(GuardFact::TriggerIgnored { object: format!("ZookeeperCluster {cluster}") }),
+        RestartTrigger::Action { cluster, .. } => {
+            Some(GuardFact::Restart(RestartFact::TriggerIgnored { object: format!("ZookeeperCluster {cluster}") }))
+        }
         _ => None,
     });
-    let by_ordinal = (voters > 1).then_some(GuardFact::LeaderNotLast { elections: voters });
-    let warnings = [ignored, by_ordinal, Some(GuardFact::CannotPause)].into_iter().flatten().map(Guard::warns);
+    let by_ordinal = (voters > 1).then_some(GuardFact::Restart(RestartFact::LeaderNotLast { elections: voters }));
+    let warnings = [ignored, by_ordinal, Some(GuardFact::Restart(RestartFact::CannotPause))].into_iter().flatten().map(Guard::warns);
     warnings.chain(pause).collect()
 }
 

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     Member, MyId,
-    actions::intent::Intent,
+    actions::{intent::Intent, restart::RestartFact},
     plan::{Guard, GuardFact, Plan, Step},
 };
 
@@ -38,11 +38,11 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId) -> Plan {
 fn outage(cx: &PlanContext<'_>, member: &Member) -> Option<Guard> {
     let voters: Vec<MyId> = cx.voters().map(|voter| voter.myid).collect();
     let fact = if voters == [member.myid] {
-        GuardFact::SingleMemberOutage
+        GuardFact::Restart(RestartFact::SingleMemberOutage)
     } else if member.votes() && cx.status.votes().is_critical(&voters, member.myid) {
-        GuardFact::QuorumStops { pods: vec![member.pod.clone()] }
+        GuardFact::Restart(RestartFact::QuorumStops { pods: vec![member.pod.clone()] })
     } else if cx.leader() == Some(member.myid) {
-        GuardFact::WritesPause { seconds: ELECTION_S }
+        GuardFact::Restart(RestartFact::WritesPause { seconds: ELECTION_S })
     } else {
         return None;
     };
@@ -70,9 +70,9 @@ mod tests {
     #[test]
     fn outage_is_announced() {
         let cases = [
-            (1, 1, GuardFact::SingleMemberOutage),
-            (2, 2, GuardFact::QuorumStops { pods: vec!["orders-1".into()] }),
-            (3, 1, GuardFact::WritesPause { seconds: ELECTION_S }),
+            (1, 1, GuardFact::Restart(RestartFact::SingleMemberOutage)),
+            (2, 2, GuardFact::Restart(RestartFact::QuorumStops { pods: vec!["orders-1".into()] })),
+            (3, 1, GuardFact::Restart(RestartFact::WritesPause { seconds: ELECTION_S })),
         ];
         for (voters, myid, fact) in cases {
             assert!(plan(&ensemble(voters).context(), myid).guards.contains(&Guard::warns(fact)), "{voters} voters");

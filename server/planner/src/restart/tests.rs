@@ -1,6 +1,6 @@
 use menagerie_model::{
     MyId, OperationId, Permission, VoterState, Votes,
-    actions::restart::RestartBy,
+    actions::restart::{RestartBy, RestartFact},
     ensemble::finding::{DownCause, Finding},
     operations::{StepRecord, StepState, move_leader_last},
     plan::{Guard, GuardFact, GuardOutcome, Plan, PlanVerdict, Step},
@@ -66,14 +66,14 @@ fn healthy_ensemble_only_warns_of_election() {
     let plan = ensemble(3).restart();
     assert_eq!(plan.verdict, PlanVerdict::Warned);
     let warnings: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
-    assert_eq!(warnings, [&GuardFact::WritesPause { seconds: 2 }]);
+    assert_eq!(warnings, [&GuardFact::Restart(RestartFact::WritesPause { seconds: 2 })]);
 }
 
 #[test]
 fn single_member_restart_warns_of_outage() {
     let plan = ensemble(1).restart();
     assert_eq!(step_labels(&plan), ["check", "restart 1 leader", "watch"]);
-    assert!(plan.guards.iter().any(|g| g.fact == GuardFact::SingleMemberOutage));
+    assert!(plan.guards.iter().any(|g| g.fact == GuardFact::Restart(RestartFact::SingleMemberOutage)));
     assert_eq!(plan.steps[1].during.voters, [VoterState::Syncing]);
     assert_eq!(plan.after.voters, [VoterState::Leader]);
 }
@@ -82,7 +82,9 @@ fn single_member_restart_warns_of_outage() {
 fn on_delete_strategy_neither_warns_nor_blocks() {
     let foreign = ensemble(3).third_party().on_delete().with_finding(Finding::RestartNeeded { waiting: 3 }).restart();
     assert_eq!(foreign.blocker(), None);
-    let outcome = |plan: &Plan| plan.guards.iter().find(|g| matches!(g.fact, GuardFact::UpdateStrategy { .. })).map(|g| g.outcome);
+    let outcome = |plan: &Plan| {
+        plan.guards.iter().find(|g| matches!(g.fact, GuardFact::Restart(RestartFact::UpdateStrategy { .. }))).map(|g| g.outcome)
+    };
     assert_eq!(outcome(&foreign), Some(GuardOutcome::Passes));
     assert_eq!(outcome(&ensemble(3).on_delete().restart()), None, "expected on Menagerie's own StatefulSets");
 }
@@ -127,7 +129,7 @@ fn allowed_plans_keep_quorum_at_every_step() {
 fn two_voters_warn_of_quorum_loss() {
     let plan = ensemble(2).restart();
     assert!(!plan.steps[1].during.quorum().has_majority());
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::QuorumStops { pods: vec!["orders-0".into(), "orders-1".into()] })));
+    assert!(plan.guards.contains(&Guard::warns(RestartFact::QuorumStops { pods: vec!["orders-0".into(), "orders-1".into()] })));
 }
 
 /// Returns one group in which voter 1 has five of seven votes.
@@ -138,7 +140,7 @@ fn dominant_voter_weights() -> Votes {
 #[test]
 fn decisive_weight_warns_of_quorum_loss() {
     let plan = ensemble(3).led_by(3).with_weights(dominant_voter_weights()).restart();
-    let stops = GuardFact::QuorumStops { pods: vec!["orders-0".into()] };
+    let stops = GuardFact::Restart(RestartFact::QuorumStops { pods: vec!["orders-0".into()] });
     let warnings: Vec<_> = plan.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).map(|g| &g.fact).collect();
     assert_eq!(warnings, [&stops], "an outage must not be reported as a short pause");
     assert_eq!(step_labels(&plan)[1..4], ["restart 1", "restart 2", "restart 3 leader"]);
@@ -152,7 +154,7 @@ fn decisive_weight_warns_of_quorum_loss() {
 fn redundant_groups_restart_normally() {
     let groups = Votes::weighted(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]]);
     let plan = ensemble(5).with_weights(groups.clone()).restart();
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::WritesPause { seconds: 2 })));
+    assert!(plan.guards.contains(&Guard::warns(RestartFact::WritesPause { seconds: 2 })));
     assert!(plan.steps.iter().all(|planned| planned.during.has_quorum()));
     assert!(ensemble(5).with_weights(groups).down(1).status.is_critical(2), "voter 2 is needed while voter 1 is down");
 }

@@ -1,4 +1,5 @@
 use menagerie_model::{
+    actions::repair::RepairFact,
     backups::exact::Application,
     plan::{GuardOutcome, PlanVerdict},
 };
@@ -158,6 +159,6 @@ fn unverified_template_blocks_only_while_there_is_a_quorum() {
     let restarted_by_hand =
         |example: Example| example.on_delete().with_revision("old").with_recorded_revision("old").with_newest_revision("new");
     let inputs = with_backup(7, Contents::default());
-    assert!(matches!(restore(&restarted_by_hand(ensemble(3)), &inputs).blocker(), Some(GuardFact::Unverified { .. })));
+    assert!(matches!(restore(&restarted_by_hand(ensemble(3)), &inputs).blocker(), Some(GuardFact::Repair(RepairFact::Unverified { .. }))));
     assert_eq!(plan_recovery(&restarted_by_hand(without_quorum()).context(), &[2, 3], true, &inputs).blocker(), None);
 }

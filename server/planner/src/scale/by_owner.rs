@@ -5,9 +5,9 @@
 
 use menagerie_model::{
     MyId,
-    actions::size::StaticListRisk,
+    actions::size::{ScaleFact, StaticListRisk},
     ensemble::driver::{DriverKind, OwnerSize},
-    plan::{DiffLine, Guard, GuardFact, Step},
+    plan::{DiffLine, Guard, Step},
 };
 
 use super::{
@@ -74,7 +74,7 @@ pub(super) fn check_static_lists(cx: &PlanContext<'_>) -> Option<Guard> {
         _ if cx.membership.restarts_on_list_change => StaticListRisk::Differing,
         _ => StaticListRisk::NotRead,
     };
-    Some(Guard::blocks(GuardFact::ListsStatic { object: size.object.clone(), stateful_set: cx.stateful_set.to_owned(), reason }))
+    Some(Guard::blocks(ScaleFact::ListsStatic { object: size.object.clone(), stateful_set: cx.stateful_set.to_owned(), reason }))
 }
 
 /// Warns if a member would be killed before it gives up its vote. The vote must then be removed afterwards, and counts as a down voter
@@ -85,5 +85,5 @@ pub(super) fn check_grace_period(cx: &PlanContext<'_>, size: &OwnerSize, to: u16
     cx.status.clients.filter(|clients| *clients > 0)?;
     let prefix = if size.driver == DriverKind::OpenSaola { "spec.parameters" } else { "spec" };
     let field = format!("{prefix}.pod.terminationGracePeriodSeconds");
-    Some(Guard::warns(GuardFact::GracePeriodTooShort { object: size.object.clone(), field, seconds }))
+    Some(Guard::warns(ScaleFact::GracePeriodTooShort { object: size.object.clone(), field, seconds }))
 }

@@ -5,9 +5,9 @@
 
 use menagerie_model::{
     MemberState, MyId,
-    actions::size::MAX_SIZE,
+    actions::size::{MAX_SIZE, ScaleFact},
     ensemble::driver::ScalingMethod,
-    plan::{DiffLine, Guard, GuardFact, Step},
+    plan::{DiffLine, Guard, Step},
 };
 
 use super::{
@@ -22,8 +22,8 @@ const ROLE_CHANGE_S: u16 = 3;
 pub(super) fn check(cx: &PlanContext<'_>, voters: u16, observers: u16) -> Option<Guard> {
     match observers {
         0 => None,
-        _ if cx.status.scaling != ScalingMethod::Menagerie => Some(Guard::blocks(GuardFact::ObserversUnsupported)),
-        _ => (voters.saturating_add(observers) > MAX_SIZE).then(|| Guard::blocks(GuardFact::TooManyMembers { limit: MAX_SIZE })),
+        _ if cx.status.scaling != ScalingMethod::Menagerie => Some(Guard::blocks(ScaleFact::ObserversUnsupported)),
+        _ => (voters.saturating_add(observers) > MAX_SIZE).then(|| Guard::blocks(ScaleFact::TooManyMembers { limit: MAX_SIZE })),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use menagerie_model::{
     EnsembleStatus, MyId,
+    actions::size::ScaleFact,
     ensemble::{
         driver::ScalingMethod,
         member::{Member, MemberState},
@@ -43,7 +44,7 @@ pub(super) fn relax_guards(cx: &PlanContext<'_>, to: u16, guards: &mut Vec<Guard
     // Bringing the voters back also restores a leader.
     let regains_leader = cx.status.leader.is_none() && cx.voters().any(|voter| will_rejoin(cx.status, voter, to)) && regains_quorum(cx, to);
     guards.retain(|guard| match &guard.fact {
-        GuardFact::SizeUnsettled { .. } => !only_votes_remain,
+        GuardFact::Scale(ScaleFact::SizeUnsettled { .. }) => !only_votes_remain,
         // An unchanged size touches no pod. It only removes the votes, which makes the rollout safer.
         GuardFact::NoRollout { running: true } => !only_votes_remain || to != cx.status.replicas,
         GuardFact::OneLeader { leader: None } => !regains_leader,
@@ -51,7 +52,7 @@ pub(super) fn relax_guards(cx: &PlanContext<'_>, to: u16, guards: &mut Vec<Guard
     });
     for guard in guards {
         if let GuardFact::VoterRestartsFirst { myid } = guard.fact {
-            guard.fact = GuardFact::VoterFixedByScaling { myid, stays: cx.status.position(myid) <= to };
+            guard.fact = GuardFact::Scale(ScaleFact::VoterFixedByScaling { myid, stays: cx.status.position(myid) <= to });
         }
     }
 }

@@ -4,7 +4,10 @@ mod recovery;
 
 use menagerie_model::{
     MyId,
-    actions::size::{SIZES, SizeError},
+    actions::{
+        restart::RestartFact,
+        size::{SIZES, ScaleFact, SizeError},
+    },
     plan::{GuardFact, GuardOutcome, Plan, PlanVerdict, Step},
 };
 
@@ -18,7 +21,7 @@ fn warnings(plan: &Plan) -> Vec<&GuardFact> {
 fn scale_up_promotes_all_in_one_reconfig() {
     let plan = ensemble(3).scale(5);
     assert_eq!(step_labels(&plan), ["check", "start 4", "start 5", "give 4+5", "watch"]);
-    assert_eq!(warnings(&plan), [&GuardFact::TemporarilyEven { voters: 0 }; 0]);
+    assert_eq!(warnings(&plan), [&GuardFact::Scale(ScaleFact::TemporarilyEven { voters: 0 }); 0]);
     assert_eq!(plan.after.quorum().fault_tolerance(), Some(2));
     assert_eq!(step_labels(&ensemble(1).scale(3)), ["check", "start 2", "start 3", "give 2+3", "watch"]);
     assert_eq!(step_labels(&ensemble(1).scale(5)), ["check", "start 2", "start 3", "start 4", "start 5", "give 2+3+4+5", "watch"]);
@@ -32,21 +35,24 @@ fn scale_down_removes_votes_then_pods_then_volumes() {
     let steps = ["check", "take 3+2", "stop 3", "delete data-orders-2", "stop 2", "delete data-orders-1", "watch"];
     assert_eq!(step_labels(&plan), steps);
     let claims = vec!["data-orders-2".into(), "data-orders-1".into()];
-    assert_eq!(warnings(&plan), [&GuardFact::RedundancyFalls { from: 1, to: 0 }, &GuardFact::MemberVolumesDeleted { claims }]);
+    assert_eq!(
+        warnings(&plan),
+        [&GuardFact::Scale(ScaleFact::RedundancyFalls { from: 1, to: 0 }), &GuardFact::Scale(ScaleFact::MemberVolumesDeleted { claims })]
+    );
 }
 
 #[test]
 fn removing_leader_warns_of_handover() {
     let plan = ensemble(5).led_by(4).scale(3);
     assert_eq!(step_labels(&plan)[1], "take 5+4 with the leader");
-    assert!(warnings(&plan).contains(&&GuardFact::WritesPause { seconds: 1 }));
+    assert!(warnings(&plan).contains(&&GuardFact::Restart(RestartFact::WritesPause { seconds: 1 })));
 }
 
 #[test]
 fn only_reused_stale_volumes_are_deleted() {
     let plan = ensemble(3).spare_claim("data-orders-3").spare_claim("data-orders-6").scale(5);
     assert_eq!(step_labels(&plan)[..3], ["check", "delete data-orders-3", "start 4"]);
-    assert!(warnings(&plan).contains(&&GuardFact::StaleVolumes { claims: vec!["data-orders-3".into()] }));
+    assert!(warnings(&plan).contains(&&GuardFact::Scale(ScaleFact::StaleVolumes { claims: vec!["data-orders-3".into()] })));
 }
 
 #[test]
@@ -66,7 +72,7 @@ fn invalid_size_is_blocked() {
     let cases = [(0, SizeError::TooFew), (2, SizeError::Even), (4, SizeError::Even), (11, SizeError::TooMany), (3, SizeError::Same)];
     for (to, error) in cases {
         let plan = ensemble(3).scale(to);
-        assert_eq!(plan.blocker(), Some(&GuardFact::TargetSize { to, error: Some(error) }));
+        assert_eq!(plan.blocker(), Some(&GuardFact::Scale(ScaleFact::TargetSize { to, error: Some(error) })));
         assert!(plan.steps.is_empty());
     }
 }
@@ -74,8 +80,8 @@ fn invalid_size_is_blocked() {
 #[test]
 fn each_blocker_is_reported() {
     let cases: [(Example, GuardFact); 4] = [
-        (ensemble(3).third_party(), GuardFact::ServerListFormat { understood: false }),
-        (ensemble(3).without_super_user(), GuardFact::ReconfigPossible { possible: false }),
+        (ensemble(3).third_party(), GuardFact::Scale(ScaleFact::ServerListFormat { understood: false })),
+        (ensemble(3).without_super_user(), GuardFact::Scale(ScaleFact::ReconfigPossible { possible: false })),
         (ensemble(3).unreachable(2), GuardFact::StateUnknown),
         (ensemble(3).owned_by("ZookeeperCluster"), GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() }),
     ];
@@ -83,7 +89,7 @@ fn each_blocker_is_reported() {
         assert_eq!(example.scale(5).blocker(), Some(&fact));
         assert_eq!(crate::scale::blocker(&example.context()), Some(fact));
     }
-    assert_eq!(ensemble(1).standalone().scale(3).blocker(), Some(&GuardFact::ReconfigPossible { possible: false }));
+    assert_eq!(ensemble(1).standalone().scale(3).blocker(), Some(&GuardFact::Scale(ScaleFact::ReconfigPossible { possible: false })));
     assert_eq!(crate::scale::blocker(&ensemble(3).context()), None);
 }
 
@@ -109,7 +115,7 @@ fn steps_keep_quorum_and_skip_intermediate_sizes() {
     for (example, to) in transitions() {
         let plan = example.scale(to);
         if plan.verdict == PlanVerdict::Blocked {
-            assert_eq!(plan.blocker(), Some(&GuardFact::TargetSize { to, error: Some(SizeError::Same) }));
+            assert_eq!(plan.blocker(), Some(&GuardFact::Scale(ScaleFact::TargetSize { to, error: Some(SizeError::Same) })));
             continue;
         }
         checked += 1;

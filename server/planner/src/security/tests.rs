@@ -1,4 +1,7 @@
-use menagerie_model::{actions::security::TlsChoice, plan::GuardOutcome};
+use menagerie_model::{
+    actions::{restart::RestartFact, security::TlsChoice},
+    plan::GuardOutcome,
+};
 
 use super::*;
 use crate::example::{Example, ensemble};
@@ -35,7 +38,7 @@ fn facts(plan: &Plan, outcome: GuardOutcome) -> Vec<SecurityFact> {
 fn tls_takes_three_rounds_with_the_leader_last_in_each() {
     let plan = plan(&ensemble(3).context(), &turn_on_tls(), &SecurityInputs::default());
     assert_eq!(restarts(&plan), [2, 3, 1, 2, 3, 1, 2, 3, 1]);
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::WritesPause { seconds: 6 })));
+    assert!(plan.guards.contains(&Guard::warns(RestartFact::WritesPause { seconds: 6 })));
     assert!(plan.steps.iter().all(|planned| planned.during.quorum().has_majority()));
 }
 

@@ -1,4 +1,7 @@
-use menagerie_model::plan::{Guard, GuardFact, GuardOutcome, PlanVerdict};
+use menagerie_model::{
+    actions::{repair::RepairFact, stop::StopFact},
+    plan::{Guard, GuardFact, GuardOutcome, PlanVerdict},
+};
 
 use crate::example::{ensemble, step_labels};
 
@@ -13,10 +16,10 @@ fn start_restores_previous_size() {
 #[test]
 fn unrecorded_size_is_inferred_with_warning() {
     let inferred = ensemble(3).stopped(false).start();
-    let fact = GuardFact::MembersToStart { members: 3, recorded: false };
+    let fact = GuardFact::Stop(StopFact::MembersToStart { members: 3, recorded: false });
     assert!(inferred.guards.iter().any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == fact));
     let empty = ensemble(0).stopped(false).start();
-    assert_eq!(empty.blocker(), Some(&GuardFact::MembersToStart { members: 0, recorded: false }));
+    assert_eq!(empty.blocker(), Some(&GuardFact::Stop(StopFact::MembersToStart { members: 0, recorded: false })));
     assert_eq!(empty.steps, []);
 }
 
@@ -25,7 +28,7 @@ fn start_requires_majority_of_volumes() {
     let one = ensemble(3).without_volume(2).stopped(true).start();
     assert_eq!((one.blocker(), one.verdict), (None, PlanVerdict::Warned));
     let two = ensemble(3).without_volume(1).without_volume(2).stopped(true).start();
-    assert_eq!(two.blocker(), Some(&GuardFact::VolumesMissing { members: vec![1, 2] }));
+    assert_eq!(two.blocker(), Some(&GuardFact::Stop(StopFact::VolumesMissing { members: vec![1, 2] })));
 }
 
 #[test]
@@ -35,7 +38,7 @@ fn template_changed_while_stopped_is_rolled_back() {
     changed = changed.with_newest_revision("b");
     let plan = changed.start();
     assert_eq!(step_labels(&plan), ["template a", "start 3 of StatefulSet orders", "await 3", "watch"]);
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::TemplateRolledBack)));
+    assert!(plan.guards.contains(&Guard::warns(RepairFact::TemplateRolledBack)));
 }
 
 #[test]
@@ -59,5 +62,5 @@ fn start_is_blocked_without_the_log_claims_whatever_the_ids() {
         member.storage.log =
             menagerie_model::ensemble::storage::StorageLocation::Claim { claim: format!("log-{}", member.pod), deleting: false };
     }
-    assert_eq!(example.start().blocker(), Some(&GuardFact::VolumesMissing { members: vec![11, 12, 13] }));
+    assert_eq!(example.start().blocker(), Some(&GuardFact::Stop(StopFact::VolumesMissing { members: vec![11, 12, 13] })));
 }

@@ -1,8 +1,12 @@
 use menagerie_model::{
     VoterState,
     actions::{
+        delete::DeleteFact,
         last_good::Unverified,
+        repair::RepairFact,
         settings::{SettingChange, SettingKey},
+        size::ScaleFact,
+        stop::StopFact,
     },
     ensemble::{
         driver::DriverKind,
@@ -20,7 +24,9 @@ fn stop_is_one_step_and_retains_volumes() {
     assert_eq!(step_labels(&plan), ["stop 3 of StatefulSet orders"]);
     assert_eq!(plan.after.voters, [VoterState::Stopped; 3]);
     assert_eq!(plan.verdict, PlanVerdict::Warned, "no member serves afterwards");
-    let retained = GuardFact::VolumesRetained { claims: ["data-orders-0", "data-orders-1", "data-orders-2"].map(str::to_owned).to_vec() };
+    let retained = GuardFact::Delete(DeleteFact::VolumesRetained {
+        claims: ["data-orders-0", "data-orders-1", "data-orders-2"].map(str::to_owned).to_vec(),
+    });
     assert!(plan.guards.iter().any(|guard| guard.fact == retained && guard.outcome == GuardOutcome::Passes));
 }
 
@@ -58,7 +64,7 @@ fn stackable_stop_leaves_replicas_unchanged() {
 
 #[test]
 fn unsupported_driver_blocks_stop() {
-    let unsupported = |driver| Some(GuardFact::StopUnsupported { driver });
+    let unsupported = |driver| Some(GuardFact::Stop(StopFact::StopUnsupported { driver }));
     assert_eq!(ensemble(3).run_by_pravega().stop().blocker().cloned(), unsupported(DriverKind::Pravega));
     assert_eq!(ensemble(3).third_party().stop().blocker().cloned(), unsupported(DriverKind::StatefulSet));
     assert_eq!(ensemble(3).third_party().stop().steps, []);
@@ -75,12 +81,12 @@ fn data_loss_blocks_stop() {
     };
     assert_eq!(no_volume.blocker(), Some(&GuardFact::DataAtRisk(in_pod)));
     let deleting = ensemble(3).deleting_volumes_on_scale("StatefulSet orders").stop();
-    assert_eq!(deleting.blocker(), Some(&GuardFact::VolumesDeletedOnScale { object: "StatefulSet orders".into() }));
+    assert_eq!(deleting.blocker(), Some(&GuardFact::Stop(StopFact::VolumesDeletedOnScale { object: "StatefulSet orders".into() })));
 }
 
 #[test]
 fn unverified_config_blocks_stop() {
-    let unverified = |part| Some(GuardFact::Unverified { part });
+    let unverified = |part| Some(GuardFact::Repair(RepairFact::Unverified { part }));
     assert_eq!(ensemble(3).with_revision("a").failing_on_revision(1, "b").stop().blocker().cloned(), unverified(Unverified::Template));
     assert_eq!(ensemble(1).with_revision("a").failing_on_revision(1, "b").stop().blocker().cloned(), unverified(Unverified::Template));
     let short = SettingChange { key: SettingKey::InitLimit, before: Some("30".into()), after: Some("1".into()) };
@@ -99,7 +105,7 @@ fn each_blocker_is_reported() {
     assert_eq!(paused_example.stop().blocker(), Some(&fact));
     assert_eq!(paused_example.stopped(true).start().blocker(), Some(&fact));
     let joining = ensemble(4).observer(4).stop();
-    assert_eq!(joining.blocker(), Some(&GuardFact::MembersWithoutVote { members: vec![4] }));
+    assert_eq!(joining.blocker(), Some(&GuardFact::Scale(ScaleFact::MembersWithoutVote { members: vec![4] })));
     let managed = GuardFact::ManagedByOther { kind: "ZookeeperCluster".into(), name: "x".into() };
     assert_eq!(ensemble(3).owned_by("ZookeeperCluster").stop().blocker(), Some(&managed));
     assert!(matches!(ensemble(3).busy().stop().blocker(), Some(GuardFact::NoOtherOperation { running: Some(_) })));

@@ -7,7 +7,7 @@ use menagerie_model::{
     actions::deployment::DeploymentFact,
     ensemble::release::parse_version,
     kubernetes::image::split,
-    plan::{DiffLine, Guard, GuardFact, Step, preflight::TemplateChange},
+    plan::{DiffLine, Guard, Step, preflight::TemplateChange},
 };
 
 use crate::{
@@ -68,7 +68,7 @@ pub(super) fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, version
     }
     simulate_matching(sim, cx, |member| !(member.state.is_serving() && runs_version(member, version)));
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
-    is_pending.then(|| Guard::warns(GuardFact::Deployment(DeploymentFact::AwaitsImage { image: image.to_owned() })))
+    is_pending.then(|| Guard::warns(DeploymentFact::AwaitsImage { image: image.to_owned() }))
 }
 
 fn runs_version(member: &Member, version: &str) -> bool {
@@ -81,6 +81,8 @@ fn release(tag: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::{actions::upgrade::UpgradeFact, plan::GuardFact};
+
     use super::*;
     use crate::example::{Example, ensemble};
 
@@ -97,7 +99,10 @@ mod tests {
         assert_eq!(blocker(bitnami()), Some(GuardFact::Deployment(DeploymentFact::NeedsOnDelete)));
         assert_eq!(blocker(bitnami().on_delete()), None);
         for image in ["confluentinc/cp-zookeeper:7.6.0", "apachepulsar/pulsar:3.0.0", "zookeeper:latest", "zookeeper:3.8.6@sha256:00"] {
-            assert!(matches!(blocker(with_template(image).on_delete()), Some(GuardFact::UpgradeUnsupported { .. })), "{image}");
+            assert!(
+                matches!(blocker(with_template(image).on_delete()), Some(GuardFact::Upgrade(UpgradeFact::UpgradeUnsupported { .. }))),
+                "{image}"
+            );
         }
     }
 

@@ -1,4 +1,5 @@
 use menagerie_model::{
+    actions::{create::fact::CreateFact, upgrade::UpgradeFact},
     ensemble::finding::Finding,
     plan::{DiffLine, GuardOutcome, PlanVerdict},
 };
@@ -10,7 +11,7 @@ const WRITE_IMAGE: &str = "image docker.io/library/zookeeper:3.9.4";
 
 fn version_guard(plan: &Plan) -> Option<(GuardOutcome, VersionChange)> {
     plan.guards.iter().find_map(|guard| match &guard.fact {
-        GuardFact::TargetVersion { change, .. } => Some((guard.outcome, *change)),
+        GuardFact::Upgrade(UpgradeFact::TargetVersion { change, .. }) => Some((guard.outcome, *change)),
         _ => None,
     })
 }
@@ -60,7 +61,7 @@ fn version_change_determines_outcome() {
 fn unoffered_version_is_blocked() {
     let example = ensemble(3).with_version("3.8.4");
     let plan = plan(&example.context(), &Target { version: "3.9.9".into(), image: None, image_seen: false, has_sasl_in_fips_mode: false });
-    assert_eq!(plan.blocker(), Some(&GuardFact::VersionOffered { version: "3.9.9".into(), offered: false }));
+    assert_eq!(plan.blocker(), Some(&GuardFact::Upgrade(UpgradeFact::VersionOffered { version: "3.9.9".into(), offered: false })));
     assert!(plan.steps.is_empty());
 }
 
@@ -72,7 +73,7 @@ fn unseen_image_warns() {
         &example.context(),
         &Target { version: "3.9.4".into(), image: Some(image.clone()), image_seen: false, has_sasl_in_fips_mode: false },
     );
-    assert!(plan.guards.contains(&Guard::warns(GuardFact::ImagePull { image })));
+    assert!(plan.guards.contains(&Guard::warns(CreateFact::ImagePull { image })));
 }
 
 #[test]
@@ -84,8 +85,8 @@ fn each_blocker_is_reported() {
     let fact_for = |problem: &OperatorProblem| GuardFact::OperatorProblem { problem: problem.clone() };
     let rollout = Finding::RolloutRunning { updated: 1, replicas: 3 };
     let cases: [(Example, GuardFact); 7] = [
-        (ensemble(3).third_party(), GuardFact::UpgradeUnsupported { driver: DriverKind::StatefulSet }),
-        (run_by(DriverKind::Stackable), GuardFact::UpgradeUnsupported { driver: DriverKind::Stackable }),
+        (ensemble(3).third_party(), GuardFact::Upgrade(UpgradeFact::UpgradeUnsupported { driver: DriverKind::StatefulSet })),
+        (run_by(DriverKind::Stackable), GuardFact::Upgrade(UpgradeFact::UpgradeUnsupported { driver: DriverKind::Stackable })),
         (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),
         (ensemble(3).with_finding(rollout), GuardFact::NoRollout { running: true }),
         (with_problem(&upgrading), fact_for(&upgrading)),
@@ -157,7 +158,7 @@ fn upgrade_past_3_9_5_warns_if_sasl_meets_fips_mode() {
         let mut example = ensemble(3);
         example.status.version = Some(from.into());
         let target = Target { version: to.into(), image: Some(format!("zookeeper:{to}")), image_seen: true, has_sasl_in_fips_mode };
-        let warning = Guard::warns(GuardFact::FipsRefusesSasl { version: to.into() });
+        let warning = Guard::warns(UpgradeFact::FipsRefusesSasl { version: to.into() });
         assert_eq!(plan(&example.context(), &target).guards.contains(&warning), expected, "{from} to {to}");
     }
 }

@@ -6,9 +6,12 @@ use menagerie_core::observed::ObservedEnsemble;
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
-    actions::{intent::Intent, pod_template::PodKey},
+    actions::{delete::DeleteFact, intent::Intent, pod_template::PodKey},
     ensemble::driver::DriverKind,
-    plan::{DiffLine, Guard, GuardFact, Plan, Step, Write, preflight::Preflight},
+    plan::{
+        DiffLine, Guard, GuardFact, Plan, Step, Write,
+        preflight::{Preflight, PreflightFact},
+    },
 };
 use menagerie_planner::{preflight, restart};
 
@@ -72,7 +75,7 @@ impl Services {
         }
         let pods = cluster.resized_pods(&observed.name.namespace, restarted).await;
         if !pods.is_empty() {
-            plan.add_guard(Guard::warns(GuardFact::PodsResized { pods }));
+            plan.add_guard(Guard::warns(PreflightFact::PodsResized { pods }));
         }
     }
 
@@ -84,7 +87,7 @@ impl Services {
             return None;
         }
         let objects = cluster.chroots(&observed.name.namespace, &size.name).await;
-        (!objects.is_empty()).then(|| Guard::warns(GuardFact::ChrootsLost { objects }))
+        (!objects.is_empty()).then(|| Guard::warns(DeleteFact::ChrootsLost { objects }))
     }
 
     /// Blocks the plan if the ensemble's Lease has another holder. An unreadable Lease doesn't block it.

@@ -6,7 +6,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    actions::{create::CreateSpec, intent::Intent},
+    actions::{create::CreateSpec, intent::Intent, upgrade::UpgradeFact},
     error::AppError,
     form_field::InvalidField,
     plan::{GuardFact, Plan},
@@ -105,7 +105,7 @@ impl Services {
         check_not_reserved(name)?;
         let refused = |kind| Error::new(kind, format!("could not plan the creation of ensemble `{name}` again"));
         let Some(offer) = self.config.versions.iter().find(|offer| offer.version == spec.version && offer.driver == spec.driver) else {
-            let fact = GuardFact::VersionOffered { version: spec.version.clone(), offered: false };
+            let fact = GuardFact::Upgrade(UpgradeFact::VersionOffered { version: spec.version.clone(), offered: false });
             return Err(refused(AppError::Blocked { fact: Box::new(fact) }));
         };
         if offer.image != spec.image {

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use menagerie_model::{
     MemberState, MyId,
+    actions::restart::RestartFact,
     operations::{Condition, FailureReason},
     plan::GuardFact,
 };
@@ -145,7 +146,7 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
     }
     let member = target.and_then(|myid| snapshot.member(myid));
     if let Some(member) = member.filter(|member| snapshot.status.is_critical(member.myid) && !run.plan.expects_outage_for(member)) {
-        return Some(GuardFact::QuorumStops { pods: vec![member.pod.clone()] });
+        return Some(GuardFact::Restart(RestartFact::QuorumStops { pods: vec![member.pod.clone()] }));
     }
     let is_target_down = member.is_some_and(|member| !member.state.is_serving());
     let (voters, serving) = snapshot.voters();

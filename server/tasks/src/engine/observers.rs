@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use menagerie_model::{
     MemberState, MyId,
-    actions::intent::Intent,
+    actions::{intent::Intent, size::ScaleFact},
     ensemble::member::PeerType,
     operations::{Check, Condition, FailureReason},
     plan::{GuardFact, Step},
@@ -62,7 +62,11 @@ pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> 
 
 /// Returns whether an earlier step has started the member or taken its vote while it served.
 fn has_joined(run: &Run<'_>, member: MyId) -> bool {
-    let was_down = run.plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VoterFixedByScaling { myid, .. } if myid == member));
+    let was_down = run
+        .plan
+        .guards
+        .iter()
+        .any(|guard| matches!(guard.fact, GuardFact::Scale(ScaleFact::VoterFixedByScaling { myid, .. }) if myid == member));
     run.progress.steps[..run.step_index].iter().any(|record| match &record.step {
         Step::StartMember { myid, .. } => *myid == member,
         step => !was_down && step.vote_change().is_some_and(|(_, myids)| myids.contains(&member)),

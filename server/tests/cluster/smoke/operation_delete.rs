@@ -13,7 +13,7 @@ use kube::{
 };
 use menagerie_model::{
     EnsembleName,
-    actions::intent::Intent,
+    actions::{delete::DeleteFact, intent::Intent},
     audit::{AuditAction, AuditQuery, AuditResult},
     form_field::{Field, FieldError, InvalidField},
     operations::{FailureReason, OperationState},
@@ -79,10 +79,10 @@ async fn delete_removes_volumes_only_on_request() {
     let other = TestEnsemble::empty_namespace(&test_cluster()).await;
     assert_succeeded(&create(services, &other.name(), 1).await);
     let plan = wait_for_plan(services, &other.name(), &Intent::Delete { volumes: true }).await;
-    let has_warning = plan
-        .guards
-        .iter()
-        .any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::VolumesDeleted { claims: vec!["data-zk-0".into()] });
+    let has_warning = plan.guards.iter().any(|guard| {
+        guard.outcome == GuardOutcome::Warns
+            && guard.fact == GuardFact::Delete(DeleteFact::VolumesDeleted { claims: vec!["data-zk-0".into()] })
+    });
     assert!(has_warning, "{:?}", plan.guards);
     let id = start_operation(services, &other.name(), Intent::Delete { volumes: true }).await.expect("the plan is not blocked");
     assert_succeeded(&wait_for_end(services, &id, 60).await);

@@ -3,7 +3,7 @@
 use kube::api::{Patch, PatchParams};
 use menagerie_model::{
     actions::intent::Intent,
-    plan::{Guard, GuardFact},
+    plan::{Guard, GuardFact, preflight::PreflightFact},
 };
 use menagerie_zookeeper::reconfig::SuperUser;
 use serde_json::json;
@@ -24,7 +24,7 @@ async fn restart_warns_of_pod_resized_in_place() {
     let services = &server.app.services;
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
-    let warning = Guard::warns(GuardFact::PodsResized { pods: vec!["zk-0".into()] });
+    let warning = Guard::warns(PreflightFact::PodsResized { pods: vec!["zk-0".into()] });
     assert!(!wait_for_plan(services, &name, &Intent::RESTART).await.guards.contains(&warning));
 
     let resize = json!({"spec": {"containers": [{"name": "zookeeper", "resources": {"requests": {"cpu": "50m"}}}]}});

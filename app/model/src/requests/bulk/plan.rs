@@ -5,7 +5,12 @@ use serde::{Deserialize, Serialize};
 use super::{BulkChange, BulkItem};
 use crate::{
     EnsembleName,
-    actions::{ActionKind, bulk::BulkError, upgrade::VersionChange},
+    actions::{
+        ActionKind,
+        bulk::BulkError,
+        settings::SettingsFact,
+        upgrade::{UpgradeFact, VersionChange},
+    },
     plan::{GuardFact, GuardOutcome, Plan},
     requests::Cause,
     self_service::policy::{CheckResult, PolicyDecision, Timing},
@@ -47,9 +52,10 @@ impl From<Plan> for ItemPlan {
         let blockers = plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| &guard.fact);
         let blockers: Vec<&GuardFact> = blockers.filter(|fact| !matches!(fact, GuardFact::Policy(_))).collect();
         match blockers[..] {
-            [GuardFact::SettingsChanged { count: 0 } | GuardFact::TargetVersion { change: VersionChange::SameImage, .. }] => {
-                Self::Unchanged
-            }
+            [
+                GuardFact::Settings(SettingsFact::SettingsChanged { count: 0 })
+                | GuardFact::Upgrade(UpgradeFact::TargetVersion { change: VersionChange::SameImage, .. }),
+            ] => Self::Unchanged,
             _ => Self::Planned(Box::new(plan)),
         }
     }

@@ -5,7 +5,7 @@ use super::{
 use crate::{
     QuorumBar, Role,
     access::Binding,
-    actions::bulk::BulkError,
+    actions::{bulk::BulkError, restart::RestartFact, settings::SettingsFact},
     plan::{Guard, PlanVerdict, PlannedStep, Step},
 };
 
@@ -112,7 +112,7 @@ fn scope_is_narrowest_that_covers_all() {
 
 #[test]
 fn only_healthy_unchanged_ensembles_are_left_out() {
-    let same = Guard::blocks(GuardFact::SettingsChanged { count: 0 });
+    let same = Guard::blocks(SettingsFact::SettingsChanged { count: 0 });
     let partly = bulk_plan(vec![vec![same.clone()], Vec::new()]);
     assert_eq!((partly.blocker(), partly.to_change().items.len()), (None, 1));
     assert_eq!(bulk_plan(vec![vec![same.clone()]]).blocker(), Some(BulkError::NothingToChange));
@@ -131,11 +131,11 @@ fn review_notices_another_ensemble_or_change() {
 
 #[test]
 fn warning_is_accepted_per_ensemble() {
-    let outage = vec![Guard::warns(GuardFact::SingleMemberOutage)];
+    let outage = vec![Guard::warns(RestartFact::SingleMemberOutage)];
     let mut change = bulk_plan(vec![outage.clone(), Vec::new()]).to_change();
     let fresh = bulk_plan(vec![outage; 2]);
     let new = change.new_warnings(&fresh);
-    assert_eq!(new, [(change.items[1].ensemble.clone(), GuardFact::SingleMemberOutage)]);
+    assert_eq!(new, [(change.items[1].ensemble.clone(), GuardFact::Restart(RestartFact::SingleMemberOutage))]);
     change.accept_warnings(&new);
     assert_eq!(change.new_warnings(&fresh), []);
 }

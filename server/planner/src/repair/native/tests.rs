@@ -1,6 +1,9 @@
 use menagerie_model::{
     MemberState,
-    actions::settings::{SettingChange, SettingKey},
+    actions::{
+        repair::RepairFact,
+        settings::{SettingChange, SettingKey},
+    },
     ensemble::{finding::Finding, storage::StorageLocation},
     plan::{DiffLine, GuardFact, PlanVerdict},
 };
@@ -48,7 +51,7 @@ fn single_member_returns_to_recorded_revision() {
     assert_eq!(step_labels(&single.repair()), ["template a", "replace 1 pods", "await 1"]);
     assert_eq!(single.repair().blocker(), None);
     let unknown = single.repair_to(&RollbackTarget::default());
-    assert_eq!(unknown.blocker(), Some(&GuardFact::PreviousTemplate { revision: None }));
+    assert_eq!(unknown.blocker(), Some(&GuardFact::Repair(RepairFact::PreviousTemplate { revision: None })));
 }
 
 #[test]
@@ -68,7 +71,8 @@ fn difference_blocks_repair_only_while_a_leader_could_clear_it() {
 
 #[test]
 fn repair_requires_failed_change() {
-    let has_nothing_to_repair = |example: Example| example.repair().blocker().cloned() == Some(GuardFact::NothingToRepair);
+    let has_nothing_to_repair =
+        |example: Example| example.repair().blocker().cloned() == Some(GuardFact::Repair(RepairFact::NothingToRepair));
     assert!(has_nothing_to_repair(ensemble(3).with_revision("a")));
     assert!(has_nothing_to_repair(ensemble(3).with_revision("a").down(2)), "a pod that is down for another reason");
     assert!(

@@ -1,6 +1,6 @@
 use menagerie_model::{
     Permission,
-    actions::restart::{RestartBy, RestartMethod, RestartTrigger, TriggerBlocker},
+    actions::restart::{RestartBy, RestartFact, RestartMethod, RestartTrigger, TriggerBlocker},
     ensemble::{
         driver::{Layer, RolloutBlocker},
         operator_problem::OperatorProblem,
@@ -27,12 +27,16 @@ fn warnings(plan: &Plan) -> Vec<&GuardFact> {
 fn pravega_is_triggered_once_with_warnings() {
     let plan = pravega().restart_by(RestartBy::Owner);
     assert_eq!(step_labels(&plan), ["check", "trigger ZookeeperCluster orders", "await 3 of ZookeeperCluster orders", "watch"]);
-    let expected = [&GuardFact::LeaderNotLast { elections: 3 }, &GuardFact::CannotPause, &GuardFact::WritesPause { seconds: 12 }];
+    let expected = [
+        &GuardFact::Restart(RestartFact::LeaderNotLast { elections: 3 }),
+        &GuardFact::Restart(RestartFact::CannotPause),
+        &GuardFact::Restart(RestartFact::WritesPause { seconds: 12 }),
+    ];
     assert_eq!((plan.verdict, warnings(&plan)), (PlanVerdict::Warned, expected.to_vec()));
     let written = (plan.writes[0].object.as_str(), plan.writes[0].step, plan.writes[0].lines.last());
     assert_eq!(written, ("ZookeeperCluster prod/orders", 1, Some(&DiffLine::Added("  triggerRollingRestart: true".into()))));
     let foreign = ensemble(3).third_party().restart_by(RestartBy::Owner);
-    assert_eq!(warnings(&foreign)[2], &GuardFact::WritesPause { seconds: 30 }, "the readiness probe is unknown");
+    assert_eq!(warnings(&foreign)[2], &GuardFact::Restart(RestartFact::WritesPause { seconds: 30 }), "the readiness probe is unknown");
     assert!(!plan.can_pause_after(1), "a triggered restart can't be paused");
     assert!(plan.can_pause_after(0) && plan.can_pause_after(2));
 }
@@ -41,13 +45,16 @@ fn pravega_is_triggered_once_with_warnings() {
 fn opensaola_restarts_by_action_or_annotation() {
     let by_action = opensaola().restart_by(RestartBy::Owner);
     assert_eq!(step_labels(&by_action), ["check", "trigger Middleware orders", "await 3 of Middleware orders", "watch"]);
-    assert_eq!(warnings(&by_action)[0], &GuardFact::TriggerIgnored { object: "ZookeeperCluster orders".into() });
+    assert_eq!(warnings(&by_action)[0], &GuardFact::Restart(RestartFact::TriggerIgnored { object: "ZookeeperCluster orders".into() }));
     assert!(by_action.writes[0].object.starts_with("MiddlewareAction prod/orders-restart-"), "{:?}", by_action.writes);
     let by_annotation = opensaola().restart_by(RestartBy::Annotation);
     assert_eq!(step_labels(&by_annotation), step_labels(&by_action));
-    assert!(!warnings(&by_annotation).iter().any(|fact| matches!(fact, GuardFact::TriggerIgnored { .. })));
+    assert!(!warnings(&by_annotation).iter().any(|fact| matches!(fact, GuardFact::Restart(RestartFact::TriggerIgnored { .. }))));
     assert_eq!(by_annotation.writes[0].object, "Middleware prod/orders");
-    assert_eq!(pravega().restart_by(RestartBy::Annotation).blocker(), Some(&GuardFact::NoTrigger { reason: TriggerBlocker::Unsupported }));
+    assert_eq!(
+        pravega().restart_by(RestartBy::Annotation).blocker(),
+        Some(&GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::Unsupported }))
+    );
 }
 
 #[test]
@@ -72,7 +79,10 @@ fn unsafe_rollout_settings_block_trigger() {
         for example in [ensemble(3), ensemble(3).third_party(), pravega(), opensaola(), ensemble(3).run_by_stackable()] {
             let blocked = example.with_rollout_blocker(blocker.clone());
             let plan = blocked.restart_by(RestartBy::Owner);
-            assert_eq!(plan.blocker(), Some(&GuardFact::NoTrigger { reason: TriggerBlocker::Rollout(blocker.clone()) }));
+            assert_eq!(
+                plan.blocker(),
+                Some(&GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::Rollout(blocker.clone()) }))
+            );
             assert!(plan.steps.is_empty());
             assert_eq!(blocked.restart().blocker(), None, "a direct restart still works");
         }
@@ -101,9 +111,9 @@ fn each_blocker_is_reported() {
     let cases: [(Example, GuardFact); 9] = [
         (with_problem(ignored.clone()), GuardFact::OperatorProblem { problem: ignored }),
         (with_problem(not_observed.clone()), GuardFact::OperatorProblem { problem: not_observed }),
-        (unsafe_name, GuardFact::NoTrigger { reason: TriggerBlocker::Name { name: "orders; id #".into() } }),
-        (no_cluster, GuardFact::NoTrigger { reason: TriggerBlocker::NoCluster }),
-        (no_stateful_set, GuardFact::NoTrigger { reason: TriggerBlocker::NoStatefulSet }),
+        (unsafe_name, GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::Name { name: "orders; id #".into() } })),
+        (no_cluster, GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::NoCluster })),
+        (no_stateful_set, GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::NoStatefulSet })),
         (opensaola().without_permission(missing), forbidden),
         (ensemble(3).owned_by("Kafka"), GuardFact::ManagedByOther { kind: "Kafka".into(), name: "x".into() }),
         (pravega().not_serving(2), GuardFact::VoterDown { myid: 2, cause: None }),

@@ -1,7 +1,7 @@
 //! Tests for scaling through an operator.
 
 use menagerie_model::{
-    actions::size::StaticListRisk,
+    actions::size::{ScaleFact, StaticListRisk},
     ensemble::operator_problem::OperatorProblem,
     plan::{GuardFact, PlanVerdict},
 };
@@ -17,7 +17,7 @@ fn operator_scales_one_member_at_a_time() {
     let grown = ensemble(3).run_by_pravega().scale(5);
     assert_eq!(step_labels(&grown), ["check", "grow to 4", "grow to 5", "watch"]);
     assert_eq!(grown.verdict, PlanVerdict::Warned, "{:?}", grown.guards);
-    assert_eq!(warnings(&grown), [&GuardFact::TemporarilyEven { voters: 4 }]);
+    assert_eq!(warnings(&grown), [&GuardFact::Scale(ScaleFact::TemporarilyEven { voters: 4 })]);
     assert_eq!(grown.after.quorum().fault_tolerance(), Some(2));
     assert_eq!(grown.writes[0].object, "ZookeeperCluster prod/orders");
     assert_eq!(step_labels(&ensemble(5).run_by_pravega().scale(3)), ["check", "shrink to 4", "shrink to 3", "watch"]);
@@ -32,7 +32,7 @@ fn one_to_three_is_single_write() {
 fn operator_size_below_three_is_blocked() {
     let object = "ZookeeperCluster orders".to_owned();
     let plan = ensemble(3).run_by_pravega().scale(1);
-    assert_eq!(plan.blocker(), Some(&GuardFact::OperatorSizeRange { object, min: 3, max: 7, fits: false }));
+    assert_eq!(plan.blocker(), Some(&GuardFact::Scale(ScaleFact::OperatorSizeRange { object, min: 3, max: 7, fits: false })));
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn orphaned_votes_are_removed_first() {
     // Blocked while the operator is still scaling.
     assert!(matches!(
         orphaned().with_declared_size(5).scale(3).blocker(),
-        Some(GuardFact::VoterDown { .. } | GuardFact::SizeUnsettled { .. })
+        Some(GuardFact::VoterDown { .. } | GuardFact::Scale(ScaleFact::SizeUnsettled { .. }))
     ));
 }
 
@@ -58,10 +58,14 @@ fn orphaned_votes_are_removed_first() {
 fn short_grace_period_warns_on_scale_down() {
     let with_grace = |grace| ensemble(5).run_by_pravega().with_grace(grace).with_clients(7);
     let field = "spec.pod.terminationGracePeriodSeconds".to_owned();
-    let fact = GuardFact::GracePeriodTooShort { object: "ZookeeperCluster orders".into(), field, seconds: 30 };
+    let fact = GuardFact::Scale(ScaleFact::GracePeriodTooShort { object: "ZookeeperCluster orders".into(), field, seconds: 30 });
     assert!(warnings(&with_grace(30).scale(3)).contains(&&fact));
     for plan in [with_grace(30).scale(7), with_grace(90).scale(3), with_grace(30).with_clients(0).scale(3)] {
-        assert!(!warnings(&plan).iter().any(|fact| matches!(fact, GuardFact::GracePeriodTooShort { .. })), "{:?}", plan.guards);
+        assert!(
+            !warnings(&plan).iter().any(|fact| matches!(fact, GuardFact::Scale(ScaleFact::GracePeriodTooShort { .. }))),
+            "{:?}",
+            plan.guards
+        );
     }
     let opensaola = ensemble(5).run_by_opensaola().with_grace(30).with_clients(7).scale(3);
     assert!(format!("{:?}", opensaola.guards).contains("GracePeriodTooShort"));
@@ -77,7 +81,8 @@ fn static_server_lists_block_scaling() {
         (stackable(3).without_list_reload(), 5, StaticListRisk::NotRead),
     ];
     for (example, to, reason) in cases {
-        let fact = GuardFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), reason };
+        let fact =
+            GuardFact::Scale(ScaleFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), reason });
         assert_eq!(example.scale(to).blocker(), Some(&fact));
         assert_eq!(blocker(&example.context()), Some(fact), "scaling isn't offered");
     }

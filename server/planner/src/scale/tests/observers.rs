@@ -1,6 +1,6 @@
 use menagerie_model::{
     access::Scope,
-    actions::intent::Intent,
+    actions::{intent::Intent, size::ScaleFact, stop::StopFact},
     self_service::policy::{CheckResult, EnsembleSize, Policy, PolicyAction, ProposedChange, Rule},
 };
 
@@ -36,7 +36,7 @@ fn scaling_the_voters_keeps_the_number_of_observers() {
 
 #[test]
 fn interrupted_change_is_finished_and_a_finished_one_is_refused() {
-    assert_eq!(three_and_two().scale(3).blocker(), Some(&GuardFact::TargetSize { to: 3, error: Some(SizeError::Same) }));
+    assert_eq!(three_and_two().scale(3).blocker(), Some(&GuardFact::Scale(ScaleFact::TargetSize { to: 3, error: Some(SizeError::Same) })));
     let follows = three_and_two().update_members(|member| member.myid == 5, |member| member.state = menagerie_model::MemberState::Follower);
     assert_eq!(step_labels(&follows.scale(3)), ["check", "observers [4, 5]", "watch"]);
     assert_eq!(step_labels(&three_and_two().with_replicas(4).scale(3)), ["check", "start 5", "watch"]);
@@ -44,10 +44,10 @@ fn interrupted_change_is_finished_and_a_finished_one_is_refused() {
 
 #[test]
 fn observers_need_an_own_ensemble_with_room() {
-    assert_eq!(scale(&ensemble(3).run_by_pravega(), 3, 1).blocker(), Some(&GuardFact::ObserversUnsupported));
+    assert_eq!(scale(&ensemble(3).run_by_pravega(), 3, 1).blocker(), Some(&GuardFact::Scale(ScaleFact::ObserversUnsupported)));
     for observers in [7, u16::MAX] {
         let plan = scale(&ensemble(3), 3, observers);
-        assert_eq!((plan.blocker(), plan.steps.len()), (Some(&GuardFact::TooManyMembers { limit: 9 }), 0));
+        assert_eq!((plan.blocker(), plan.steps.len()), (Some(&GuardFact::Scale(ScaleFact::TooManyMembers { limit: 9 })), 0));
     }
     assert_eq!(scale(&ensemble(3), 5, 0).intent, Intent::Scale { to: 5 });
 }
@@ -57,7 +57,7 @@ fn observers_stop_with_the_others_but_their_volumes_make_no_majority() {
     assert_eq!(three_and_two().stop().blocker(), None);
     assert!(step_labels(&three_and_two().stopped(true).start()).contains(&"await 3".to_owned()));
     let without_two = three_and_two().update_members(|member| member.myid <= 2, |member| member.volume = None).stopped(true);
-    assert_eq!(without_two.start().blocker(), Some(&GuardFact::VolumesMissing { members: vec![1, 2] }));
+    assert_eq!(without_two.start().blocker(), Some(&GuardFact::Stop(StopFact::VolumesMissing { members: vec![1, 2] })));
 }
 
 #[test]

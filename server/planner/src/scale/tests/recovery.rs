@@ -1,6 +1,9 @@
 //! Tests for non-serving voters that scaling removes or brings back.
 
-use menagerie_model::plan::{GuardFact, PlanVerdict};
+use menagerie_model::{
+    actions::size::ScaleFact,
+    plan::{GuardFact, PlanVerdict},
+};
 
 use super::warnings;
 use crate::{
@@ -13,7 +16,7 @@ fn down_voter_can_be_scaled_away() {
     for lost in [4, 5] {
         let plan = ensemble(5).down(lost).scale(3);
         assert_eq!(plan.verdict, PlanVerdict::Warned, "{:?}", plan.guards);
-        assert!(warnings(&plan).contains(&&GuardFact::VoterFixedByScaling { myid: lost, stays: false }));
+        assert!(warnings(&plan).contains(&&GuardFact::Scale(ScaleFact::VoterFixedByScaling { myid: lost, stays: false })));
         assert_eq!(step_labels(&plan)[1], "take 5+4");
     }
     assert_eq!(ensemble(3).led_by(2).down(3).scale(1).verdict, PlanVerdict::Warned);
@@ -31,7 +34,7 @@ fn external_scale_down_is_reverted_or_completed() {
     let up = example.scale(5);
     assert_eq!(up.verdict, PlanVerdict::Warned, "{:?}", up.guards);
     assert_eq!(step_labels(&up), ["check", "start 4", "start 5", "watch"], "they still have their votes and volumes");
-    assert!(warnings(&up).contains(&&GuardFact::VoterFixedByScaling { myid: 4, stays: true }));
+    assert!(warnings(&up).contains(&&GuardFact::Scale(ScaleFact::VoterFixedByScaling { myid: 4, stays: true })));
     assert_eq!((up.after.voters.len(), up.after.quorum().fault_tolerance()), (5, Some(2)));
     let down = example.scale(3);
     assert_eq!(step_labels(&down), ["check", "take 5+4", "delete data-orders-4", "delete data-orders-3", "watch"]);

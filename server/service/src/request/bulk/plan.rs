@@ -93,7 +93,7 @@ impl Services {
         // The whole change would wait for a person to deploy this one.
         let planned = planned.map(|mut plan| {
             if plan.awaits_deployment() {
-                plan.add_guard(Guard::blocks(GuardFact::Deployment(DeploymentFact::NotInBulk)));
+                plan.add_guard(Guard::blocks(DeploymentFact::NotInBulk));
             }
             plan
         });

@@ -1,0 +1,19 @@
+//! The facts that guards establish about a deletion.
+
+use serde::{Deserialize, Serialize};
+
+/// A fact about a deletion.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DeleteFact {
+    /// The members belong to several objects, and a deletion only removes one.
+    SeveralObjects { objects: Vec<String> },
+    /// The data is deleted with the ensemble.
+    VolumesDeleted { claims: Vec<String> },
+    /// Applications have chroots in the ensemble through these Stackable objects.
+    ChrootsLost { objects: Vec<String> },
+    #[serde(rename = "VolumesKept")]
+    VolumesRetained { claims: Vec<String> },
+    /// The data should be retained, but deleting this object deletes the volumes.
+    #[serde(rename = "VolumesNotKept")]
+    VolumesNotRetained { object: String },
+}
