@@ -11,7 +11,7 @@ RUN=$STATE/$DEMO
 MENAGERIE_URL=http://$(sed -n 's/^listen = "\(.*\)"/\1/p' "$RUN/menagerie.toml")
 CLIENTS=$REPO/end2end/clients
 MADE=$CLIENTS/generated
-DOCUMENT=$REPO/server/tests/it/snapshots/it__rest_document__openapi.snap
+DOCUMENT=$REPO/server/tests/it/rest/snapshots/it__rest__document__openapi.snap
 if [ "${1:-}" != released ]; then "$LOCAL/packages.sh" tests && "$LOCAL/tools.sh" npm python; fi
 
 # token NAME ROLE DAYS: a token of the administrator's, made over REST with a web session, as tokens make no tokens.

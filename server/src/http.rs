@@ -5,24 +5,25 @@
 //! - Every route has a defined outcome for every role, inside and outside its scope.
 
 pub mod access;
+pub mod alerts;
 pub mod assets;
+mod backups;
 mod base;
 mod clusters;
-mod credentials;
+mod ensemble;
 pub mod events;
+mod fleet;
 pub mod forms;
 pub mod health;
 mod help;
 pub mod language;
 pub mod metrics;
 mod multipart;
-mod oidc;
-pub mod packages;
-mod policies;
-pub mod sign_in;
+pub mod opensaola;
+mod self_service;
 pub mod state;
-mod status;
 pub mod ui;
+mod znodes;
 
 use axum::{Extension, Router, extract::DefaultBodyLimit};
 use menagerie_api::{
@@ -32,6 +33,7 @@ use menagerie_api::{
 use menagerie_middleware::Middleware;
 use menagerie_model::actions::SimpleAction;
 use menagerie_routes as routes;
+
 pub use state::AppState;
 
 /// Builds the router with all routes and middleware, mounted under the base path if there is one.
@@ -55,58 +57,55 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/upgrade", post(forms::upgrade))
         .route("/ensembles/{cluster}/{namespace}/{name}/configure", post(forms::configure))
         .route("/ensembles/{cluster}/{namespace}/{name}/pod-template", post(forms::pod_template))
-        .route("/ensembles/{cluster}/{namespace}/{name}/package", post(packages::update))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(forms::change_znode).layer(znode_body_limit))
+        .route("/ensembles/{cluster}/{namespace}/{name}/package", post(opensaola::update))
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(znodes::change_znode).layer(znode_body_limit))
         .route(
             "/ensembles/{cluster}/{namespace}/{name}/znodes/import",
-            post(forms::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
+            post(znodes::import::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
         )
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(forms::copy_compared_znodes))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(forms::undo_znode_change))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(forms::bookmark_znode))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(forms::back_up))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(forms::back_up_exactly))
-        .route(
-            "/ensembles/{cluster}/{namespace}/{name}/backups/upload",
-            post(forms::stored_backups::upload).layer(DefaultBodyLimit::disable()),
-        )
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-upload", post(forms::stored_backups::delete_uploaded))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/assign", post(forms::stored_backups::assign_earlier))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier", post(forms::stored_backups::delete_earlier))
-        .route("/objects/scan", post(forms::stored_backups::scan))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(forms::rehearse))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule", post(forms::save_rehearsal_schedule))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(forms::restore_backup))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/schedule", post(forms::save_backup_schedule))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(forms::take_snapshot))
-        .route("/ensembles/{cluster}/{namespace}/{name}/status-links", post(status::create_link))
-        .route("/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke", post(status::revoke_link))
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(znodes::copy_compared_znodes))
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(znodes::undo_znode_change))
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(fleet::notes::bookmark_znode))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(backups::back_up))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(backups::back_up_exactly))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/upload", post(backups::stored::upload).layer(DefaultBodyLimit::disable()))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-upload", post(backups::stored::delete_uploaded))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/assign", post(backups::stored::assign_earlier))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier", post(backups::stored::delete_earlier))
+        .route("/objects/scan", post(backups::stored::scan))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(backups::rehearse))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule", post(backups::save_rehearsal_schedule))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(backups::restore_backup))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/schedule", post(backups::save_backup_schedule))
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(backups::take_snapshot))
+        .route("/ensembles/{cluster}/{namespace}/{name}/status-links", post(ensemble::create_link))
+        .route("/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke", post(ensemble::revoke_link))
         .route("/bulk", post(forms::bulk_change))
         .route("/create", post(forms::create))
-        .route("/packages/{cluster}/publish", post(packages::publish).layer(DefaultBodyLimit::max(UPLOAD_LIMIT)))
-        .route("/packages/{cluster}/operator", post(packages::create_operator))
-        .route("/packages/{cluster}/operators/{namespace}/{name}/{deed}", post(packages::change_operator))
-        .route("/packages/{cluster}/{package}/{deed}", post(packages::change))
-        .route("/objects/{cluster}/{namespace}/{name}/{deed}", post(forms::object))
-        .route("/findings/accept", post(forms::accept_findings))
-        .route("/findings/reopen", post(forms::reopen_finding))
-        .route("/alerts/{id}/acknowledge", post(forms::alerts::acknowledge))
-        .route("/alerts/mutes", post(forms::alerts::mute))
-        .route("/alerts/mutes/{id}/remove", post(forms::alerts::unmute))
-        .route("/alerts/rules", post(forms::alerts::set_threshold))
-        .route("/alerts/rules/{id}/remove", post(forms::alerts::remove_threshold))
-        .route("/alerts/receivers", post(forms::alerts::save_receiver))
-        .route("/alerts/receivers/{name}/remove", post(forms::alerts::remove_receiver))
-        .route("/alerts/hosts", post(forms::alerts::allow_host))
-        .route("/alerts/hosts/{name}/remove", post(forms::alerts::remove_host))
-        .route("/alerts/receivers/{name}/test", post(forms::alerts::test_receiver))
-        .route("/views", post(forms::save_view))
-        .route("/views/{id}/remove", post(forms::remove_view))
+        .route("/packages/{cluster}/publish", post(opensaola::publish).layer(DefaultBodyLimit::max(UPLOAD_LIMIT)))
+        .route("/packages/{cluster}/operator", post(opensaola::create_operator))
+        .route("/packages/{cluster}/operators/{namespace}/{name}/{deed}", post(opensaola::change_operator))
+        .route("/packages/{cluster}/{package}/{deed}", post(opensaola::change))
+        .route("/objects/{cluster}/{namespace}/{name}/{deed}", post(fleet::objects::object))
+        .route("/findings/accept", post(fleet::notes::accept_findings))
+        .route("/findings/reopen", post(fleet::notes::reopen_finding))
+        .route("/alerts/{id}/acknowledge", post(alerts::acknowledge))
+        .route("/alerts/mutes", post(alerts::mute))
+        .route("/alerts/mutes/{id}/remove", post(alerts::unmute))
+        .route("/alerts/rules", post(alerts::set_threshold))
+        .route("/alerts/rules/{id}/remove", post(alerts::remove_threshold))
+        .route("/alerts/receivers", post(alerts::save_receiver))
+        .route("/alerts/receivers/{name}/remove", post(alerts::remove_receiver))
+        .route("/alerts/hosts", post(alerts::allow_host))
+        .route("/alerts/hosts/{name}/remove", post(alerts::remove_host))
+        .route("/alerts/receivers/{name}/test", post(alerts::test_receiver))
+        .route("/views", post(fleet::notes::save_view))
+        .route("/views/{id}/remove", post(fleet::notes::remove_view))
         .route("/requests/{id}/{action}", post(forms::decide_request))
         .route("/operations/{id}/{wish}", post(forms::control_operation))
-        .route("/policies/edit", post(policies::edit))
-        .route("/policies/delete", post(policies::delete))
-        .route("/teams/new", post(policies::onboard))
+        .route("/policies/edit", post(self_service::edit))
+        .route("/policies/delete", post(self_service::delete))
+        .route("/teams/new", post(self_service::onboard))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))
         // Pages post here, because an older replica would ignore the duration at `bind` and grant the role permanently.
@@ -115,13 +114,13 @@ pub fn router(state: AppState) -> Router {
         .route("/access/accounts/{id}/enable", post(access::enable))
         .route("/access/accounts/{id}/sessions/{key}/end", post(access::end_session))
         .route("/access/bindings/{id}/remove", post(access::unbind))
-        .route("/access/company", post(oidc::add_rule))
-        .route("/access/company/{id}/{change}", post(oidc::change_rule))
+        .route("/access/company", post(access::oidc::add_rule))
+        .route("/access/company/{id}/{change}", post(access::oidc::change_rule))
         .route("/clusters", post(clusters::save))
         .route("/clusters/remove", post(clusters::remove))
-        .route("/access/credentials", post(credentials::add))
-        .route("/access/credentials/{id}/confirm", post(credentials::confirm))
-        .route("/access/credentials/{id}/remove", post(credentials::remove))
+        .route("/access/credentials", post(access::credentials::add))
+        .route("/access/credentials/{id}/confirm", post(access::credentials::confirm))
+        .route("/access/credentials/{id}/remove", post(access::credentials::remove))
         .route("/access/roles", post(access::request_role))
         .route("/access/password", post(access::change_password))
         .route("/access/tokens", post(access::create_token))
@@ -130,14 +129,14 @@ pub fn router(state: AppState) -> Router {
         .merge(ui::pages(&state))
         .merge(menagerie_api::router(&state.services).with_state(state.services.clone()));
     let public = Router::new()
-        .route("/login", post(sign_in::sign_in))
-        .route("/login/company", get(oidc::begin))
-        .route("/login/company/back", get(oidc::callback))
-        .route("/login/company/leave", get(oidc::logout))
-        .route("/enter/{secret}", get(sign_in::sign_in_with_link))
-        .route("/logout", post(sign_in::sign_out))
+        .route("/login", post(access::sign_in::sign_in))
+        .route("/login/company", get(access::oidc::begin))
+        .route("/login/company/back", get(access::oidc::callback))
+        .route("/login/company/leave", get(access::oidc::logout))
+        .route("/enter/{secret}", get(access::sign_in::sign_in_with_link))
+        .route("/logout", post(access::sign_in::sign_out))
         .route("/language", post(language::choose))
-        .route("/status", get(status::page))
+        .route("/status", get(ensemble::page))
         .merge(ui::login(&state));
     let sessionless = Router::new()
         .route("/healthz", get(health::healthz))

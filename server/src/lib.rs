@@ -1,7 +1,7 @@
 //! The Menagerie server: wires up the services and background tasks, and serves them over HTTP.
 //!
 //! [`build`] creates a [`Server`]. The handlers in [`http`] must not use the store, Kubernetes or ZooKeeper directly: they go through the
-//! services, which authorise each request. `ARCHITECTURE.md` describes the layers, and `tests/it/architecture.rs` enforces them.
+//! services, which authorise each request. `ARCHITECTURE.md` describes the layers, and `tests/it/project/architecture.rs` enforces them.
 
 #![recursion_limit = "256"]
 
@@ -21,7 +21,12 @@ use menagerie_core::{
 };
 use menagerie_integrations::oidc::OidcProvider;
 use menagerie_kubernetes::Clusters;
-use menagerie_service::{Components, Services, access::Credentials, account::Accounts, receiver::ReceiverCache, stream::Streams};
+use menagerie_service::{
+    Components, Services,
+    access::{Credentials, account::Accounts},
+    alerts::receiver::ReceiverCache,
+    stream::Streams,
+};
 use menagerie_state::{FleetState, metrics::Metrics};
 use menagerie_store::Store;
 use menagerie_zookeeper::ZnodeCaches;
@@ -50,7 +55,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         .map_err(|error| Error::internal("could not read the encryption key for credentials").with_source(error))?;
     let archive = menagerie_integrations::archive::from_config(&config.backup)
         .map_err(|error| Error::internal("could not set up backups").with_source(error))?;
-    menagerie_service::backup::read_keys(&config.backup.exact)?;
+    menagerie_service::backups::read_keys(&config.backup.exact)?;
     let state = Arc::new(FleetState::default());
     let services = Arc::new(Services::from(Components {
         stored_actions: Default::default(),

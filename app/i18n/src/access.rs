@@ -1,5 +1,8 @@
 //! Messages about users, roles, tokens, credentials and web sessions.
 
+pub mod login;
+pub mod roles;
+
 use menagerie_model::access::{AccountKind, Binding, RoleMatch, Scheme, Scope, Verb};
 
 /// The access pages.

@@ -1,5 +1,8 @@
 //! Messages about alerts, for pages and notifications.
 
+pub mod receivers;
+pub mod rules;
+
 use menagerie_model::{
     Timestamp,
     access::Scope,

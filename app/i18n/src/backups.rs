@@ -1,5 +1,9 @@
 //! Messages about backups, restores and snapshots.
 
+pub mod exact;
+pub mod rehearsal;
+pub mod stored;
+
 use menagerie_model::{
     Timestamp,
     backups::{BackupState, Restore},

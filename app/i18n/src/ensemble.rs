@@ -1,5 +1,18 @@
 //! Messages of the ensemble page.
 
+pub mod clients;
+pub mod connect;
+pub mod explanation;
+pub mod finding;
+pub mod health;
+pub mod logs;
+pub mod manifest;
+pub mod member_menu;
+pub mod owner;
+pub mod quorum_bar;
+pub mod status;
+pub(crate) mod verdict;
+
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,
     actions::ActionKind,

@@ -1,5 +1,10 @@
 //! Messages of the fleet page.
 
+pub mod destinations;
+pub mod objects;
+pub mod search;
+pub mod what_if;
+
 use menagerie_model::{EnsembleName, Health, Timestamp, clusters::ClusterState, operations::OperationRow};
 use menagerie_view::fleet::{Sort, Tally};
 

@@ -13,69 +13,25 @@
 //! - No page mixes languages, except in quotes: of other programs, of the REST API's reason for an invalid parameter, and of the manual.
 
 pub mod access;
-pub mod alert_rules;
+mod actions;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
-pub mod bulk;
-pub mod clients;
 pub mod clusters;
-pub mod configure;
-pub mod connect;
-pub mod create;
-pub mod delete;
-pub mod destinations;
-pub mod direct_change;
 pub mod ensemble;
-pub mod exact_backups;
-pub mod expand_volumes;
-pub mod explanation;
-pub mod finding;
 pub mod fleet;
-pub mod health;
 mod languages;
 pub mod lists;
-pub mod login;
-pub mod logs;
-pub mod manifest;
-pub mod member_menu;
 pub mod number;
-pub mod objects;
-pub mod onboarding;
-pub mod operation;
-pub mod operator;
-pub mod owner;
-pub mod package;
-pub mod plan;
-pub mod pod_template;
-pub mod policy;
-pub mod policy_editor;
+mod opensaola;
+pub mod operations;
 pub mod problem;
-pub mod publish;
 pub mod punctuation;
-pub mod quorum_bar;
-pub mod receivers;
-pub mod rehearsal;
-pub mod replace;
-pub mod request;
-pub mod restart;
-pub mod roles;
-pub mod search;
-pub mod security;
+pub mod requests;
+pub mod self_service;
 pub mod shell;
-pub mod status;
-pub mod stored_backups;
-pub mod team;
 pub mod time;
 pub mod timeline;
-pub mod upgrade;
-mod verdict;
-pub mod what_if;
-pub mod znode_change;
-pub mod znode_compare;
-pub mod znode_import;
-pub mod znode_search;
-pub mod znode_usage;
 pub mod znodes;
 
 use std::sync::OnceLock;
@@ -86,6 +42,8 @@ use menagerie_model::{
     operations::{OperationRow, OperationState},
 };
 
+use self::znodes::search::ZnodeSearchMessages;
+
 pub use self::{
     languages::chinese::catalogue::{OVERVIEW as CHINESE_OVERVIEW, PAGES as CHINESE_PAGES},
     languages::english::catalogue::{MESSAGES as ENGLISH, OVERVIEW as ENGLISH_OVERVIEW, PAGES as ENGLISH_PAGES},
@@ -95,12 +53,12 @@ pub use self::{
 ///
 /// The fleet page and the shell must use only the direct fields: the browser downloads the rest only for other pages.
 pub struct Messages {
-    pub what_if: what_if::WhatIfMessages,
+    pub what_if: fleet::what_if::WhatIfMessages,
     pub fleet: fleet::FleetMessages,
-    pub health: health::HealthMessages,
-    pub search: search::SearchMessages,
+    pub health: ensemble::health::HealthMessages,
+    pub search: fleet::search::SearchMessages,
     pub shell: shell::ShellMessages,
-    pub quorum_bar: quorum_bar::QuorumBarMessages,
+    pub quorum_bar: ensemble::quorum_bar::QuorumBarMessages,
     pub time: time::TimeMessages,
     /// `None` in the browser, where a reference would pull all page messages into the first download.
     overview: Option<&'static OverviewMessages>,
@@ -108,19 +66,19 @@ pub struct Messages {
 
 /// The messages of an ensemble's frame and overview, which must use no others. [`Messages`] dereferences to them.
 pub struct OverviewMessages {
-    pub connect: connect::ConnectMessages,
+    pub connect: ensemble::connect::ConnectMessages,
     pub ensemble: ensemble::EnsembleMessages,
-    pub finding: finding::FindingMessages,
-    pub logs: logs::LogMessages,
-    pub manifest: manifest::ManifestMessages,
-    pub member_menu: member_menu::MemberMenuMessages,
-    pub objects: objects::ObjectMessages,
-    pub owner: owner::OwnerMessages,
-    pub package: package::PackageMessages,
-    pub status: status::StatusMessages,
+    pub finding: ensemble::finding::FindingMessages,
+    pub logs: ensemble::logs::LogMessages,
+    pub manifest: ensemble::manifest::ManifestMessages,
+    pub member_menu: ensemble::member_menu::MemberMenuMessages,
+    pub objects: fleet::objects::ObjectMessages,
+    pub owner: ensemble::owner::OwnerMessages,
+    pub package: opensaola::package::PackageMessages,
+    pub status: ensemble::status::StatusMessages,
     pub timeline: timeline::TimelineMessages,
     /// An ensemble's health in sentences.
-    pub verdict: fn(&EnsembleStatus, Timestamp) -> health::Verdict,
+    pub verdict: fn(&EnsembleStatus, Timestamp) -> ensemble::health::Verdict,
     pub excerpts: Excerpts,
     /// `None` in the browser, like [`Messages`]'s reference to these.
     pages: Option<&'static PageMessages>,
@@ -140,47 +98,47 @@ pub struct Excerpts {
 
 /// The messages of all other pages. [`OverviewMessages`] dereferences to them.
 pub struct PageMessages {
-    pub team: team::TeamMessages,
+    pub team: self_service::team::TeamMessages,
     pub clusters: clusters::ClusterMessages,
     pub access: access::AccessMessages,
-    pub destinations: destinations::DestinationMessages,
+    pub destinations: fleet::destinations::DestinationMessages,
     pub lists: lists::ListMessages,
-    pub alert_rules: alert_rules::RuleMessages,
-    pub roles: roles::RoleMessages,
-    pub receivers: receivers::ReceiverMessages,
+    pub alert_rules: alerts::rules::RuleMessages,
+    pub roles: access::roles::RoleMessages,
+    pub receivers: alerts::receivers::ReceiverMessages,
     pub alerts: alerts::AlertMessages,
     pub audit: audit::AuditMessages,
-    pub bulk: bulk::BulkMessages,
-    pub clients: clients::ClientMessages,
-    pub configure: configure::ConfigureMessages,
-    pub pod_template: pod_template::PodTemplateMessages,
-    pub create: create::CreateMessages,
-    pub direct_change: direct_change::DirectChangeMessages,
-    pub delete: delete::DeleteMessages,
-    pub login: login::LoginMessages,
-    pub operation: operation::OperationMessages,
-    pub operator: operator::OperatorMessages,
-    pub plan: plan::PlanMessages,
-    pub policy: policy::PolicyMessages,
-    pub policy_editor: policy_editor::PolicyEditorMessages,
-    pub onboarding: onboarding::OnboardingMessages,
+    pub bulk: requests::bulk::BulkMessages,
+    pub clients: ensemble::clients::ClientMessages,
+    pub configure: actions::configure::ConfigureMessages,
+    pub pod_template: actions::pod_template::PodTemplateMessages,
+    pub create: actions::create::CreateMessages,
+    pub direct_change: requests::direct_change::DirectChangeMessages,
+    pub delete: actions::delete::DeleteMessages,
+    pub login: access::login::LoginMessages,
+    pub operation: operations::OperationMessages,
+    pub operator: opensaola::operator::OperatorMessages,
+    pub plan: actions::plan::PlanMessages,
+    pub policy: self_service::policy::PolicyMessages,
+    pub policy_editor: self_service::policy_editor::PolicyEditorMessages,
+    pub onboarding: self_service::onboarding::OnboardingMessages,
     pub problem: problem::ProblemMessages,
-    pub request: request::RequestMessages,
-    pub restart: restart::RestartMessages,
-    pub publish: publish::PublishMessages,
-    pub replace: replace::ReplaceMessages,
-    pub expand_volumes: expand_volumes::ExpandVolumesMessages,
-    pub security: security::SecurityMessages,
-    pub upgrade: upgrade::UpgradeMessages,
-    pub znode_change: znode_change::ZnodeChangeMessages,
-    pub znode_compare: znode_compare::ZnodeCompareMessages,
-    pub znode_import: znode_import::ZnodeImportMessages,
-    pub znode_search: znode_search::ZnodeSearchMessages,
-    pub znode_usage: znode_usage::ZnodeUsageMessages,
+    pub request: requests::RequestMessages,
+    pub restart: actions::restart::RestartMessages,
+    pub publish: opensaola::publish::PublishMessages,
+    pub replace: actions::replace::ReplaceMessages,
+    pub expand_volumes: actions::expand_volumes::ExpandVolumesMessages,
+    pub security: actions::security::SecurityMessages,
+    pub upgrade: actions::upgrade::UpgradeMessages,
+    pub znode_change: znodes::change::ZnodeChangeMessages,
+    pub znode_compare: znodes::compare::ZnodeCompareMessages,
+    pub znode_import: znodes::import::ZnodeImportMessages,
+    pub znode_search: ZnodeSearchMessages,
+    pub znode_usage: znodes::usage::ZnodeUsageMessages,
     pub backups: backups::BackupMessages,
-    pub exact_backups: exact_backups::ExactBackupMessages,
-    pub rehearsal: rehearsal::RehearsalMessages,
-    pub stored_backups: stored_backups::StoredBackupMessages,
+    pub exact_backups: backups::exact::ExactBackupMessages,
+    pub rehearsal: backups::rehearsal::RehearsalMessages,
+    pub stored_backups: backups::stored::StoredBackupMessages,
     pub znodes: znodes::ZnodeMessages,
 }
 

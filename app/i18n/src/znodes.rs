@@ -1,5 +1,11 @@
 //! Messages of the znode browser.
 
+pub mod change;
+pub mod compare;
+pub mod import;
+pub mod search;
+pub mod usage;
+
 use menagerie_model::znodes::{DataFormat, Stat};
 use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind};
 

@@ -13,16 +13,15 @@ pub mod clusters;
 mod ensemble_tabs;
 mod form_error;
 pub mod help;
-mod history;
 mod list;
-pub mod packages;
+pub mod opensaola;
 pub mod page_kind;
-pub mod policies;
 mod query;
 pub mod requests;
 mod runbook;
 mod search_results;
-pub mod teams;
+mod self_service;
+pub mod timeline;
 pub mod znodes;
 
 use std::fmt;
@@ -65,16 +64,16 @@ pub use clusters::{cluster_manifest, clusters, remove_cluster};
 pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations};
 pub use form_error::FormError;
 pub use help::{help, help_file, help_page};
-pub use history::{diagnosis_file, logs, logs_file, logs_in, timeline, timeline_in};
 pub use list::ListQuery;
-pub use packages::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
+pub use opensaola::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
 pub use page_kind::{PageKind, page_kind};
-pub use policies::{delete_policy, edit_policy, new_team, policies, policy};
 pub use query::{clear_field, parse_query};
 pub use requests::{SubmitForm, bulk, bulk_of, control_bulk, decide_request, request, requests};
 pub use runbook::Runbook;
 pub use search_results::search_result;
-pub use teams::{team, team_with, teams, teams_csv, teams_with};
+pub use self_service::policies::{delete_policy, edit_policy, new_team, policies, policy};
+pub use self_service::teams::{team, team_with, teams, teams_csv, teams_with};
+pub use timeline::{diagnosis_file, logs, logs_file, logs_in, timeline, timeline_in};
 pub use znodes::{
     bookmark_znode, compare_znodes, copy_znodes, export_znodes, find_znodes, import_znodes, undo_znode_change, znode, znode_change,
     znode_data, znode_usage, znodes,

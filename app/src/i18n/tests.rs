@@ -6,8 +6,8 @@ use std::{fs, path::Path};
 const MAIN_BUNDLE: [&str; 11] = [
     "layout.rs",
     "layout",
-    "pages/fleet.rs",
-    "pages/fleet",
+    "pages/fleet/list.rs",
+    "pages/fleet/list",
     "pages/not_found.rs",
     "components/forbidden.rs",
     "components/operation_chip.rs",
@@ -18,8 +18,8 @@ const MAIN_BUNDLE: [&str; 11] = [
 ];
 /// The sources of an ensemble's frame and overview, and their further components.
 const OVERVIEW: [&str; 11] = [
-    "pages/ensemble.rs",
-    "pages/ensemble",
+    "pages/ensemble/overview.rs",
+    "pages/ensemble/overview",
     "components/ensemble_title.rs",
     "components/log_line.rs",
     "components/member_cards.rs",

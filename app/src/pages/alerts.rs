@@ -3,7 +3,9 @@
 mod filters;
 mod groups;
 mod header;
+pub(super) mod receivers;
 mod row;
+pub(super) mod rules;
 
 use std::{sync::Arc, time::Duration};
 

@@ -2,6 +2,7 @@
 
 mod exact;
 mod lists;
+pub(super) mod past_znode;
 mod rehearsals;
 mod restore;
 mod schedule;

@@ -6,7 +6,7 @@ use futures::future::join;
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
 use leptos_router::ChooseView;
 
-use super::{Status, fleet::Fleet};
+use super::{Status, fleet::list::Fleet};
 use crate::{
     adaptations::{erased, on_demand},
     busy::Busy,
@@ -18,7 +18,7 @@ use crate::{
 type RenderFn = fn() -> AnyView;
 
 macro_rules! lazy_pages {
-    ($($part:ident { $($file:ident::$Page:ident)* })*) => {
+    ($($part:ident { $($($module:ident)::+ => $Page:ident,)* })*) => {
         /// Every page.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Page { Fleet, Status, $($($Page,)*)* }
@@ -40,7 +40,7 @@ macro_rules! lazy_pages {
                 $part,
                 pub fn $part(page: Page) -> Result<RenderFn, SplitLoaderError> {
                     Ok(match page {
-                        $(Page::$Page => || erased(crate::pages::$file::$Page()),)*
+                        $(Page::$Page => || erased(crate::pages::$($module::)+$Page()),)*
                         _ => not_loaded,
                     })
                 }
@@ -50,25 +50,91 @@ macro_rules! lazy_pages {
 }
 
 lazy_pages! {
-    login { login::Login }
-    ensemble { ensemble::Ensemble ensemble::EnsembleFrame }
-    znodes { znode_change::ZnodeChange znode_compare::ZnodeCompare znode_import::ZnodeImport znode_search::ZnodeSearch znodes::Znodes }
+    login {
+        access::login => Login,
+    }
+    ensemble {
+        ensemble::overview => Ensemble,
+        ensemble::overview => EnsembleFrame,
+    }
+    znodes {
+        znodes => Znodes,
+        znodes::change => ZnodeChange,
+        znodes::compare => ZnodeCompare,
+        znodes::import => ZnodeImport,
+        znodes::search => ZnodeSearch,
+    }
     data {
-        backups::Backups clients::Clients logs::Logs manifest::Manifest past_znode::PastZnode timeline::Timeline znode_usage::ZnodeUsage
+        backups => Backups,
+        backups::past_znode => PastZnode,
+        ensemble::clients => Clients,
+        ensemble::logs => Logs,
+        ensemble::manifest => Manifest,
+        timeline => Timeline,
+        znodes::usage => ZnodeUsage,
     }
-    alerts { alert_rules::AlertRules alerts::Alerts alerts::EnsembleAlerts receivers::Receivers status_links::StatusLinks what_if::WhatIf }
+    alerts {
+        alerts => Alerts,
+        alerts => EnsembleAlerts,
+        alerts::receivers => Receivers,
+        alerts::rules => AlertRules,
+        ensemble::status_links => StatusLinks,
+        fleet::what_if => WhatIf,
+    }
     change {
-        configure::Configure create::Create delete::Delete package_update::PackageUpdate pod_template::PodTemplate replace::Replace
-        expand_volumes::ExpandVolumes recover::Recover restore::Restore security::Security
-        bulk::Bulk request::Request requests::Requests restart::Restart scale::Scale simple_action::SimpleActionPlan upgrade::Upgrade
-        operation::Operation operations::EnsembleOperations operations::Operations
+        actions::configure => Configure,
+        actions::create => Create,
+        actions::delete => Delete,
+        actions::expand_volumes => ExpandVolumes,
+        actions::pod_template => PodTemplate,
+        actions::recover => Recover,
+        actions::replace => Replace,
+        actions::restart => Restart,
+        actions::restore => Restore,
+        actions::scale => Scale,
+        actions::security => Security,
+        actions::simple_action => SimpleActionPlan,
+        actions::upgrade => Upgrade,
+        opensaola::package_update => PackageUpdate,
+        operations::detail => Operation,
+        operations::list => EnsembleOperations,
+        operations::list => Operations,
+        requests::bulk => Bulk,
+        requests::detail => Request,
+        requests::list => Requests,
     }
-    policies { policies::Onboarding policies::Policies policies::PolicyDetails policies::PolicyEditor teams::TeamHome teams::Teams }
+    policies {
+        self_service::policies => Onboarding,
+        self_service::policies => Policies,
+        self_service::policies => PolicyDetails,
+        self_service::policies => PolicyEditor,
+        self_service::teams => TeamHome,
+        self_service::teams => Teams,
+    }
     packages {
-        new_operator::NewOperator object::Object objects::Objects operator::Operator package::Package packages::Packages publish::Publish
+        fleet::object => Object,
+        fleet::objects => Objects,
+        opensaola::new_operator => NewOperator,
+        opensaola::operator => Operator,
+        opensaola::package => Package,
+        opensaola::packages => Packages,
+        opensaola::publish => Publish,
     }
     admin {
-        access::Access audit::Audit audit::EnsembleAudit clusters::Clusters oidc::Oidc own_roles::OwnRoles credentials::Credentials findings::Findings help::Help search::Search sessions::Sessions tokens::Tokens views::Views why::Why
+        access::credentials => Credentials,
+        access::oidc => Oidc,
+        access::own_roles => OwnRoles,
+        access::sessions => Sessions,
+        access::tokens => Tokens,
+        access::users => Access,
+        access::why => Why,
+        audit => Audit,
+        audit => EnsembleAudit,
+        clusters => Clusters,
+        fleet::findings => Findings,
+        fleet::search => Search,
+        fleet::views => Views,
+        help => Help,
     }
 }
 

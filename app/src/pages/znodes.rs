@@ -2,15 +2,21 @@
 
 mod backoff;
 mod bookmark;
+pub(super) mod change;
 mod children;
+pub(super) mod compare;
 mod data;
 mod detail;
 mod dom;
+mod edit;
 mod explorer;
+pub(super) mod import;
 mod label;
 mod link_tree;
 mod panels;
+pub(super) mod search;
 mod tree;
+pub(super) mod usage;
 
 use leptos::{either::Either, ev::SubmitEvent, html, prelude::*};
 use leptos_router::{NavigateOptions, hooks::use_navigate};
@@ -28,7 +34,7 @@ use menagerie_view::znodes::{
 };
 
 use self::{detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree};
-use super::znode_edit::{Changed, Editing, EditingOverlays};
+use super::znodes::edit::{Changed, Editing, EditingOverlays};
 use crate::{
     adaptations::{erased, reactive},
     components::PageTitle,

@@ -4,7 +4,7 @@ import { EditorView, highlightSpecialChars, lineNumbers } from '@codemirror/view
 import type { Fault, SyntaxName } from './syntax';
 import { theme } from './theme';
 
-/** Written by `app/src/pages/znode_edit/code_mirror.rs`. */
+/** Written by `app/src/pages/znodes/edit/code_mirror.rs`. */
 export interface Config {
   /** The znode's name. */
   name: string;

@@ -1,5 +1,10 @@
 //! Endpoints for the caller's identity, password and API tokens.
 
+pub(crate) mod credentials;
+pub(crate) mod group_rules;
+pub(crate) mod sessions;
+pub(crate) mod users;
+
 use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{TokenId, Verb};
@@ -9,7 +14,7 @@ use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    ensembles::single_page,
+    ensemble::single_page,
     extract::{ApiJson, ApiPath},
 };
 use crate::{caller::Caller, problem::ApiError};

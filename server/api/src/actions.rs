@@ -3,6 +3,11 @@
 //!
 //! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
+pub(crate) mod change_options;
+pub(crate) mod pod_template;
+pub(crate) mod security;
+pub(crate) mod settings;
+
 use axum::{
     Json,
     http::HeaderMap,
@@ -21,7 +26,7 @@ use menagerie_wire::{
 };
 
 use super::{
-    change_options::{ChangeParams, check_if_match},
+    actions::change_options::{ChangeParams, check_if_match},
     extract::{ApiJson, ApiQuery},
     requests::respond_submitted,
 };

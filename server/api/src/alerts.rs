@@ -1,5 +1,7 @@
 //! Endpoints for alerts, mutes and thresholds.
 
+pub(crate) mod receivers;
+
 use axum::{Json, http::StatusCode};
 use menagerie_model::access::Scope;
 use menagerie_wire::{Alert, AlertRule, Created, Mute, NewMute, NewThreshold, Page, Threshold};
@@ -8,7 +10,7 @@ use utoipa::IntoParams;
 
 use super::{
     access::IdPath,
-    ensembles::single_page,
+    ensemble::single_page,
     extract::{ApiJson, ApiPath, ApiQuery},
 };
 use crate::{caller::Caller, problem::ApiError};

@@ -1,5 +1,7 @@
 //! Endpoints for the audit log, limited to what the caller's roles cover.
 
+pub(crate) mod export;
+
 use axum::Json;
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{audit::AuditQuery, error::AppError};

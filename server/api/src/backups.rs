@@ -1,5 +1,10 @@
 //! Endpoints for znode backups, restores and ZooKeeper snapshots.
 
+pub(crate) mod exact;
+pub(crate) mod rehearsals;
+pub(crate) mod schedule;
+pub(crate) mod stored;
+
 use axum::{
     Json,
     http::StatusCode,
@@ -11,8 +16,8 @@ use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
-    change_options::SubmitParams,
-    ensembles::single_page,
+    actions::change_options::SubmitParams,
+    ensemble::single_page,
     extract::{ApiJson, ApiQuery},
     requests::respond_requested,
 };

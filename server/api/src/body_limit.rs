@@ -7,7 +7,7 @@ use axum::{
     response::Response,
 };
 use menagerie_model::{error::AppError, znodes::change::MAX_DATA_BYTES};
-use menagerie_service::package::MAX_UPLOAD_BYTES;
+use menagerie_service::opensaola::MAX_UPLOAD_BYTES;
 
 use crate::problem::problem;
 

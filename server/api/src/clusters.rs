@@ -1,9 +1,11 @@
 //! Endpoints for Kubernetes clusters: their status, their OpenSaola resources and the options for new ensembles.
 
+pub(crate) mod connections;
+
 use axum::Json;
 use menagerie_wire::{Cluster, Offer, Package, Page, PlatformAction, PlatformOperator};
 
-use super::ensembles::single_page;
+use super::ensemble::single_page;
 use crate::{caller::Caller, problem::ApiError};
 
 /// Lists the clusters in which the caller can view anything, with their connection status.

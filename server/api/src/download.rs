@@ -5,7 +5,7 @@ use axum::{
     http::header,
     response::{IntoResponse, Response},
 };
-use menagerie_service::backup::Download;
+use menagerie_service::backups::Download;
 
 /// Streams a file as an attachment. An error aborts the connection, so that the client can't mistake a truncated file for a complete one.
 pub fn attachment(file: Download) -> Response {

@@ -9,56 +9,26 @@ mod access;
 mod actions;
 mod alerts;
 mod audit;
-mod audit_export;
-mod backup_schedule;
 mod backups;
 pub mod body_limit;
-mod bulk;
 pub mod caller;
-mod change_options;
-mod clients;
-mod cluster_connections;
 mod clusters;
-mod credentials;
 mod cursor;
-mod diagnosis;
 mod document;
 pub mod download;
-mod ensembles;
+mod ensemble;
 mod events;
-mod exact_backups;
 mod extract;
-mod findings;
-mod group_rules;
+mod fleet;
 pub mod handler;
 mod idempotency;
-mod logs;
-mod manifest;
-mod objects;
+mod opensaola;
 mod operations;
-mod operators;
-mod package_update;
-mod packages;
-mod pod_template;
-mod policies;
 pub mod problem;
-mod receivers;
-mod rehearsals;
 mod requests;
 mod route;
-mod security;
-mod sessions;
-mod settings;
-mod status_links;
-mod stored_backups;
-mod team_usage;
+mod self_service;
 mod timeline;
-mod users;
-mod what_if;
-mod znode_changes;
-mod znode_convert;
-mod znode_records;
-mod znode_usage;
 mod znodes;
 
 use std::sync::{Arc, OnceLock};
@@ -73,10 +43,11 @@ use axum::{
 use menagerie_model::error::AppError;
 use menagerie_service::Services;
 use utoipa::openapi::OpenApi;
-pub use znode_records::parse_record;
 
 use self::route::{Endpoint, route};
 use crate::{body_limit::ZNODE_LIMIT, handler::BoxedHandler};
+
+pub use znodes::records::parse_record;
 
 /// A header that disables proxy buffering. Without it, nginx holds events back until its buffer is full.
 pub const NO_BUFFERING: [(header::HeaderName, &str); 1] = [(header::HeaderName::from_static("x-accel-buffering"), "no")];
@@ -90,63 +61,63 @@ fn endpoints() -> Vec<Endpoint> {
         route!(access::me),
         route!(clusters::list),
         route!(clusters::get_create_options),
-        route!(objects::list),
-        route!(findings::list),
+        route!(fleet::objects::list),
+        route!(fleet::findings::list),
         route!(clusters::list_packages),
         route!(clusters::list_operators),
         route!(clusters::list_actions),
-        route!(ensembles::list),
-        route!(ensembles::get),
-        route!(ensembles::list_members),
-        route!(ensembles::list_events),
-        route!(clients::list),
+        route!(ensemble::list),
+        route!(ensemble::get),
+        route!(ensemble::list_members),
+        route!(ensemble::list_events),
+        route!(ensemble::clients::list),
         route!(timeline::get),
         route!(timeline::get_series),
-        route!(logs::get),
-        route!(logs::export),
-        route!(diagnosis::export),
-        route!(manifest::get),
-        route!(settings::get),
+        route!(ensemble::logs::get),
+        route!(ensemble::logs::export),
+        route!(ensemble::diagnosis::export),
+        route!(ensemble::manifest::get),
+        route!(actions::settings::get),
         route!(events::watch_ensembles),
         route!(znodes::get),
         route!(znodes::list_children),
         route!(znodes::find),
         route!(znodes::compare),
-        route!(znode_usage::get),
-        route!(znode_changes::get_data),
-        route!(znode_records::export),
+        route!(znodes::usage::get),
+        route!(znodes::changes::get_data),
+        route!(znodes::records::export),
         route!(backups::list),
         route!(backups::create),
         route!(backups::list_restores),
         route!(backups::restore),
         route!(backups::take_snapshot),
         route!(backups::get),
-        route!(exact_backups::list),
-        route!(exact_backups::create),
-        route!(exact_backups::get),
-        route!(exact_backups::list_ranges),
-        route!(exact_backups::export),
-        route!(exact_backups::compare),
-        route!(exact_backups::get_past_znode),
-        route!(stored_backups::list_earlier),
-        route!(stored_backups::assign_earlier),
-        route!(stored_backups::delete_earlier),
-        route!(stored_backups::list_scans),
-        route!(stored_backups::scan),
-        route!(stored_backups::upload),
-        route!(stored_backups::delete_uploaded),
-        route!(rehearsals::list),
-        route!(rehearsals::create),
-        route!(rehearsals::get_schedule),
-        route!(rehearsals::set_schedule),
-        route!(rehearsals::remove_schedule),
-        route!(backup_schedule::get),
-        route!(backup_schedule::set),
-        route!(backup_schedule::reset),
-        route!(znode_changes::list),
-        route!(team_usage::list),
-        route!(team_usage::list_ensembles),
-        route!(team_usage::export_csv),
+        route!(backups::exact::list),
+        route!(backups::exact::create),
+        route!(backups::exact::get),
+        route!(backups::exact::list_ranges),
+        route!(backups::exact::export),
+        route!(backups::exact::compare),
+        route!(backups::exact::get_past_znode),
+        route!(backups::stored::list_earlier),
+        route!(backups::stored::assign_earlier),
+        route!(backups::stored::delete_earlier),
+        route!(backups::stored::list_scans),
+        route!(backups::stored::scan),
+        route!(backups::stored::upload),
+        route!(backups::stored::delete_uploaded),
+        route!(backups::rehearsals::list),
+        route!(backups::rehearsals::create),
+        route!(backups::rehearsals::get_schedule),
+        route!(backups::rehearsals::set_schedule),
+        route!(backups::rehearsals::remove_schedule),
+        route!(backups::schedule::get),
+        route!(backups::schedule::set),
+        route!(backups::schedule::reset),
+        route!(znodes::changes::list),
+        route!(self_service::teams::list),
+        route!(self_service::teams::list_ensembles),
+        route!(self_service::teams::export_csv),
         route!(operations::list),
         route!(operations::get),
         route!(events::watch_operation),
@@ -155,15 +126,15 @@ fn endpoints() -> Vec<Endpoint> {
         route!(requests::preview),
         route!(audit::list),
         route!(audit::verify),
-        route!(audit_export::export_csv),
-        route!(audit_export::export_json_lines),
+        route!(audit::export::export_csv),
+        route!(audit::export::export_json_lines),
         route!(requests::approve),
         route!(requests::decline),
         route!(requests::withdraw),
-        route!(bulk::request),
-        route!(bulk::pause),
-        route!(bulk::resume),
-        route!(bulk::abort),
+        route!(requests::bulk::request),
+        route!(requests::bulk::pause),
+        route!(requests::bulk::resume),
+        route!(requests::bulk::abort),
         route!(requests::override_schedule),
         route!(actions::create),
         route!(actions::scale),
@@ -175,23 +146,23 @@ fn endpoints() -> Vec<Endpoint> {
         route!(actions::expand_volumes),
         route!(actions::restore),
         route!(actions::recover),
-        route!(security::get_security),
-        route!(security::change_security),
+        route!(actions::security::get_security),
+        route!(actions::security::change_security),
         route!(actions::adopt),
         route!(actions::undo_adoption),
         route!(actions::stop),
         route!(actions::start),
-        route!(settings::configure),
-        route!(pod_template::get),
-        route!(pod_template::change),
-        route!(objects::change),
-        route!(findings::accept),
-        route!(findings::reopen),
-        route!(packages::publish),
-        route!(packages::change),
-        route!(package_update::update),
-        route!(operators::create),
-        route!(operators::change),
+        route!(actions::settings::configure),
+        route!(actions::pod_template::get),
+        route!(actions::pod_template::change),
+        route!(fleet::objects::change),
+        route!(fleet::findings::accept),
+        route!(fleet::findings::reopen),
+        route!(opensaola::packages::publish),
+        route!(opensaola::packages::change),
+        route!(opensaola::package_update::update),
+        route!(opensaola::operators::create),
+        route!(opensaola::operators::change),
         route!(operations::pause),
         route!(operations::resume),
         route!(operations::abort),
@@ -199,37 +170,37 @@ fn endpoints() -> Vec<Endpoint> {
         route!(access::tokens),
         route!(access::create_token),
         route!(access::revoke_token),
-        route!(users::list),
-        route!(users::add),
-        route!(users::get),
-        route!(users::disable),
-        route!(users::enable),
-        route!(users::reset_password),
-        route!(users::bind),
-        route!(users::unbind),
-        route!(users::request_role),
-        route!(policies::list),
-        route!(policies::get),
-        route!(policies::preview),
-        route!(policies::save),
-        route!(policies::delete),
-        route!(policies::preview_team),
-        route!(policies::onboard_team),
-        route!(group_rules::list),
-        route!(group_rules::add),
-        route!(group_rules::enforce),
-        route!(group_rules::suspend),
-        route!(group_rules::remove),
-        route!(cluster_connections::list),
-        route!(cluster_connections::save),
-        route!(cluster_connections::remove),
-        route!(cluster_connections::get_manifest),
-        route!(credentials::list),
-        route!(credentials::add),
-        route!(credentials::remove),
-        route!(credentials::confirm),
-        route!(sessions::list),
-        route!(sessions::end),
+        route!(access::users::list),
+        route!(access::users::add),
+        route!(access::users::get),
+        route!(access::users::disable),
+        route!(access::users::enable),
+        route!(access::users::reset_password),
+        route!(access::users::bind),
+        route!(access::users::unbind),
+        route!(access::users::request_role),
+        route!(self_service::policies::list),
+        route!(self_service::policies::get),
+        route!(self_service::policies::preview),
+        route!(self_service::policies::save),
+        route!(self_service::policies::delete),
+        route!(self_service::policies::preview_team),
+        route!(self_service::policies::onboard_team),
+        route!(access::group_rules::list),
+        route!(access::group_rules::add),
+        route!(access::group_rules::enforce),
+        route!(access::group_rules::suspend),
+        route!(access::group_rules::remove),
+        route!(clusters::connections::list),
+        route!(clusters::connections::save),
+        route!(clusters::connections::remove),
+        route!(clusters::connections::get_manifest),
+        route!(access::credentials::list),
+        route!(access::credentials::add),
+        route!(access::credentials::remove),
+        route!(access::credentials::confirm),
+        route!(access::sessions::list),
+        route!(access::sessions::end),
         route!(alerts::list),
         route!(alerts::list_resolved),
         route!(alerts::acknowledge),
@@ -240,36 +211,36 @@ fn endpoints() -> Vec<Endpoint> {
         route!(alerts::list_thresholds),
         route!(alerts::set_threshold),
         route!(alerts::remove_threshold),
-        route!(receivers::list),
-        route!(receivers::get),
-        route!(receivers::save),
-        route!(receivers::preview),
-        route!(receivers::remove),
-        route!(receivers::list_hosts),
-        route!(receivers::allow_host),
-        route!(receivers::remove_host),
-        route!(receivers::test),
-        route!(receivers::list_deliveries),
-        route!(status_links::list),
-        route!(status_links::create),
-        route!(status_links::revoke),
-        route!(what_if::get),
+        route!(alerts::receivers::list),
+        route!(alerts::receivers::get),
+        route!(alerts::receivers::save),
+        route!(alerts::receivers::preview),
+        route!(alerts::receivers::remove),
+        route!(alerts::receivers::list_hosts),
+        route!(alerts::receivers::allow_host),
+        route!(alerts::receivers::remove_host),
+        route!(alerts::receivers::test),
+        route!(alerts::receivers::list_deliveries),
+        route!(ensemble::status_links::list),
+        route!(ensemble::status_links::create),
+        route!(ensemble::status_links::revoke),
+        route!(fleet::what_if::get),
     ]
 }
 
 /// Returns the endpoints that accept a znode's data.
 fn znode_endpoints() -> Vec<Endpoint> {
     vec![
-        route!(znode_changes::create),
-        route!(znode_changes::write),
-        route!(znode_changes::set_acl),
-        route!(znode_changes::set_quota),
-        route!(znode_changes::copy),
-        route!(znode_changes::move_subtree),
-        route!(znode_changes::delete),
-        route!(znode_changes::clear),
-        route!(znode_changes::undo),
-        route!(znode_records::import),
+        route!(znodes::changes::create),
+        route!(znodes::changes::write),
+        route!(znodes::changes::set_acl),
+        route!(znodes::changes::set_quota),
+        route!(znodes::changes::copy),
+        route!(znodes::changes::move_subtree),
+        route!(znodes::changes::delete),
+        route!(znodes::changes::clear),
+        route!(znodes::changes::undo),
+        route!(znodes::records::import),
     ]
 }
 

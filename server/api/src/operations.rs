@@ -17,7 +17,7 @@ use utoipa::IntoParams;
 
 use super::{
     cursor,
-    ensembles::{check_allowed, page_size},
+    ensemble::{check_allowed, page_size},
     extract::{ApiPath, ApiQuery},
 };
 use crate::{caller::Caller, problem::ApiError};

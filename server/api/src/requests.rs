@@ -1,5 +1,7 @@
 //! Endpoints to list, read and decide change requests. A request is filed through the endpoint of its change.
 
+pub(crate) mod bulk;
+
 use axum::{
     Json,
     http::{StatusCode, header},
@@ -18,7 +20,7 @@ use utoipa::IntoParams;
 
 use super::{
     cursor,
-    ensembles::page_size,
+    ensemble::page_size,
     extract::{ApiJson, ApiPath, ApiQuery, NoParams},
     operations::respond_accepted,
 };

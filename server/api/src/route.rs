@@ -30,6 +30,10 @@ impl Endpoint {
 
 /// Builds the [`Endpoint`] of a handler.
 macro_rules! route {
+    ($subject:ident::$module:ident::$handler:ident) => {{
+        use $subject::$module;
+        route!($module::$handler)
+    }};
     ($module:ident::$handler:ident) => {{
         #[derive(utoipa::OpenApi)]
         #[openapi(paths($module::$handler))]

@@ -1,12 +1,17 @@
 //! Endpoints to read, list, search and compare znodes.
 
+pub(crate) mod changes;
+mod convert;
+pub(crate) mod records;
+pub(crate) mod usage;
+
 use axum::Json;
 use menagerie_view::znodes::{CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery, search::FindQuery};
 use menagerie_wire::{Child, Page, Znode, ZnodeDifference, ZnodeHit};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
-use super::{cursor, ensembles::check_allowed, extract::ApiQuery};
+use super::{cursor, ensemble::check_allowed, extract::ApiQuery};
 use crate::{
     caller::{Caller, EnsemblePath},
     problem::ApiError,

@@ -3,53 +3,49 @@
 //! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and [`Failure`] maps errors to exit codes. The
 //! server enforces all rules, so this crate must not depend on the service, storage, Kubernetes or ZooKeeper crates.
 
+mod access;
+mod actions;
+mod alerts;
 mod backups;
-mod bulk;
-mod change;
 mod client;
 mod clusters;
-mod create;
 mod declared;
 mod exit;
-mod objects;
-mod platform;
-mod policies;
+mod fleet;
+mod opensaola;
 mod progress;
-mod receiver;
-mod request;
-mod roles;
+mod requests;
 mod run;
-mod security;
+mod self_service;
 mod table;
-mod teams;
 mod wait;
 mod watch;
 mod words;
-mod znode;
+mod znodes;
 mod zone;
 
 use std::path::PathBuf;
 
-pub use backups::Backups;
-pub use bulk::Bulk;
-pub use change::{
+pub use access::Roles;
+pub use actions::create::Create;
+pub use actions::security::Security;
+pub use actions::{
     Adopt, Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Recover, Repair, Replace, Restart, Restore, Scale, Start, Stop,
     Upgrade,
 };
+pub use alerts::ReceiverCommand;
+pub use backups::Backups;
 use clap::{Args, Subcommand, ValueEnum};
 pub use clusters::Clusters;
-pub use create::Create;
 pub use declared::{Apply, Diff, Get};
 pub use exit::Failure;
-pub use objects::Objects;
-pub use platform::{Operator, Package};
-pub use policies::{Onboard, Policies};
-pub use receiver::ReceiverCommand;
-pub use request::{Requests, Schedule};
-pub use roles::Roles;
-pub use security::Security;
-pub use teams::Teams;
-pub use znode::ZnodeCommand;
+pub use fleet::Objects;
+pub use opensaola::{Operator, Package};
+pub use requests::bulk::Bulk;
+pub use requests::{Requests, Schedule};
+pub use self_service::policies::{Onboard, Policies};
+pub use self_service::teams::Teams;
+pub use znodes::ZnodeCommand;
 
 /// Connection and output options.
 #[derive(Args, Debug)]

@@ -11,12 +11,16 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
 use super::{
-    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate, bulk,
+    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
     client::{ApiClient, Lines, Reply},
-    clusters, declared, platform, progress, receiver, request, table, teams,
+    clusters, declared, progress,
+    requests::bulk,
+    self_service::teams,
+    table,
     wait::wait,
-    watch, words, znode, zone,
+    watch, words, zone,
 };
+use crate::{alerts, opensaola, requests, znodes};
 
 impl ClientCommand {
     /// Sends the command's requests to the server and prints the result.
@@ -126,8 +130,8 @@ impl ClientCommand {
                 let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
                 actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
             }
-            Self::Package(package) => platform::package(&client, output, package).await,
-            Self::Operator(operator) => platform::operator(&client, output, operator).await,
+            Self::Package(package) => opensaola::package(&client, output, package).await,
+            Self::Operator(operator) => opensaola::operator(&client, output, operator).await,
             Self::Operations(Operations::List { state }) => {
                 let query: Vec<(&str, &str)> = state.iter().map(|state| ("state", state.as_str())).collect();
                 let page: Page<_> = client.get(&["operations"], &query).await?;
@@ -141,8 +145,8 @@ impl ClientCommand {
             Self::Objects(command) => command.run(&client, output).await,
             Self::Teams(command) => teams::run(&client, output, command).await,
             Self::Roles(command) => command.run(&client, output).await,
-            Self::Receivers(command) => receiver::run(&client, output, command).await,
-            Self::Requests(command) => request::run(&client, output, command).await,
+            Self::Receivers(command) => alerts::run(&client, output, command).await,
+            Self::Requests(command) => requests::run(&client, output, command).await,
             Self::Bulk(command) => bulk::run(&client, output, command).await,
             Self::Clusters(command) => clusters::run(&client, output, command).await,
             Self::Policies(command) => command.run(&client, output).await,
@@ -151,7 +155,7 @@ impl ClientCommand {
             Self::Diff(command) => command.run(&client, output).await,
             Self::Get(command) => command.run(&client, output).await,
             Self::Schema => declared::print_schema(),
-            Self::Znodes(command) => znode::run(&client, output, command).await,
+            Self::Znodes(command) => znodes::run(&client, output, command).await,
         }
     }
 }
@@ -216,7 +220,7 @@ impl Actions<'_> {
                 _ => Ok(()),
             };
         }
-        let started = request::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await?;
+        let started = requests::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await?;
         let Some(operation) = started else { return Ok(()) };
         if confirm.wait {
             wait(self.client, self.output, &operation.body.row.id).await

@@ -19,10 +19,9 @@ use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
 use super::{
-    access::Access,
-    added::TokenAccess,
     candidates::Candidates,
     changes::{Changed, Changes},
+    clusters::{access::Access, added::TokenAccess},
     connect::TransportCache,
     owned::CertificateSettings,
     permissions::{PORT_FORWARD, Permissions},

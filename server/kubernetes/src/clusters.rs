@@ -1,5 +1,9 @@
 //! The clusters that this replica watches.
 
+pub(crate) mod access;
+pub mod added;
+pub(crate) mod contexts;
+
 use std::{collections::BTreeMap, sync::Arc};
 
 use menagerie_core::config::ClusterConfig;

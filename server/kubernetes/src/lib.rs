@@ -5,8 +5,6 @@
 //!
 //! This crate must not depend on the store, the ZooKeeper client or the fleet state, and never decides whether an action is allowed.
 
-mod access;
-pub mod added;
 pub mod adoption;
 mod bundle;
 mod candidates;
@@ -15,9 +13,8 @@ mod chroots;
 mod claims;
 mod client;
 mod client_pod;
-mod clusters;
+pub mod clusters;
 mod connect;
-mod contexts;
 mod custom;
 mod deployed_settings;
 mod deployer;
@@ -36,11 +33,11 @@ mod mark;
 mod metrics;
 mod namespace;
 mod node;
+mod opensaola;
 mod orphans;
 mod owned;
 mod owners;
 mod permissions;
-mod platform;
 mod pod;
 mod preflight;
 mod prune;
@@ -57,16 +54,16 @@ pub use candidates::Candidate;
 pub use changes::Changed;
 pub use client::Cluster;
 pub use clusters::Clusters;
+pub use clusters::contexts::clusters_from_kubeconfigs;
 pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
-pub use contexts::clusters_from_kubeconfigs;
 pub use custom::DEFAULT_PASSWORD;
 pub use deployed_settings::LiveDeployment;
 pub use exec::{Container, DirectoryEntry};
 pub use log::{LogRequest, READ_LOG};
 pub use metrics::{MANAGE_SERVICE_MONITORS, metrics_switch};
+pub use opensaola::PackageStatus;
 pub use orphans::HiddenStatefulSet;
 pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
-pub use platform::PackageStatus;
 pub use preflight::{PodsChange, PreflightRequest};
 pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
 pub use write::{

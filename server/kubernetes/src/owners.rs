@@ -23,7 +23,7 @@ use super::{
         Body, Custom, CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewarePackage, Pravega,
         Stackable,
     },
-    platform::Platform,
+    opensaola::Platform,
     prune::Watched,
     reflect::{Reflector, WatchContext},
     watcher::WatchStatus,

@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 use tokio::sync::watch;
 use tracing::{info, warn};
 
-use super::access::{AccessError, DeadConnection};
+use super::clusters::access::{AccessError, DeadConnection};
 
 /// A cap on kube's backoff, which grows to 30 s. Users shouldn't wait that long to see a recovered cluster.
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(5);

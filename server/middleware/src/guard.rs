@@ -17,7 +17,7 @@ use menagerie_api::{
 };
 use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
-use menagerie_service::account::Accounts;
+use menagerie_service::access::account::Accounts;
 use parking_lot::Mutex;
 use tokio::time::timeout;
 use tower::{Service, ServiceExt as _};

@@ -23,7 +23,7 @@ use futures::{FutureExt, future::BoxFuture};
 use menagerie_api::{body_limit::BODY_LIMIT, problem::problem};
 use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
-use menagerie_service::{Services, account::WebSessions};
+use menagerie_service::{Services, access::account::WebSessions};
 use tower::{Layer, ServiceExt, layer::layer_fn, service_fn};
 use tower_http::compression::Compression;
 use tower_sessions::SessionManagerLayer;
@@ -32,6 +32,7 @@ use self::{
     limits::RateLimits,
     trace::{Actor, trace_request},
 };
+
 pub use self::{
     listener::serve,
     session::{authenticate, cookie, session_layer},

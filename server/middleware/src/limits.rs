@@ -19,7 +19,7 @@ use axum::{
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter, clock::Clock, middleware::StateInformationMiddleware};
 use menagerie_core::{config::LimitsConfig, context::RequestContext};
 use menagerie_model::error::AppError;
-use menagerie_service::account::{Visitor, rate_limit_key};
+use menagerie_service::access::account::{Visitor, rate_limit_key};
 use uuid::Uuid;
 
 const LIMIT: HeaderName = HeaderName::from_static("ratelimit-limit");

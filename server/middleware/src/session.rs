@@ -8,7 +8,7 @@ use axum::{
 };
 use menagerie_core::{config::SessionConfig, context::RequestContext};
 use menagerie_routes as routes;
-use menagerie_service::account::{Accounts, USER_KEY, User, Visitor, WebSessions};
+use menagerie_service::access::account::{Accounts, USER_KEY, User, Visitor, WebSessions};
 use tower_sessions::{Session, SessionManagerLayer, cookie::SameSite};
 use tracing::warn;
 

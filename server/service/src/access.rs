@@ -4,6 +4,7 @@
 //! An administrator whose role expires can take access away, but grants none.
 //! Every change is audited in the transaction that makes it.
 
+pub mod account;
 mod binding;
 mod credential;
 mod explain;

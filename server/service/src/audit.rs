@@ -1,5 +1,7 @@
 //! Reads the audit log and verifies its hash chain.
 
+pub(crate) mod audited;
+
 use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};

@@ -1,6 +1,14 @@
 //! The ensemble page: the in-memory status, the available actions and the latest operations.
 
+pub(crate) mod agreement;
 mod buttons;
+mod client_access;
+pub(crate) mod clients;
+mod logs;
+pub mod manifest;
+pub(crate) mod ownership;
+pub mod report;
+mod status_link;
 
 use std::sync::Arc;
 
@@ -11,7 +19,7 @@ use menagerie_core::{
 use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, error::AppError, plan::GuardFact};
 use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 
-use super::{Services, objects::hideable_sets};
+use super::{Services, fleet::objects::hideable_sets};
 
 /// The number of operations on an ensemble's page.
 const MAX_RECENT_OPERATIONS: u32 = 5;

@@ -1,7 +1,13 @@
-//! Lists the fleet from memory. `menagerie_tasks::open_operations` caches the open operations, so a page costs no query.
+//! Lists the fleet from memory. `menagerie_tasks::operations` caches the open operations, so a page costs no query.
 
 mod cache;
 pub mod list;
+pub mod metrics;
+pub mod note;
+pub mod objects;
+mod search;
+pub mod viewer;
+mod what_if;
 
 use std::{
     collections::{BTreeMap, HashMap},

@@ -5,49 +5,21 @@
 //! This crate must not depend on the HTTP layer, the pages or the background tasks.
 
 pub mod access;
-pub mod account;
-mod agreement;
-pub mod alert;
+mod actions;
+pub mod alerts;
 pub mod audit;
-mod audited;
-pub mod backup;
-mod capacity;
-mod client_access;
-mod clients;
-pub mod cluster_connection;
-pub mod create;
-mod direct_change;
+pub mod backups;
+pub mod clusters;
 pub mod ensemble;
 pub mod fleet;
 pub mod idempotency;
-mod logs;
-pub mod manifest;
-pub mod metrics;
-pub mod note;
-pub mod objects;
-mod onboarding;
-pub mod operation;
-mod ownership;
-pub mod package;
-pub mod plan;
-pub mod pod_template;
-pub mod policy;
-mod policy_pages;
-pub mod receiver;
-pub mod report;
-pub mod request;
-mod search;
-mod security;
-pub mod settings;
-mod status_link;
+pub mod opensaola;
+pub mod operations;
+pub mod requests;
+mod self_service;
 pub mod stream;
-mod team;
-mod time_param;
-mod time_window;
 mod timeline;
-pub mod viewer;
-mod what_if;
-pub mod znode;
+pub mod znodes;
 
 use std::{borrow::Borrow, ops::Deref, sync::Arc};
 
@@ -55,13 +27,21 @@ use menagerie_core::{clock::Clock, config::Config, recreation::Recreation};
 use menagerie_integrations::archive::Archive;
 use menagerie_kubernetes::Clusters;
 use menagerie_model::Timestamp;
-/// Open operations by ensemble, or `None` while Postgres is unavailable.
-pub use menagerie_state::OpenOperations;
 use menagerie_state::{FleetState, metrics::Metrics};
 use menagerie_store::Store;
 use menagerie_zookeeper::ZnodeCaches;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
+
+use self::{
+    access::account,
+    alerts::receiver,
+    ensemble::{agreement, clients},
+    fleet::{note, viewer},
+};
+
+/// Open operations by ensemble, or `None` while Postgres is unavailable.
+pub use menagerie_state::OpenOperations;
 
 /// The actions and queries behind pages, REST and tasks. Dereferences to its [`Components`].
 ///
@@ -104,18 +84,18 @@ pub struct Components {
     /// The members' recent reports about their clients.
     pub client_cache: clients::ClientCache,
     pub metrics: Arc<Metrics>,
-    /// Stored copies of OpenSaola actions, which OpenSaola may have garbage-collected since. Refreshed by `menagerie_tasks::actions`.
-    pub stored_actions: package::StoredActions,
-    /// Users' notes, refreshed by `menagerie_tasks::notes`.
+    /// Stored copies of OpenSaola actions, which OpenSaola may have garbage-collected since. Refreshed by `menagerie_tasks::opensaola`.
+    pub stored_actions: opensaola::StoredActions,
+    /// Users' notes, refreshed by `menagerie_tasks::fleet`.
     pub notes: note::Notes,
     /// Alerts, mutes and thresholds, refreshed by `menagerie_tasks::alerts`.
-    pub alerting: alert::AlertCache,
-    /// Receivers and their allowed hosts, refreshed by `menagerie_tasks::events`.
+    pub alerting: alerts::AlertCache,
+    /// Receivers and their allowed hosts, refreshed by `menagerie_tasks::alerts::events`.
     pub receivers: receiver::ReceiverCache,
-    /// Ensemble credentials, refreshed by `menagerie_tasks::notes`.
+    /// Ensemble credentials, refreshed by `menagerie_tasks::fleet`.
     pub credentials: access::Credentials,
     /// The latest backups, refreshed by `menagerie_tasks::backups`.
-    pub backups: backup::BackupCache,
+    pub backups: backups::BackupCache,
     /// Storage for backup files, or `None` if backups are disabled.
     pub archive: Option<Arc<dyn Archive>>,
     /// ZooKeeper sessions of users who browse znodes.
@@ -123,13 +103,13 @@ pub struct Components {
     pub comparison_slots: agreement::ComparisonSlots,
     /// Open event streams.
     pub streams: stream::Streams,
-    /// Refreshed by `menagerie_tasks::open_operations`.
+    /// Refreshed by `menagerie_tasks::operations`.
     pub open_operations: watch::Sender<OpenOperations>,
     /// The reason why Postgres is unusable, if known.
     pub database_error: watch::Sender<Option<String>>,
     /// The StatefulSets that Menagerie has recreated, for clusters that are added later.
     pub recreations: watch::Sender<Vec<Recreation>>,
-    /// Wakes `menagerie_tasks::open_operations` and the engine when an operation is requested, changes or ends.
+    /// Wakes `menagerie_tasks::operations` and the engine when an operation is requested, changes or ends.
     pub operations_wake: Notify,
     /// This replica's start time.
     pub started_at: Timestamp,

@@ -1,5 +1,8 @@
 //! An ensemble's history: its events, its metrics and its state at a given time. The history outlives the ensemble.
 
+pub(crate) mod time_param;
+pub(crate) mod time_window;
+
 use std::{cmp::Reverse, collections::HashSet, ops::Range};
 
 use menagerie_core::{context::RequestContext, error::Result, time_zone::Zone};
@@ -13,7 +16,7 @@ use menagerie_model::{
     },
     timestamp::{DAY, HOUR, MINUTE},
 };
-use menagerie_state::history::{events_between, rank_suspects};
+use menagerie_state::timeline::{events_between, rank_suspects};
 use menagerie_view::timeline::{
     Entries, OVERVIEW_METRICS, PointInTime, TimelinePage, TimelineQuery,
     incident::{Incident, group_by_incident, truncate_groups},
@@ -22,8 +25,10 @@ use menagerie_view::timeline::{
 
 use super::{
     Services,
-    time_param::parse_time,
-    time_window::{page_window, resolve_window},
+    timeline::{
+        time_param::parse_time,
+        time_window::{page_window, resolve_window},
+    },
 };
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are sought in up to `MAX_SEARCHED_ENTRIES`.

@@ -2,7 +2,10 @@
 //!
 //! A new secret is rendered directly into the response to the form, so it never appears in a URL or a session.
 
+pub(super) mod credentials;
+pub(super) mod oidc;
 mod self_service;
+pub mod sign_in;
 
 use axum::{
     Extension, Form,

@@ -3,7 +3,7 @@
 use axum::{Form, response::Response};
 use menagerie_api::caller::Caller;
 use menagerie_routes as routes;
-use menagerie_service::cluster_connection::echoed_input;
+use menagerie_service::clusters::echoed_input;
 use menagerie_view::clusters::ConnectionsQuery;
 use secrecy::SecretString;
 use serde::Deserialize;

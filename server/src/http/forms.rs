@@ -3,14 +3,7 @@
 //! Success redirects to the page of the operation or request. A failure redirects back to the form with the error and the user's input, so
 //! nothing is lost. Forms work the same with and without scripts.
 
-pub mod alerts;
-mod backups;
-mod notes;
-mod objects;
-pub mod stored_backups;
 pub mod submit;
-mod znode_import;
-mod znodes;
 
 use axum::{
     Extension, Form,
@@ -47,20 +40,11 @@ use serde::Deserialize;
 
 use self::submit::{WithSubmit, submit_context};
 
-pub use self::znodes::RejectedForm;
-pub(crate) use self::{
-    backups::{back_up, back_up_exactly, rehearse, restore_backup, save_backup_schedule, save_rehearsal_schedule, take_snapshot},
-    notes::{accept_findings, bookmark_znode, remove_view, reopen_finding, save_view},
-    objects::object,
-    znode_import::import_znodes,
-    znodes::{change_znode, copy_compared_znodes, undo_znode_change},
-};
-
 /// The confirmation form of a plan page.
 #[derive(Deserialize)]
 pub struct ConfirmForm {
     #[serde(default)]
-    reason: String,
+    pub(super) reason: String,
     /// A form with a start time uses the alias, so that an older replica refuses it instead of starting at once.
     #[serde(default, alias = "scheduled_fingerprint")]
     fingerprint: String,
@@ -69,7 +53,7 @@ pub struct ConfirmForm {
     #[serde(default)]
     volumes: String,
     #[serde(default)]
-    typed: String,
+    pub(super) typed: String,
     /// The restart method.
     #[serde(default)]
     by: String,
@@ -352,7 +336,7 @@ pub(crate) async fn decide_request(
 }
 
 /// Returns the value of a form field, or an empty string if it is missing.
-fn form_field(pairs: &[(String, String)], key: &str) -> String {
+pub(super) fn form_field(pairs: &[(String, String)], key: &str) -> String {
     pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.clone()).unwrap_or_default()
 }
 

@@ -10,7 +10,7 @@ use menagerie_model::{Language, language::COOKIE};
 use menagerie_routes as routes;
 use serde::Deserialize;
 
-use super::sign_in::safe_redirect_path;
+use super::access::sign_in::safe_redirect_path;
 
 /// A year.
 const COOKIE_MAX_AGE_S: u32 = 31_536_000;

@@ -6,7 +6,7 @@ use app::shell::Scripts;
 use axum::extract::FromRef;
 use leptos::config::LeptosOptions;
 use menagerie_core::config::CargoLeptos;
-use menagerie_service::{Services, account::Accounts};
+use menagerie_service::{Services, access::account::Accounts};
 
 use super::{assets, events::RecentUpdates};
 

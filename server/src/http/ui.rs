@@ -25,7 +25,7 @@ use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
 use menagerie_view::{access::one_time_secret::OneTimeSecret, opensaola::CheckedUpload, znodes::import::ImportPreview};
 
-use super::{AppState, forms::RejectedForm, language, policies::SubmittedPage};
+use super::{AppState, language, self_service::SubmittedPage, znodes::RejectedForm};
 use backend::UserBackend;
 
 /// Builds the routes for the server functions and all pages that require sign-in.

@@ -118,7 +118,7 @@ impl FleetState {
     pub fn restore_since(&self, name: &EnsembleName, past: &PastState, now: Timestamp) {
         let guard = self.refresh_lock.lock();
         let Some(mut status) = self.statuses.find(name).map(|row| EnsembleStatus::clone(&row.status)) else { return };
-        crate::history::restore_since(&mut status, past);
+        crate::timeline::restore_since(&mut status, past);
         // The findings repeat these times.
         if self.statuses.replace(status) {
             self.refresh_locked(&guard, name, now);

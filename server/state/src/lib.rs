@@ -11,13 +11,13 @@ mod costs;
 pub mod example;
 mod findings;
 mod fleet_state;
-pub mod history;
 mod leader_watch;
 mod maintenance;
 pub mod metrics;
 mod poll_requests;
 pub mod projection;
 mod status_table;
+pub mod timeline;
 mod verdict;
 
 pub use change::differs;

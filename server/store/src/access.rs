@@ -1,12 +1,17 @@
 //! Accounts, role bindings and tokens: loading the access cache, paged lists, and changes. Each change is one transaction with its audit
 //! rows.
 
+pub(crate) mod account;
+pub(crate) mod attempt;
 mod cache;
 mod change;
 mod control;
+pub(crate) mod credential;
 mod group_rule;
 mod insert;
 mod list;
+pub(crate) mod oidc;
+pub(crate) mod session;
 mod temporary;
 mod tokens;
 

@@ -4,76 +4,59 @@
 //! and makes no authorisation decisions. Rules that a constraint can enforce belong in `migrations/`.
 
 mod access;
-mod account;
-mod alert;
-mod attempt;
+mod alerts;
 mod audit;
-mod backup;
-mod bookmark;
-mod bulk;
-mod capacity;
-mod cluster_connection;
-mod configuration;
-mod confirmed_workload;
-mod credential;
-mod data_difference;
-pub mod direct_change;
+mod backups;
+mod clusters;
+mod ensemble;
 mod error;
-mod history;
+mod fleet;
 mod idempotency;
 mod migrate;
-mod note;
-mod notice;
-mod oidc;
-mod onboarding;
-mod operation;
-mod platform_action;
-mod policy;
-mod receiver;
-mod recreation;
-mod request;
-mod restore;
+mod opensaola;
+mod operations;
+mod requests;
 mod scopes;
-mod session;
-mod status_link;
-mod subscription;
+mod self_service;
+mod timeline;
 mod transaction;
 mod unreadable;
-mod znode_change;
-mod znode_usage;
+mod znodes;
 
 use std::{str::FromStr, time::Duration};
 
+pub use access::account::Account;
+pub use access::attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
+pub use access::credential::EncryptedCredential;
+pub use access::oidc::{Identity, LinkedAccount, OidcSession};
+pub use access::session::{SessionRow, session_key};
 pub use access::{AccessChange, ChangeOutcome, GroupMember, NewToken};
-pub use account::Account;
-pub use alert::AlertChange;
-pub use attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
+pub use alerts::AlertChange;
+pub use alerts::receiver::{ReceiverChange, StoredReceiver};
+pub use alerts::subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use audit::{AuditIntent, AuditList, AuditOutcome, ChainState, invalid_audit_field};
-pub use backup::{BackupClaim, BackupGroup, LogChain, LogSegment, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
-pub use cluster_connection::{ConnectionConflict, StoredConnection};
-pub use credential::EncryptedCredential;
+pub use backups::{BackupClaim, BackupGroup, LogChain, LogSegment, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
+pub use clusters::{ConnectionConflict, StoredConnection};
+pub use ensemble::status_link::LinkTarget;
 use error::run_query;
 pub use error::{Error, Result};
-pub use history::{PackedSeries, StoredState, TimelineRow};
+pub use fleet::StoredView;
 pub use idempotency::{KeyState, StoredResponse};
 use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
-pub use note::StoredView;
-pub use oidc::{Identity, LinkedAccount, OidcSession};
-pub use onboarding::NamedAccount;
-pub use operation::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome, Progress};
-pub use policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
-pub use receiver::{ReceiverChange, StoredReceiver};
-pub use request::{Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest};
+pub use operations::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome, Progress};
+pub use requests::{
+    Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest,
+};
 use secrecy::{ExposeSecret, SecretString};
-pub use session::{SessionRow, session_key};
+pub use self_service::onboarding::NamedAccount;
+pub use self_service::policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
 use sqlx::{
     PgPool,
     postgres::{PgConnectOptions, PgPoolOptions},
 };
-pub use status_link::LinkTarget;
-pub use subscription::{EventBatch, Subscription, SubscriptionLease};
+pub use timeline::{PackedSeries, StoredState, TimelineRow};
 pub use unreadable::UnreadableRows;
-pub use znode_change::{Incarnation, Undo};
+pub use znodes::change::{Incarnation, Undo};
 
 // Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");

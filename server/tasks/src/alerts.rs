@@ -3,6 +3,7 @@
 //! Neither waits for Postgres. Missed writes are made when it is back, and its outage is itself an alert.
 
 mod evaluate;
+pub mod events;
 mod notify;
 
 use std::{

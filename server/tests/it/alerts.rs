@@ -1,5 +1,7 @@
 //! Alert delivery to working and misbehaving receivers when a real metric exceeds its threshold.
 
+mod notify;
+
 use std::sync::atomic::Ordering;
 
 use menagerie_core::config::ReceiverKind;

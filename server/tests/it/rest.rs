@@ -1,5 +1,12 @@
 //! The REST API as clients use it: pagination, plans and operations, idempotent retries, and errors that name the invalid field.
 
+mod access;
+mod bad_input;
+pub(crate) mod document;
+mod limits;
+mod retries;
+mod streams;
+
 use futures::StreamExt;
 use menagerie_model::actions::intent::Intent;
 use serde_json::{Value, json};

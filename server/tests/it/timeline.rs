@@ -1,5 +1,8 @@
 //! The timeline records each incident once, and metrics are downsampled with age without losing their peaks.
 
+mod charts;
+mod order;
+
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::{
     Api,

@@ -14,10 +14,10 @@ use menagerie_core::{
     context::{Denials, RequestContext},
 };
 use menagerie_middleware::{authenticate, serve, session_layer};
-use menagerie_service::account::Accounts;
+use menagerie_service::access::account::Accounts;
 use menagerie_store::Store;
 use reqwest::{Client, Response, header, redirect::Policy};
-use server::http::sign_in;
+use server::http::access::sign_in;
 use tokio_util::sync::CancellationToken;
 
 pub const PASSWORD: &str = "correct horse battery staple";

@@ -1,5 +1,9 @@
 //! The caller, role bindings and API tokens.
 
+pub(crate) mod credential;
+pub(crate) mod group_rule;
+pub(crate) mod user;
+
 use menagerie_model::{access, access::TokenRow};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

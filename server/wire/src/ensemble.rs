@@ -1,5 +1,11 @@
 //! Ensembles, with their owners, findings and Kubernetes events.
 
+pub(crate) mod client;
+pub(crate) mod diagnosis;
+pub(crate) mod log;
+pub(crate) mod manifest;
+pub(crate) mod member;
+
 use menagerie_model::{EnsembleName, Maintenance, Timestamp, actions::remedy};
 use menagerie_routes::Runbook;
 use menagerie_view::{

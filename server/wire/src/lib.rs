@@ -12,105 +12,77 @@
 //!   required in the OpenAPI document.
 
 mod access;
-mod action;
-mod alert;
+mod actions;
+mod alerts;
 mod audit;
-mod backup;
-mod backup_schedule;
-pub mod bulk;
-mod client;
-mod cluster;
-mod cluster_connection;
-mod credential;
+mod backups;
+mod clusters;
 pub mod declared;
-mod diagnosis;
-mod direct_change;
 mod ensemble;
-mod exact_backup;
-mod finding;
-mod group_rule;
+mod fleet;
 pub mod language;
-mod log;
-mod manifest;
-mod member;
-mod object;
-mod onboarding;
-mod operation;
-mod package;
+mod opensaola;
+mod operations;
 mod page;
-mod plan;
-mod pod_template;
-mod policy;
 mod problem;
-mod receiver;
-mod rehearsal;
-mod request;
-mod security;
-mod setting;
-mod stored_backup;
+pub mod requests;
+mod self_service;
 mod stream;
-mod team;
 mod timeline;
-mod user;
-mod znode;
-mod znode_change;
-mod znode_quota;
-mod znode_record;
-mod znode_request;
-mod znode_usage;
+mod znodes;
 
+pub use access::credential::{ConfirmCredential, Credential, NewCredential};
+pub use access::group_rule::{Created, GroupRule, NewGroupRule};
+pub use access::user::{Account, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session};
 pub use access::{Binding, Me, NewToken, Secret, Token};
-pub use action::{
+pub use actions::plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision};
+pub use actions::pod_template::{PodField, PodTemplate};
+pub use actions::security::{ChangeSecurity, Password, Security};
+pub use actions::settings::{Setting, Settings};
+pub use actions::{
     ChangePodTemplate, Configure, Confirm, Delete, ExpandVolumes, FieldValue, NewEnsemble, ReplaceMember, Restart, RestartStrategy,
     ScaleTo, SettingValue, UpgradeTo,
 };
-pub use alert::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
+pub use alerts::receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, ReceiverSettings};
+pub use alerts::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub use audit::{AuditChain, AuditEvent};
-pub use backup::{Backup, NewRestore, Restore};
-pub use backup_schedule::{BackupSchedule, BackupScheduleStatus};
-pub use client::Client;
-pub use cluster::{Cluster, Offer, OfferedCluster};
-pub use cluster_connection::{ClusterConnection, SaveClusterConnection};
-pub use credential::{ConfirmCredential, Credential, NewCredential};
-pub use diagnosis::{Clue, Diagnosis, Remedy, report_text};
-pub use direct_change::{DirectChange, DirectPreview, RequestedWrite};
-pub use ensemble::{Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
-pub use exact_backup::{
+pub use backups::exact::{
     ChangeSeries, ExactBackup, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode, Recover, RestoreRange, RestoreTo,
 };
-pub use finding::{FindingKind, FoundIn};
-pub use group_rule::{Created, GroupRule, NewGroupRule};
-pub use log::{LogEntry, Logs};
-pub use manifest::Manifest;
-pub use member::{Member, variant_name};
-pub use object::{ObjectChange, OtherObject};
-pub use onboarding::{NewTeam, OnboardedTeam, TeamPreview};
-pub use operation::{Evidence, Operation, OperationRow, Step};
-pub use package::{
+pub use backups::rehearsal::{Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
+pub use backups::schedule::{BackupSchedule, BackupScheduleStatus};
+pub use backups::stored::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
+pub use backups::{Backup, NewRestore, Restore};
+pub use clusters::connection::{ClusterConnection, SaveClusterConnection};
+pub use clusters::{Cluster, Offer, OfferedCluster};
+pub use ensemble::client::Client;
+pub use ensemble::diagnosis::{Clue, Diagnosis, Remedy, report_text};
+pub use ensemble::log::{LogEntry, Logs};
+pub use ensemble::manifest::Manifest;
+pub use ensemble::member::{Member, variant_name};
+pub use ensemble::{Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
+pub use fleet::finding::{FindingKind, FoundIn};
+pub use fleet::object::{ObjectChange, OtherObject};
+pub use opensaola::{
     ChangePackage, ConfirmPackage, FieldOverride, NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageError,
     PackageUpdate, PackageUser, PackageWrite, PlatformAction, PlatformOperator, ReplacedPackage,
 };
+pub use operations::{Evidence, Operation, OperationRow, Step};
 pub use page::Page;
-pub use plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision};
-pub use pod_template::{PodField, PodTemplate};
-pub use policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy};
 pub use problem::Problem;
-pub use receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, ReceiverSettings};
-pub use rehearsal::{Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
-pub use request::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};
-pub use security::{ChangeSecurity, Password, Security};
-pub use setting::{Setting, Settings};
-pub use stored_backup::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
+pub use requests::direct_change::{DirectChange, DirectPreview, RequestedWrite};
+pub use requests::{ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState};
+pub use self_service::onboarding::{NewTeam, OnboardedTeam, TeamPreview};
+pub use self_service::policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy};
+pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage};
 pub use stream::StreamEvent;
-pub use team::{EnsembleUsage, ResourceUsage, TeamUsage};
 pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
-pub use user::{Account, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session};
-pub use znode::{AclEntry, Child, Data, Stat, Znode, ZnodeDifference, ZnodeHit};
-pub use znode_change::{ChildrenCleared, Subtree, ZnodeChangeResult, ZnodeChangeRow};
-pub use znode_quota::{SetZnodeQuota, ZnodeQuota};
-pub use znode_record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
-pub use znode_request::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode};
-pub use znode_usage::{WideZnode, ZnodeBranch, ZnodeUsage};
+pub use znodes::change::{ChildrenCleared, Subtree, ZnodeChangeResult, ZnodeChangeRow};
+pub use znodes::quota::{SetZnodeQuota, ZnodeQuota};
+pub use znodes::record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
+pub use znodes::request::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode};
+pub use znodes::usage::{WideZnode, ZnodeBranch, ZnodeUsage};
+pub use znodes::{AclEntry, Child, Data, Stat, Znode, ZnodeDifference, ZnodeHit};
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()

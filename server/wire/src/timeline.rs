@@ -8,7 +8,7 @@ use menagerie_view::timeline::Entries;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::member::variant_name;
+use super::ensemble::member::variant_name;
 use crate::language::messages;
 
 /// A page of an ensemble's timeline.

@@ -1,3 +1,5 @@
+pub(super) mod login;
+pub(super) mod roles;
 use menagerie_model::access::{AccountKind, RoleMatch, Scheme, Scope, Verb};
 
 use super::{list, problem::verb_label};

@@ -1,3 +1,5 @@
+pub(super) mod receivers;
+pub(super) mod rules;
 use menagerie_model::{
     alerts::{AlertEvent, DeliveryError, Rule, Severity},
     ensemble::gauge::Unit,

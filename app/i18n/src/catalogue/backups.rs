@@ -1,3 +1,6 @@
+pub(super) mod exact;
+pub(super) mod rehearsal;
+pub(super) mod stored;
 use menagerie_model::backups::{BackupBlocker, BackupState, Restore};
 
 use super::count;
@@ -155,7 +158,7 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             );
             return (message!("This deletes {} for good.", "此操作会永久删除 {}。", count::backups(backups)), advice);
         }
-        BackupBlocker::BadUpload { fault } => return super::stored_backups::upload_fault(fault),
+        BackupBlocker::BadUpload { fault } => return stored::upload_fault(fault),
         BackupBlocker::SeveralEnsembles => (
             text!("That fits several ensembles that have had this name.", "有多个同名集群符合条件。"),
             text!(

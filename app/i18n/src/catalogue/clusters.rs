@@ -1,3 +1,4 @@
+pub(super) mod no_access;
 use menagerie_model::clusters::{ConnectionError, MAX_CLUSTERS};
 
 use crate::clusters::ClusterMessages;

@@ -1,3 +1,18 @@
+pub(super) mod clients;
+pub(super) mod connect;
+mod explanation;
+pub(super) mod finding;
+pub(super) mod health;
+pub(super) mod logs;
+pub(super) mod manifest;
+pub(super) mod member_menu;
+pub(super) mod owner;
+pub(super) mod quorum_bar;
+pub(super) mod release;
+mod remedy;
+pub(super) mod server_fault;
+pub(super) mod status;
+pub(super) mod verdict;
 use menagerie_model::{
     EnsembleStatus, Health, Member,
     actions::ActionKind,

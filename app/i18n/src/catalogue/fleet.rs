@@ -1,7 +1,11 @@
+pub(super) mod destinations;
+pub(super) mod objects;
+pub(super) mod search;
+pub(super) mod what_if;
 use menagerie_model::{Health, Timestamp, actions::ActionKind, clusters::ClusterState, operations::OperationRow};
 use menagerie_view::fleet::{Sort, Tally};
 
-use super::{count, no_access::no_access, time::TIME};
+use super::{clusters::no_access::no_access, count, time::TIME};
 use crate::{
     fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages, count_reachable},
     number::thousands,

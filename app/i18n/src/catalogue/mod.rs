@@ -3,121 +3,61 @@
 //! So its files refer to each other through `super`.
 
 mod access;
-mod admission;
-mod adoption;
-mod alert_rules;
+mod actions;
 mod alerts;
 mod audit;
 mod backups;
-mod bulk;
-mod clients;
 mod clusters;
-mod configure;
-mod connect;
 mod count;
-mod create;
-mod data_at_risk;
-mod delete;
-mod deployment;
-mod destinations;
-mod direct_change;
 mod ensemble;
-mod exact_backups;
-mod expand_volumes;
-mod explanation;
-mod finding;
 mod fleet;
-mod guard;
-mod health;
 mod lists;
-mod login;
-mod logs;
-mod manifest;
-mod member_menu;
-mod no_access;
-mod node;
-mod objects;
-mod onboarding;
-mod operation;
-mod operator;
-mod outage;
-mod owner;
-mod package;
-mod package_error;
-mod package_update;
-mod plan;
-mod pod_template;
-mod policy;
-mod policy_editor;
-mod preflight;
+mod opensaola;
+mod operations;
 mod problem;
-mod publish;
-mod quorum_bar;
-mod receivers;
-mod rehearsal;
-mod release;
-mod remedy;
-mod repair;
-mod replace;
-mod request;
-mod restart;
-mod roles;
-mod scale;
-mod search;
-mod security;
-mod server_fault;
+mod requests;
+mod self_service;
 mod shell;
-mod status;
-mod stop;
-mod stored_backups;
-mod team;
 mod time;
 mod timeline;
-mod upgrade;
-mod verdict;
-mod what_if;
-mod znode_change;
-mod znode_compare;
-mod znode_import;
-mod znode_search;
-mod znode_usage;
 mod znodes;
 
 use menagerie_model::Permission;
 
+use self::znodes::search::ZNODE_SEARCH;
 use crate::{Excerpts, Messages, OverviewMessages, PageMessages, punctuation::Punctuation};
 
 pub static MESSAGES: Messages = Messages {
-    what_if: what_if::WHAT_IF,
+    what_if: fleet::what_if::WHAT_IF,
     fleet: fleet::FLEET,
-    health: health::HEALTH,
-    search: search::SEARCH,
+    health: ensemble::health::HEALTH,
+    search: fleet::search::SEARCH,
     shell: shell::SHELL,
-    quorum_bar: quorum_bar::QUORUM_BAR,
+    quorum_bar: ensemble::quorum_bar::QUORUM_BAR,
     time: time::TIME,
     overview: if cfg!(target_arch = "wasm32") { None } else { Some(&OVERVIEW) },
 };
 
 pub static OVERVIEW: OverviewMessages = OverviewMessages {
-    connect: connect::CONNECT,
+    connect: ensemble::connect::CONNECT,
     ensemble: ensemble::ENSEMBLE,
-    finding: finding::FINDINGS,
-    logs: logs::LOGS,
-    manifest: manifest::MANIFEST,
-    member_menu: member_menu::MEMBER_MENU,
-    objects: objects::OBJECTS,
-    owner: owner::OWNER,
-    package: package::PACKAGE,
-    status: status::STATUS,
+    finding: ensemble::finding::FINDINGS,
+    logs: ensemble::logs::LOGS,
+    manifest: ensemble::manifest::MANIFEST,
+    member_menu: ensemble::member_menu::MEMBER_MENU,
+    objects: fleet::objects::OBJECTS,
+    owner: ensemble::owner::OWNER,
+    package: opensaola::package::PACKAGE,
+    status: ensemble::status::STATUS,
     timeline: timeline::TIMELINE,
-    verdict: verdict::verdict,
+    verdict: ensemble::verdict::verdict,
     excerpts: Excerpts {
-        action_title: plan::PLAN.action_title,
-        operation_state: operation::OPERATION.state,
-        operation_summary: operation::OPERATION.summary,
+        action_title: actions::plan::PLAN.action_title,
+        operation_state: operations::OPERATION.state,
+        operation_summary: operations::OPERATION.summary,
         alerts: alerts::ALERTS.title,
         backups: backups::BACKUPS.title,
-        clients: clients::CLIENTS.title,
+        clients: ensemble::clients::CLIENTS.title,
         choose_schedule: backups::BACKUPS.choose_schedule,
         explain_access: access::ACCESS.permissions.open,
     },
@@ -125,47 +65,47 @@ pub static OVERVIEW: OverviewMessages = OverviewMessages {
 };
 
 pub static PAGES: PageMessages = PageMessages {
-    team: team::TEAM,
+    team: self_service::team::TEAM,
     clusters: clusters::CLUSTERS,
     access: access::ACCESS,
-    destinations: destinations::DESTINATIONS,
+    destinations: fleet::destinations::DESTINATIONS,
     lists: lists::LISTS,
-    alert_rules: alert_rules::ALERT_RULES,
-    roles: roles::ROLES,
-    receivers: receivers::RECEIVERS,
+    alert_rules: alerts::rules::ALERT_RULES,
+    roles: access::roles::ROLES,
+    receivers: alerts::receivers::RECEIVERS,
     alerts: alerts::ALERTS,
     audit: audit::AUDIT,
-    bulk: bulk::BULK,
-    clients: clients::CLIENTS,
-    configure: configure::CONFIGURE,
-    create: create::CREATE,
-    direct_change: direct_change::DIRECT_CHANGE,
-    delete: delete::DELETE,
-    login: login::LOGIN,
-    operation: operation::OPERATION,
-    operator: operator::OPERATOR,
-    plan: plan::PLAN,
-    pod_template: pod_template::POD_TEMPLATE,
-    policy: policy::POLICY,
-    policy_editor: policy_editor::POLICY_EDITOR,
-    onboarding: onboarding::ONBOARDING,
+    bulk: requests::bulk::BULK,
+    clients: ensemble::clients::CLIENTS,
+    configure: actions::configure::CONFIGURE,
+    create: actions::create::CREATE,
+    direct_change: requests::direct_change::DIRECT_CHANGE,
+    delete: actions::delete::DELETE,
+    login: access::login::LOGIN,
+    operation: operations::OPERATION,
+    operator: opensaola::operator::OPERATOR,
+    plan: actions::plan::PLAN,
+    pod_template: actions::pod_template::POD_TEMPLATE,
+    policy: self_service::policy::POLICY,
+    policy_editor: self_service::policy_editor::POLICY_EDITOR,
+    onboarding: self_service::onboarding::ONBOARDING,
     problem: problem::PROBLEMS,
-    publish: publish::PUBLISH,
-    replace: replace::REPLACE,
-    expand_volumes: expand_volumes::EXPAND_VOLUMES,
-    security: security::SECURITY,
-    request: request::REQUEST,
-    restart: restart::RESTART,
-    upgrade: upgrade::UPGRADE,
-    znode_change: znode_change::ZNODE_CHANGE,
-    znode_compare: znode_compare::ZNODE_COMPARE,
-    znode_import: znode_import::ZNODE_IMPORT,
-    znode_search: znode_search::ZNODE_SEARCH,
-    znode_usage: znode_usage::ZNODE_USAGE,
+    publish: opensaola::publish::PUBLISH,
+    replace: actions::replace::REPLACE,
+    expand_volumes: actions::expand_volumes::EXPAND_VOLUMES,
+    security: actions::security::SECURITY,
+    request: requests::REQUEST,
+    restart: actions::restart::RESTART,
+    upgrade: actions::upgrade::UPGRADE,
+    znode_change: znodes::change::ZNODE_CHANGE,
+    znode_compare: znodes::compare::ZNODE_COMPARE,
+    znode_import: znodes::import::ZNODE_IMPORT,
+    znode_search: ZNODE_SEARCH,
+    znode_usage: znodes::usage::ZNODE_USAGE,
     backups: backups::BACKUPS,
-    exact_backups: exact_backups::EXACT_BACKUPS,
-    rehearsal: rehearsal::REHEARSAL,
-    stored_backups: stored_backups::STORED_BACKUPS,
+    exact_backups: backups::exact::EXACT_BACKUPS,
+    rehearsal: backups::rehearsal::REHEARSAL,
+    stored_backups: backups::stored::STORED_BACKUPS,
     znodes: znodes::ZNODES,
 };
 

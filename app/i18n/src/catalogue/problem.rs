@@ -18,16 +18,15 @@ use menagerie_routes::FormError;
 use menagerie_view::requests::bulk::form::MAX_ENSEMBLES;
 
 use super::{
-    SPACE, backups,
+    SPACE,
+    actions::{configure::CONFIGURE, guard::GUARDS, node, pod_template::POD_TEMPLATE, security},
+    backups,
     clusters::CLUSTERS,
-    configure::CONFIGURE,
     count,
-    guard::GUARDS,
-    node, operator, package_error,
-    pod_template::POD_TEMPLATE,
-    policy::POLICY,
-    publish, security, with_note,
-    znode_change::{self, ZNODE_CHANGE},
+    opensaola::{operator, package_error, publish},
+    self_service::policy::POLICY,
+    with_note,
+    znodes::change::{self, ZNODE_CHANGE},
 };
 use crate::{
     problem::{ProblemMessages, ProblemText, Rejection, delete_command},
@@ -67,7 +66,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::StartAt => text!("Start time", "开始时间"),
         Field::Emergency => text!("Emergency reason", "紧急原因"),
         Field::Account => text!("Account", "账号"),
-        Field::Grantees(role) => super::onboarding::grantees(role),
+        Field::Grantees(role) => super::self_service::onboarding::grantees(role),
         Field::Group => text!("Group", "组"),
         Field::Kind => text!("Kind", "类型"),
         Field::Role => text!("Role", "角色"),
@@ -359,7 +358,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
                 .collect::<Vec<_>>()
                 .join(SPACE),
         ),
-        AppError::ZnodeBlocked { path, blocker } => znode_change::blocker(path, *blocker),
+        AppError::ZnodeBlocked { path, blocker } => change::blocker(path, *blocker),
         AppError::BackupBlocked { blocker } => backups::blocker(*blocker),
         AppError::PackageBlocked { blocker } => {
             (message!("This can't be done to the package now.", "没有写入：现在不能对该软件包这样做。"), publish::blocker(blocker))
@@ -397,7 +396,7 @@ fn message_and_advice(error: &AppError) -> (String, String) {
             (message!("{path} is not a valid znode path.", "{path} 不是 znode 路径。"), path_error(*cause))
         }
         AppError::ZnodeDenied { path, permission } => (
-            znode_change::denial(path, *permission),
+            change::denial(path, *permission),
             message!(
                 "An administrator can add a credential that may, under Access, ZooKeeper credentials.",
                 "管理员可以在“访问权限、ZooKeeper 凭据”中添加有权限的凭据。"
@@ -576,7 +575,7 @@ fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::TooMany { limit } => {
             message!("You have {limit} already, which is the limit. Remove one first.", "已达到 {limit} 个的上限。请先删除一个。")
         }
-        FieldError::Znode(cause) => znode_change::describe_error(cause),
+        FieldError::Znode(cause) => change::describe_error(cause),
         FieldError::Connection(cause) => (CLUSTERS.error)(cause),
         FieldError::Policy(cause) => (POLICY.error)(cause),
         FieldError::Bulk(BulkError::SelectionSize) => {
@@ -696,8 +695,8 @@ fn field_error(field: Field, error: &FieldError) -> String {
             "A clock change skips or repeats this time. Choose another time, or enter it in UTC.",
             "夏令时切换会跳过或重复这个时间。请选择其他时间，或按 UTC 填写。"
         ),
-        FieldError::Receiver(error) => (super::receivers::RECEIVERS.error)(error),
-        FieldError::Onboarding(error) => super::onboarding::error(error),
+        FieldError::Receiver(error) => (super::alerts::receivers::RECEIVERS.error)(error),
+        FieldError::Onboarding(error) => super::self_service::onboarding::error(error),
         FieldError::NoColon => message!("“:” is not allowed in a name.", "名称中不能有“:”。"),
         FieldError::PathNotAllowed => {
             message!("A credential is for whole ensembles. Leave out the path.", "凭据适用于整个集群。请去掉路径。")

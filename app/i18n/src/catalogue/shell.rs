@@ -1,7 +1,10 @@
 use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
-use super::{SPACE, access::ACCESS, alerts::ALERTS, finding::FINDINGS, no_access::no_access, objects::OBJECTS, permissions, time::TIME};
+use super::{
+    SPACE, access::ACCESS, alerts::ALERTS, clusters::no_access::no_access, ensemble::finding::FINDINGS, fleet::objects::OBJECTS,
+    permissions, time::TIME,
+};
 use crate::shell::{ClusterStatus, ShellMessages, Unavailable, is_current};
 
 pub const SHELL: ShellMessages = ShellMessages {

@@ -1,3 +1,8 @@
+pub(super) mod change;
+pub(super) mod compare;
+pub(super) mod import;
+pub(super) mod search;
+pub(super) mod usage;
 use menagerie_model::znodes::DataFormat;
 use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind};
 

@@ -15,7 +15,7 @@ use menagerie_view::znodes::{
 use crate::{
     adaptations::{erased, reactive},
     i18n::messages,
-    pages::znode_edit::{Draft, Editing, OtherDrafts, focus},
+    pages::znodes::edit::{Draft, Editing, OtherDrafts, focus},
     ui::{Icon, IconName},
 };
 

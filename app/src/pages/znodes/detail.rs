@@ -15,7 +15,7 @@ use super::{
 use crate::{
     adaptations::{erased, reactive},
     i18n::messages,
-    pages::znode_edit::UnsavedDraft,
+    pages::znodes::edit::UnsavedDraft,
     ui::{Note, Shape},
 };
 

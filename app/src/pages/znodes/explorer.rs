@@ -28,7 +28,7 @@ use super::{
     tree::TreeState,
 };
 use crate::{
-    pages::znode_edit::Editing,
+    pages::znodes::edit::Editing,
     server_fns,
     state::{use_interval, use_path},
 };

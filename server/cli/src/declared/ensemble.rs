@@ -17,7 +17,7 @@ use crate::{
     Failure,
     client::{ApiClient, Reply},
     progress,
-    request::{Schedule, report, submit},
+    requests::{Schedule, report, submit},
     run::{ensemble_path, fetch_all},
     wait::{POLL_INTERVAL, wait},
 };

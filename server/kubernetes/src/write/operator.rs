@@ -15,7 +15,7 @@ use crate::{
     Cluster,
     custom::{Custom, CustomKind, MiddlewareOperator, WATCH_NAMESPACE_VAR},
     mark::{self, SAVED_DEPLOYMENT},
-    platform::{COMPONENT, PACKAGE_NAME, PACKAGE_VERSION, UPDATE},
+    opensaola::{COMPONENT, PACKAGE_NAME, PACKAGE_VERSION, UPDATE},
 };
 
 /// The container's unrendered name in the baseline. OpenSaola merges lists by name before it renders templates.

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
 use crate::{
     Cluster, mark,
-    platform::{PROJECT, UPDATE, is_package},
+    opensaola::{PROJECT, UPDATE, is_package},
 };
 
 /// The metadata of a package's Secret, just fetched from the API server.

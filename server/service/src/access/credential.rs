@@ -30,7 +30,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 use uuid::Uuid;
 
-use super::{super::operation::invalid, Services, validate};
+use super::{super::operations::invalid, Services, validate};
 
 /// The secret part of a credential form. Only one of the fields is used.
 #[derive(Debug, Default, Deserialize)]

@@ -12,7 +12,7 @@ use menagerie_view::{
 };
 
 use super::{Services, validate};
-use crate::operation::invalid;
+use crate::operations::invalid;
 
 impl Services {
     /// Lists the caller's bindings, and who else can act as the caller.

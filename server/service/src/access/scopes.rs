@@ -9,7 +9,7 @@ use menagerie_model::{
 };
 use menagerie_view::fleet::search::NameKind;
 
-use super::{super::operation::invalid, Services};
+use super::{super::operations::invalid, Services};
 
 /// The length of the browser's autocomplete list. Scopes that are not in it can still be entered.
 const MAX_SUGGESTIONS: usize = 5_000;

@@ -18,7 +18,7 @@ use menagerie_view::access::{
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{super::operation::invalid, Services, secret, validate};
+use super::{super::operations::invalid, Services, secret, validate};
 
 const DAY_MS: i64 = 86_400_000;
 

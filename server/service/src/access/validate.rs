@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 use uuid::Uuid;
 
-use super::super::operation::invalid;
+use super::super::operations::invalid;
 
 /// Maximum characters in an account or token name.
 const MAX_NAME_LEN: u16 = 100;

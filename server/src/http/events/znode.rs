@@ -7,7 +7,7 @@ use menagerie_model::{
     EnsembleName, Verb,
     znodes::{ZnodePath, ZnodeRowChange},
 };
-use menagerie_service::{Services, znode::ZnodeSubscription};
+use menagerie_service::{Services, znodes::ZnodeSubscription};
 use menagerie_view::live::{LiveUpdate, ZnodeState, ZnodeUpdate};
 use tokio::time::{Instant, timeout};
 

@@ -27,7 +27,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_service::{
     Services,
-    package::{OperatorRequest, PackageRequest},
+    opensaola::{OperatorRequest, PackageRequest},
 };
 use menagerie_view::{
     access::{
@@ -104,7 +104,7 @@ use menagerie_view::{
 };
 use tokio::time::sleep;
 
-use crate::http::{forms::RejectedForm, help, policies::SubmittedPage};
+use crate::http::{help, self_service::SubmittedPage, znodes::RejectedForm};
 
 /// Retry count and delay for a page that shows a new secret.
 const MAX_RETRIES: u8 = 5;

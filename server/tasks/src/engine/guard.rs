@@ -22,7 +22,7 @@ use super::{
     run::Run,
     snapshot::Snapshot,
 };
-use crate::committed_config;
+use crate::ensemble::committed_config;
 
 /// How long a guard may fail before the operation pauses. Poll results arrive every second, and an election takes a few seconds.
 const GRACE_PERIOD: Duration = Duration::from_secs(30);

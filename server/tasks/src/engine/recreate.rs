@@ -23,7 +23,7 @@ use super::{
     halt::Halt,
     run::{RETRY_DELAY, Run},
 };
-use crate::recreations;
+use crate::ensemble::recreations;
 
 /// The time in which the other replicas read a record that this one has read.
 const REPLICA_DELAY: Duration = recreations::REFRESH_INTERVAL.saturating_mul(2);

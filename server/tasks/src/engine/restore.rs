@@ -25,7 +25,7 @@ use menagerie_planner::{
     replace::MemberResources,
     restore::{check_settings, is_available, promised_write},
 };
-use menagerie_service::backup::{RestoreMember, Staged};
+use menagerie_service::backups::{RestoreMember, Staged};
 use tokio::time::{Instant, timeout};
 use tracing::warn;
 

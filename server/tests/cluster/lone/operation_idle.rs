@@ -24,8 +24,8 @@ use menagerie_view::actions::settings::form::{ConfigureForm, SettingInput};
 use serde_json::json;
 
 use crate::{
-    driver_pravega::{create, server_config},
-    operation_pod_template::{self, pod_form},
+    actions::pod_template::{self, pod_form},
+    drivers::pravega::{create, server_config},
     support::{
         ensemble::TestEnsemble,
         operations::{
@@ -136,7 +136,7 @@ async fn check_changes_wait_for_operator(services: &Services, ensemble: &TestEns
     wait_until_healthy(services, &name).await;
     scale_operator(ensemble, 0).await;
     let form = pod_form(&[(PodKey::HeapMb, "104")]);
-    let template_id = operation_pod_template::start_template_change(services, &name, &form).await;
+    let template_id = pod_template::start_template_change(services, &name, &form).await;
     wait_until("the template change reports the inactive operator", 90, async || {
         reports_idle_operator(&get_operation(services, &template_id).await)
     })

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::{
-    operation_security::{
+    actions::security::{
         Fixture,
         clients::{Client, Library},
     },

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use kube::config::Kubeconfig;
-use menagerie_kubernetes::added::{ManifestRoles, access_manifest};
+use menagerie_kubernetes::clusters::added::{ManifestRoles, access_manifest};
 use menagerie_model::EnsembleName;
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};

@@ -24,7 +24,7 @@ use tokio::{
 };
 
 use crate::{
-    store_operations,
+    operations::begin,
     support::{
         alerts::{items, set_file_threshold, start_with_rules_off},
         operations::{self, wait_until},
@@ -292,7 +292,7 @@ async fn each_topic_reaches_a_new_receiver_within_its_scope() {
     let alerts = add("alerts", "test").await;
     set_file_threshold(&admin, 0).await;
     // No engine serves this cluster, so the test ends the operation's audit event itself.
-    let id = store_operations::begin(&database.store, &EnsembleName::new("alpha", "orders", "zk"), Intent::Stop).await.unwrap();
+    let id = begin(&database.store, &EnsembleName::new("alpha", "orders", "zk"), Intent::Stop).await.unwrap();
     let number = items(&admin, "/audit?action=stop").await[0]["number"].as_i64().unwrap();
     database.store.complete_audit(number, &AuditOutcome::done(Clock.now())).await.unwrap();
     let intent = AuditIntent::new(&operations::admin(), AuditAction::Scale, Clock.now());

@@ -1,0 +1,667 @@
+use menagerie_model::{
+    MyId, Timestamp,
+    ensemble::finding::{DownCause, Finding, SkippedBy},
+};
+
+use super::{
+    super::{
+        COMMA,
+        actions::{replace, stop},
+        count, list,
+        time::TIME,
+    },
+    explanation::EXPLANATION,
+    owner::OWNER,
+    release, remedy, server_fault,
+};
+use crate::{
+    ensemble::finding::{FindingMessages, FleetFindingMessages, end_date, quotable},
+    number::{bytes, thousands},
+};
+
+pub const FINDINGS: FindingMessages = FindingMessages {
+    title: text!("Findings", "问题"),
+    open: |n| match n {
+        0 => message!("none open", "没有未解决的问题"),
+        1 => message!("1 open", "1 个未解决"),
+        n => message!("{n} open, worst first", "{n} 个未解决，最严重的在前"),
+    },
+    none: text!("No problems found.", "一切正常。"),
+    unknown: text!("Unknown while the members can't be reached.", "在无法联系成员期间未知。"),
+    expected: text!("Not all members serve, as is expected during this change.", "部分成员未在服务，这在此次变更期间是预期的。"),
+    fact,
+    punctuation: super::super::PUNCTUATION,
+    advice,
+    advice_label: text!("Do:", "处理："),
+    repair_advice: text!(
+        "restore what the healthy members run; restarting them would spread the failed change.",
+        "恢复正常成员所运行的内容；重启它们会让失败的变更扩散。"
+    ),
+    upgrade_advice: |version| message!("upgrade to {version}.", "升级到 {version}。"),
+    add_version_advice: |version| {
+        message!(
+            "have an administrator add {version} to versions in Menagerie's configuration, then upgrade.",
+            "请管理员把 {version} 加入 Menagerie 配置中的 versions，然后升级。"
+        )
+    },
+    blocked_advice: |advice| {
+        message!(
+            "you can't make this change in Menagerie now, so first look at what blocks it. Then {advice}",
+            "你现在无法在 Menagerie 中进行此变更，请先查看是什么阻止了它。然后{advice}"
+        )
+    },
+    expand_advice: text!("expand the volume.", "扩大卷。"),
+    replace_diverged_advice: text!(
+        "don't restart anything, which could spread its data. Replace that member.",
+        "不要重启任何成员，以免它的数据扩散。请替换该成员。"
+    ),
+    replace_advice: text!(
+        "replace the member; it gets an empty volume and copies the data of the others.",
+        "替换该成员；它会得到空卷并复制其他成员的数据。"
+    ),
+    recover_advice: text!(
+        "recover the ensemble; the plan shows which copy of the data is the most recent. Keep all volumes until then.",
+        "恢复集群；计划会显示哪份数据最新。在此之前请保留所有卷。"
+    ),
+    explanation: EXPLANATION,
+    remedy: remedy::label,
+    command_note: remedy::command_note,
+    firing_alerts: |n| message!("See {}", "查看 {}", count!(n, ["firing alert", "firing alerts"], ["条正在触发的告警"])),
+    accepted: |n| message!("{n} accepted", "已接受 {n} 个"),
+    fleet: FleetFindingMessages {
+        note: |n| message!("in {}", "共 {}", count::ensembles(n)),
+        count: |n| count::ensembles(n),
+        kind,
+        and_more: |n| message!("and {} more", "另有 {} 个", thousands(n)),
+        accept: text!("Accept", "接受"),
+        accept_detail: text!(
+            "Accepted findings are hidden until the end date. Health and alerts don't change.",
+            "被接受的问题在到期前不再列出；健康状态与告警不受影响。"
+        ),
+        ensembles: text!("Ensembles", "集群"),
+        reason: text!("Reason", "原因"),
+        days: text!("Days", "天数"),
+        accepted: text!("Accepted", "已接受"),
+        accepted_note: text!("hidden until their end date", "到期前不再列出"),
+        acceptance: |acceptance| {
+            let until = end_date(acceptance);
+            message!("until {until}, by {}: {}", "{} 接受，有效至 {until}：{}", acceptance.by, acceptance.reason)
+        },
+        reopen: text!("Reopen", "重新打开"),
+        none: text!("No open findings", "没有未解决的问题"),
+        none_detail: text!("No problems were found in the ensembles you can see.", "在你可见的集群中没有发现问题。"),
+    },
+};
+
+/// Returns the title for a kind of finding.
+fn kind(key: &str) -> &'static str {
+    match key {
+        "member_down" => text!("Member down", "成员宕机"),
+        "member_not_serving" => text!("Member not serving", "成员未提供服务"),
+        "member_stays_out" => text!("Member can't rejoin", "成员无法重新加入"),
+        "image_gone" => text!("Image can't be pulled", "无法拉取镜像"),
+        "object_missing" => text!("Missing Kubernetes object", "缺少 Kubernetes 对象"),
+        "server_fault" => text!("Server fault", "服务器故障"),
+        "members_isolated" => text!("Members can't reach each other", "成员之间无法连通"),
+        "data_lost" => text!("Data lost on most members", "多数成员丢失数据"),
+        "separate_servers" => text!("Standalone servers instead of an ensemble", "各自为政的单机服务器"),
+        "member_slow" => text!("Member slow", "成员缓慢"),
+        "server_list_too_long" => text!("Server list doesn't match the replicas", "服务器列表与副本数不符"),
+        "tls_only" => text!("TLS-only client port", "客户端端口仅支持 TLS"),
+        "members_elsewhere" => text!("Members outside the namespace", "成员在命名空间之外"),
+        "server_lists_differ" => text!("Different server lists", "服务器列表不一致"),
+        "foreign_server_list" => text!("Server list of another ensemble", "使用了其他集群的服务器列表"),
+        "member_unreachable" => text!("Member unreachable", "无法连接成员"),
+        "member_lags" => text!("Member lags behind", "成员落后"),
+        "member_without_vote" => text!("Member without a vote", "成员没有投票权"),
+        "no_leader" => text!("No leader", "没有 Leader"),
+        "leader_unreachable" => text!("Leader unreachable", "无法连接 Leader"),
+        "voters_scaled_away" => text!("Voters scaled away", "投票成员被缩容"),
+        "two_leaders" => text!("Two leaders", "出现两个 Leader"),
+        "data_differs" => text!("Members with different data", "成员数据不一致"),
+        "single_member" => text!("Single member", "单成员"),
+        "even_voters" => text!("Even number of voters", "投票成员为偶数"),
+        "mixed_versions" => text!("Mixed versions", "版本不一致"),
+        "rollout" => text!("Rollout in progress", "正在滚动更新"),
+        "restart_needed" => text!("Restart needed", "需要重启"),
+        "volume_deleted" => text!("Volume being deleted", "卷正在删除"),
+        "data_in_pods" => text!("Data in pods", "数据保存在 Pod 中"),
+        "release_flawed" => text!("Release with known bugs", "版本有已知缺陷"),
+        "release_unsupported" => text!("Unsupported release", "版本已停止维护"),
+        "release_vulnerable" => text!("Release with known vulnerabilities", "版本存在已知漏洞"),
+        "heap_above_limit" => text!("Heap above the memory limit", "堆内存超过内存限制"),
+        "oom_killed" => text!("OOMKilled", "因内存不足被终止"),
+        "heap_fills" => text!("Heap too small for the data", "堆内存相对数据过小"),
+        "epoch_ends" => text!("Transaction IDs run out", "事务 ID 即将用尽"),
+        "volume_fills" => text!("Volume fills up", "存储卷即将写满"),
+        "connections_near_limit" => text!("Connections near the limit", "连接数接近上限"),
+        "certificate_ends" => text!("Certificate expires", "证书即将过期"),
+        "clock_differs" => text!("Clock differs", "时钟不一致"),
+        "acls_not_enforced" => text!("ACLs not enforced", "ACL 未生效"),
+        "snapshots_open" => text!("Snapshot and restore open to all", "快照与恢复接口对所有人开放"),
+        "unprotected" => text!("Not protected against lost volumes", "未防范卷丢失"),
+        "service_shared" => text!("Service shared by two ensembles", "两个集群共用一个 Service"),
+        "kubernetes_silent" => text!("Kubernetes API unreachable", "无法访问 Kubernetes API"),
+        "stopped" => text!("Stopped", "已停止"),
+        "operator" => text!("Operator problem", "Operator 异常"),
+        _ => text!("Finding", "问题"),
+    }
+}
+
+fn fact(finding: &Finding, now: Timestamp) -> String {
+    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| message!(" since {}", "自 {} 起", (TIME.timestamp)(at, now)));
+    let state_since = |state: &str, at: &Option<Timestamp>| match at {
+        Some(_) => message!("has been {state}{}", "{}{state}", since(at)),
+        None => message!("is {state}", "{state}"),
+    };
+    match finding {
+        Finding::MemberDown { myid, pod, votes, since: at, cause } => {
+            message!(
+                "{} {myid} {}: {}.",
+                "{} {myid} {}：{}。",
+                member_kind(*votes),
+                state_since(text!("down", "宕机"), at),
+                down_cause(cause, pod)
+            )
+        }
+        Finding::MemberNotServing { myid, votes, since: at, .. } => {
+            message!(
+                "{} {myid} {}.",
+                "{} {myid} 有应答，但{}。",
+                member_kind(*votes),
+                state_since(text!("up but out of the quorum", "没有服务"), at)
+            )
+        }
+        Finding::MemberCannotJoin { myid, votes, since: at, ready, .. } => {
+            let kubernetes = if *ready { text!(" Kubernetes still reports it Ready.", "Kubernetes 却仍认为它就绪。") } else { "" };
+            let state = state_since(text!("out of the quorum", "没有服务"), at);
+            message!(
+                "{} {myid} {state} and keeps failing to rejoin.{kubernetes}",
+                "{} {myid} {state}：它一再尝试加入法定人数。{kubernetes}",
+                member_kind(*votes)
+            )
+        }
+        Finding::ImagePullFailed { members, image, reason } => {
+            let reason = reason.as_ref().map_or(String::new(), |reason| message!(" ({reason})", "（{reason}）"));
+            message!("{}: image {image} can't be pulled{reason}.", "{}：无法拉取镜像 {image}{reason}。", members_down(members))
+        }
+        Finding::ObjectMissing { members, object } => {
+            message!("{}: {object} is missing in the namespace.", "{}：命名空间中缺少 {object}。", members_down(members))
+        }
+        Finding::Faulty { members, fault } => server_fault::fact(members, fault),
+        Finding::MembersIsolated { members, since: at } => {
+            message!("{} have found no leader{}.", "{}在运行，但{}一直没有选出 Leader。", member_list(members), since(at))
+        }
+        Finding::ServerListTooLong { myid, object } => {
+            message!(
+                "Member {myid} is looking for other voters: its configuration lists more servers than {object} has replicas.",
+                "成员 {myid} 在运行并寻找其他投票成员：它的配置中的服务器多于 {object} 的副本数。"
+            )
+        }
+        Finding::TlsOnly { members } => {
+            plural!(
+                members.len(),
+                [
+                    "{} accepts only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond.",
+                    "{} accept only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond."
+                ],
+                ["{}的客户端端口只接受 TLS；通过 TLS 轮询失败，AdminServer 也没有应答。"],
+                member_list(members)
+            )
+        }
+        Finding::ExternalMembers { members, hosts, in_sync } => {
+            let hosts = if hosts.is_empty() { String::new() } else { message!(" ({})", "（{}）", list(hosts)) };
+            let in_sync = if *in_sync {
+                text!("the leader reports them in sync", "Leader 报告它们已同步")
+            } else {
+                text!("their state is unknown", "状态未知")
+            };
+            plural!(
+                members.len(),
+                ["{}{hosts} runs outside this namespace; {in_sync}.", "{}{hosts} run outside this namespace; {in_sync}."],
+                ["{}{hosts}运行在此命名空间之外；{in_sync}。"],
+                member_list(members)
+            )
+        }
+        Finding::ListsDiffer { counts } => {
+            let describe = |(count, members): &(u16, Vec<MyId>)| {
+                plural!(
+                    members.len(),
+                    ["member {} counts {count}", "members {} count {count}"],
+                    ["成员 {} 认为有 {count} 个"],
+                    list(members)
+                )
+            };
+            message!(
+                "Members disagree on the number of voters: {}.",
+                "成员对投票成员的数量说法不一：{}。",
+                list(&counts.iter().map(describe).collect::<Vec<_>>())
+            )
+        }
+        Finding::ForeignServerList { ensemble } => message!(
+            "Its members use the server list of {ensemble}, which names none of them.",
+            "它的成员使用的是 {ensemble} 的服务器列表，其中没有它们自己。"
+        ),
+        Finding::MemberUnreachable { myid, pod, since: at } => {
+            message!("Member {myid} ({pod}) {}.", "成员 {myid}（{pod}）{}。", state_since(text!("unreachable", "无法联系"), at))
+        }
+        Finding::MemberLags { myid, behind } => {
+            message!(
+                "Member {myid} is {} behind the leader.",
+                "成员 {myid} 落后 Leader {}。",
+                count!(*behind, ["transaction", "transactions"], ["个事务"])
+            )
+        }
+        Finding::NotInVotingView { myid, pod } => {
+            message!("Member {myid} ({pod}) is running, but has no vote.", "成员 {myid}（{pod}）在运行，但不在投票视图中。")
+        }
+        Finding::NoLeader => message!("There is no leader.", "没有成员是 Leader。"),
+        Finding::LeaderUnreachable => message!(
+            "Members follow a leader that Menagerie can't reach: it runs elsewhere or does not respond.",
+            "成员正在跟随一个 Menagerie 看不到的 Leader：它运行在别处，或者没有应答。"
+        ),
+        Finding::VotersScaledAway { voters, desired, object } => {
+            message!(
+                "{} are configured, but {object} is scaled to {desired}.",
+                "配置中有 {}，但 {object} 的副本数是 {desired}。",
+                count::voters(*voters)
+            )
+        }
+        Finding::TwoLeaders { members } => match members.as_slice() {
+            [one, other] => {
+                message!("Members {one} and {other} both claim to be the leader.", "成员 {one} 和 {other} 都声称自己是 Leader。")
+            }
+            many => message!("Members {} all claim to be the leader.", "成员 {} 都声称自己是 Leader。", list(many)),
+        },
+        Finding::MemberDiverged { myid } => {
+            message!("The data of member {myid} differs from that of the majority.", "成员 {myid} 的数据与多数成员不一致。")
+        }
+        Finding::DataDisputed { members } => replace::dispute(members),
+        Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
+            let member_count = count::znodes(*znodes);
+            let leader_count = thousands(*leader_znodes);
+            message!(
+                "Member {myid} has {member_count}, the leader {leader_count}, at the same zxid: their data differs.",
+                "在同一 zxid 上，成员 {myid} 有 {member_count}，Leader 有 {leader_count} 个：它们的数据不一致。"
+            )
+        }
+        Finding::DigestDiffers { myid, transactions } => {
+            let times = count!(*transactions, ["transaction", "transactions"], ["个事务"]);
+            message!(
+                "The data of member {myid} differs from the leader's: ZooKeeper's digest did not match for {times}.",
+                "成员 {myid} 的数据与 Leader 不一致：ZooKeeper 自身的摘要校验有 {times} 不匹配。"
+            )
+        }
+        Finding::SingleMember => message!("Single member: no redundancy.", "只有一个成员：承受不了任何故障。"),
+        Finding::EvenVoters { voters } => message!(
+            "{voters} voters tolerate no more failures than {}.",
+            "{voters} 个投票成员能承受的故障并不比 {} 个多。",
+            voters.saturating_sub(1)
+        ),
+        Finding::MixedVersions { versions } => {
+            message!("Members run different versions: {}.", "成员运行着不同的版本：{}。", versions.join(COMMA))
+        }
+        Finding::ReleaseFlawed { version, .. } => release::known_issue(version),
+        Finding::ReleaseUnsupported { version, .. } => release::end_of_life(version),
+        Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
+        Finding::HeapPressure { data_mb, heap_mb } => {
+            message!(
+                "Data uses about {data_mb} MiB of each member's {heap_mb} MiB heap, with the overhead per znode.",
+                "每个成员的堆内存为 {heap_mb} MiB，数据连同每个 znode 的开销约占 {data_mb} MiB。"
+            )
+        }
+        Finding::HeapAboveLimit { heap_mb, limit_mb } => message!(
+            "The heap may grow to {heap_mb} MiB in a container limited to {limit_mb} MiB, so the kernel will kill members as they fill it.",
+            "堆内存可增长到 {heap_mb} MiB，而容器的限制为 {limit_mb} MiB，成员用满后会被内核终止。"
+        ),
+        Finding::OomKilled { pod, at } => message!(
+            "{pod} was OOMKilled at {}: it exceeded its memory limit.",
+            "{pod} 于 {} 因超过内存限制而被终止（OOMKilled）。",
+            at.format_utc()
+        ),
+        Finding::ZxidRollover { percent } => message!(
+            "{percent}% of this epoch's transaction IDs are used. At 100% the leader steps down, and clients are disconnected during the election.",
+            "当前 epoch 的事务 ID 已用 {percent}%。用尽时 Leader 会主动退出并触发重新选举，期间客户端会断开。"
+        ),
+        Finding::VolumeFills { pod, free_mb, per_day_mb, days } => {
+            let time_left = count!(*days, ["day", "days"], ["天"]);
+            let growth = bytes(per_day_mb * 1_000_000);
+            let free = bytes(free_mb * 1_000_000);
+            message!(
+                "The volume of {pod} will be full within {time_left}: it grew by {growth} in the last day, and {free} are free.",
+                "{pod} 的存储卷将在 {time_left}内写满：最近一天增长 {growth}，剩余 {free}。"
+            )
+        }
+        Finding::ConnectionsNearLimit { pod, connections, limit } => {
+            message!(
+                "One address holds {connections} connections to {pod}, which refuses more than {limit} (maxClientCnxns).",
+                "同一地址到 {pod} 的连接已有 {connections} 个，超过 {limit} 个（maxClientCnxns）会被拒绝。"
+            )
+        }
+        Finding::CertificateExpiry { pod, at } => {
+            message!("The TLS certificate of {pod} is valid only until {}.", "{pod} 的 TLS 证书有效期仅到 {}。", at.format_utc())
+        }
+        Finding::ClockDiffers { pod, seconds } => {
+            message!(
+                "The clock of {pod} is {} s {} Menagerie's.",
+                "{pod} 的时钟比 Menagerie {1} {0} 秒。",
+                seconds.abs(),
+                if *seconds > 0 { text!("ahead of", "快") } else { text!("behind", "慢") }
+            )
+        }
+        Finding::AclsSkipped { .. } => message!(
+            "ACLs are not enforced (skipACL=yes): every client that reaches a member can read, change and delete all znodes.",
+            "ACL 未生效（skipACL=yes）：能连上成员的客户端都可以读取、修改和删除所有 znode。"
+        ),
+        Finding::SnapshotsOpen { port } => message!(
+            "The AdminServer (port {port}) accepts snapshot and restore: unless the ACL of / is closed, every client that reaches it can copy or replace all data.",
+            "AdminServer（端口 {port}）开放了 snapshot 和 restore 命令：除非收紧 / 的 ACL，能访问该端口的客户端都可以复制或替换全部数据。"
+        ),
+        Finding::Unprotected => message!(
+            "Not protected against lost volumes yet: if most volumes were lost at once, a new, empty ensemble could take this one's place.",
+            "尚未防范卷丢失：若大多数卷同时丢失，一个新的空集群可能取而代之。"
+        ),
+        Finding::RolloutRunning { updated, replicas } => {
+            message!(
+                "Kubernetes rollout in progress: {updated} of {replicas} pods updated.",
+                "Kubernetes 正在滚动发布新版本：{replicas} 个 Pod 中已更新 {updated} 个。"
+            )
+        }
+        Finding::RestartNeeded { waiting } => {
+            plural!(
+                *waiting,
+                [
+                    "The pod template has changed; {waiting} member still runs the old one.",
+                    "The pod template has changed; {waiting} members still run the old one."
+                ],
+                ["模板已变更，还有 {waiting} 个成员运行旧模板；重启后才会生效。"]
+            )
+        }
+        Finding::SettingsPending { waiting, since } => {
+            plural!(
+                *waiting,
+                [
+                    "Settings changed at {}; {waiting} member still uses the old ones.",
+                    "Settings changed at {}; {waiting} members still use the old ones."
+                ],
+                ["设置已于 {} 变更，还有 {waiting} 个成员使用旧值；重启后才会生效。"],
+                (TIME.timestamp)(*since, now)
+            )
+        }
+        Finding::VolumeDeleted { myid, claim, .. } => {
+            message!(
+                "Volume {claim} of member {myid} is being deleted: when its pod stops, the data is gone.",
+                "成员 {myid} 的卷 {claim} 正在删除：其 Pod 一停止，卷和数据就会消失。"
+            )
+        }
+        Finding::DataInPods { members, .. } => match members.as_slice() {
+            [one] => message!("The data of member {one} does not outlive its pod.", "成员 {one} 的数据会随其 Pod 一起消失。"),
+            many => {
+                message!(
+                    "The data of members {} does not outlive their pods: it is lost when all stop at once.",
+                    "成员 {} 的数据会随其 Pod 一起消失：所有 Pod 同时停止时，数据会丢失。",
+                    list(many)
+                )
+            }
+        },
+        Finding::ServiceShared { service, with } => {
+            message!(
+                "Service {service} also selects the pods of StatefulSet {with}: clients may reach either ensemble and see different data.",
+                "Service {service} 也选中了 StatefulSet {with} 的 Pod：客户端可能连到任一集群，看到不同的数据。"
+            )
+        }
+        Finding::Stopped { members, since: at, by } => stop::finding(*members, *at, by.as_deref(), now),
+        Finding::Owner { problem, .. } => (OWNER.fact)(problem),
+        Finding::KubernetesUnreachable { since: at } => {
+            message!(
+                "Kubernetes API unreachable since {}. The data shown is from then.",
+                "Kubernetes 集群的 API 自 {} 起没有应答；所显示的是那时的状态。",
+                (TIME.timestamp)(*at, now)
+            )
+        }
+    }
+}
+
+/// Formats member IDs: `Member 1`, `Members 1, 2 and 3`.
+pub fn member_list(members: &[MyId]) -> String {
+    plural!(members.len(), ["Member {}", "Members {}"], ["成员 {} "], list(members))
+}
+
+fn members_down(members: &[MyId]) -> String {
+    plural!(members.len(), ["{} is down", "{} are down"], ["{}未运行"], member_list(members))
+}
+
+fn member_kind(votes: bool) -> &'static str {
+    if votes { text!("Voter", "投票成员") } else { text!("Observer", "观察者") }
+}
+
+/// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
+pub fn down_cause(cause: &DownCause, pod: &str) -> String {
+    let in_brackets = |reason: &Option<String>| reason.as_ref().map_or(String::new(), |reason| message!(" ({reason})", "（{reason}）"));
+    let with_message = |state: String, message: &Option<String>| match message.as_deref().and_then(quotable) {
+        Some(message) => message!("{state}, “{message}”", "{state}，“{message}”"),
+        None => state,
+    };
+    match cause {
+        DownCause::PodMissing => message!("pod {pod} is missing", "没有 Pod {pod}"),
+        DownCause::PodPending { reason, message } => {
+            with_message(message!("{pod} is Pending{}", "{pod} 处于 Pending{}", in_brackets(reason)), message)
+        }
+        DownCause::Crashing { reason, message, restarts } => with_message(
+            message!(
+                "{pod} keeps crashing ({reason}, {})",
+                "{pod} 反复退出（{reason}，重启 {}）",
+                count!(*restarts, ["restart", "restarts"], ["次"])
+            ),
+            message,
+        ),
+        DownCause::Terminating => message!("{pod} is being deleted", "{pod} 正在被删除"),
+        DownCause::ConnectionRefused => message!("{pod} is running, but its client port is closed", "{pod} 在运行，但客户端端口没有监听"),
+        DownCause::PodFailed { reason, message } => {
+            with_message(message!("{pod} stopped{}", "{pod} 已退出{}", in_brackets(reason)), message)
+        }
+    }
+}
+
+/// Returns advice that can be shown without its finding, because it names the affected object itself.
+pub fn standalone_advice(cause: &Finding) -> String {
+    match cause {
+        Finding::ObjectMissing { object, .. } => {
+            message!("create {object}; the pods then start automatically.", "创建 {object}；之后 Pod 会自行启动。")
+        }
+        Finding::ServerListTooLong { object, .. } => {
+            message!(
+                "set the replicas of {object} back to the number of servers in its configuration.",
+                "把 {object} 的副本数改回其配置中的服务器数量。"
+            )
+        }
+        cause => advice(cause).into(),
+    }
+}
+
+fn advice(finding: &Finding) -> &'static str {
+    match finding {
+        Finding::ImagePullFailed { .. } => {
+            text!("use an image that exists, or give the nodes access to its registry.", "换用镜像仓库中存在的镜像，或让节点能访问该仓库。")
+        }
+        Finding::ObjectMissing { .. } => text!("create it; the pods then start automatically.", "创建它；之后 Pod 会自行启动。"),
+        Finding::MembersIsolated { .. } => text!("read their logs.", "查看它们的日志。"),
+        Finding::ServerListTooLong { .. } => {
+            text!("set its replicas back to the number of servers in the configuration.", "把副本数改回配置中的服务器数量。")
+        }
+        Finding::Faulty { fault, .. } => server_fault::advice(fault),
+        Finding::ExternalMembers { .. } => text!("check them where they run.", "请在它们的运行环境中检查。"),
+        Finding::ListsDiffer { .. } => text!(
+            "give every member the same server list, then restart those with the old one.",
+            "让所有成员使用同一份服务器列表，再重启使用旧列表的成员。"
+        ),
+        Finding::ForeignServerList { .. } => text!("correct the server list of these members.", "修正这些成员的服务器列表。"),
+        Finding::TlsOnly { .. } => {
+            text!(
+                "add a TLS credential with a client certificate and allow srvr, or open the AdminServer's port to Menagerie.",
+                "添加带客户端证书的 TLS 凭据并允许 srvr，或让 Menagerie 能访问 AdminServer 的端口。"
+            )
+        }
+        Finding::MemberDown { cause: DownCause::Crashing { .. }, .. } => {
+            text!("check the pod's log; don't restart other voters.", "查看该 Pod 的日志；不要动其他投票成员。")
+        }
+        Finding::MemberDown { cause: DownCause::PodPending { .. }, .. } => text!("read the pod's events.", "查看该 Pod 的事件。"),
+        Finding::MemberDown { cause: DownCause::ConnectionRefused, .. } => {
+            text!("check the pod's log; don't restart other voters.", "查看该 Pod 的日志；不要动其他投票成员。")
+        }
+        Finding::MemberDown { .. } => text!(
+            "keep its volume. If the pod doesn't come back, read the events of the StatefulSet.",
+            "保留它的卷。若 Pod 没有恢复，请查看 StatefulSet 的事件。"
+        ),
+        Finding::MemberNotServing { .. } => {
+            text!("give it a minute to rejoin, then read its log.", "给它一分钟重新加入，之后查看它的日志。")
+        }
+        Finding::MemberCannotJoin { .. } => {
+            text!("read its log and the leader's; don't restart other voters.", "查看它和 Leader 的日志；不要动其他投票成员。")
+        }
+        Finding::MemberUnreachable { .. } => text!(
+            "check whether its process hangs, then the network between Menagerie and the pod.",
+            "先检查其进程是否卡住，再检查 Menagerie 与该 Pod 之间的网络。"
+        ),
+        Finding::MemberLags { .. } => text!(
+            "compare its fsync time and latency with the others' on the timeline.",
+            "在时间线上把它的 fsync 耗时和延迟与其他成员对比。"
+        ),
+        Finding::NotInVotingView { .. } => text!("scale to the target size.", "计划一次扩缩容，指定所需的成员数。"),
+        Finding::LeaderUnreachable => text!(
+            "check the other voters where they run; don't change anything here.",
+            "查看其他投票成员在哪里运行；不要从这里做任何更改。"
+        ),
+        Finding::VotersScaledAway { .. } => text!("set the replicas back to the configured number.", "把副本数改回配置中的投票成员数。"),
+        Finding::NoLeader => text!(
+            "start with the voters that are down. If most of them run, read their logs.",
+            "先处理宕机的投票成员。若多数都在运行，请查看它们的日志。"
+        ),
+        Finding::TwoLeaders { .. } => {
+            text!(
+                "compare the server lists of these members, and don't restart any. A deposed leader steps down within syncLimit.",
+                "对比这些成员的服务器列表，不要重启任何成员。被取代的 Leader 会在 syncLimit 内退位。"
+            )
+        }
+        Finding::MemberDiverged { .. } => {
+            text!(
+                "don't restart anything, which could spread its data. It needs an empty volume, once the others are proven to agree.",
+                "不要重启任何成员，以免它的数据扩散。待其他成员被证实一致后，给它一个空卷。"
+            )
+        }
+        Finding::DataDisputed { .. } => {
+            text!(
+                "don't restart anything. Menagerie compares the members; if this lasts, bring back those that are down, and add a credential that can read every znode.",
+                "不要重启任何成员。Menagerie 会对比各成员；若问题持续，请恢复宕机的成员，并添加能读取所有 znode 的凭据。"
+            )
+        }
+        Finding::ZnodeCountDiffers { .. } | Finding::DigestDiffers { .. } => {
+            text!(
+                "don't restart anything. Replace the member only if all the others agree; otherwise escalate to a ZooKeeper expert.",
+                "不要重启任何成员。仅当其余成员的数据全部一致时才替换该成员；否则请 ZooKeeper 专家处理。"
+            )
+        }
+        Finding::SingleMember | Finding::EvenVoters { .. } => {
+            text!("scale to an odd number of voters, 3 or more.", "调整为奇数个投票成员，至少 3 个。")
+        }
+        Finding::MixedVersions { .. } => text!("finish the upgrade.", "完成升级。"),
+        Finding::HeapPressure { .. } => {
+            text!(
+                "raise the heap to more than three times the data. All members hold the same data, so they run out of memory together.",
+                "把堆内存调到数据量的三倍以上。所有成员的数据相同，内存会同时耗尽。"
+            )
+        }
+        Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => {
+            text!("raise the memory limit, or lower the heap to three quarters of it.", "调高内存限制，或把堆内存降到限制的四分之三。")
+        }
+        Finding::ZxidRollover { .. } => {
+            text!("restart the leader off-peak; the election starts a new epoch.", "在业务低峰期重启 Leader；选举后会进入新的 epoch。")
+        }
+        Finding::VolumeFills { .. } => text!(
+            "expand the volume, or turn on autopurge to remove old snapshots and logs.",
+            "扩容存储卷，或开启 autopurge 清理旧的快照和日志。"
+        ),
+        Finding::ConnectionsNearLimit { .. } => {
+            text!(
+                "find the address under Clients; fix a client that leaks connections, or raise maxClientCnxns.",
+                "在“客户端”页找到该地址；修复泄漏连接的客户端，或调大 maxClientCnxns。"
+            )
+        }
+        Finding::CertificateExpiry { .. } => text!(
+            "renew the certificate, then restart the members unless they reload it.",
+            "续签证书；若成员不会自动重新加载，请随后重启。"
+        ),
+        Finding::ClockDiffers { .. } => {
+            text!(
+                "check time synchronization on both nodes; TTL znodes, certificates and the order of logs depend on it.",
+                "检查两边节点的时间同步；TTL znode、证书和日志顺序都依赖时钟。"
+            )
+        }
+        Finding::AclsSkipped { by: SkippedBy::Operator } => {
+            text!(
+                "restrict access to the client port, for example with a NetworkPolicy; the operator always sets skipACL.",
+                "限制对客户端端口的访问，例如使用 NetworkPolicy；该 Operator 总是设置 skipACL。"
+            )
+        }
+        Finding::AclsSkipped { by: SkippedBy::Settings } => {
+            text!(
+                "remove skipACL and restart the members, or restrict access to the client port.",
+                "去掉 skipACL 并重启成员，或限制对客户端端口的访问。"
+            )
+        }
+        Finding::SnapshotsOpen { .. } => {
+            text!(
+                "set admin.snapshot.enabled=false and admin.restore.enabled=false and restart the members, or restrict access to the port.",
+                "设置 admin.snapshot.enabled=false 和 admin.restore.enabled=false 并重启成员，或限制对该端口的访问。"
+            )
+        }
+        Finding::ReleaseFlawed { is_packaged: true, .. }
+        | Finding::ReleaseUnsupported { is_packaged: true, .. }
+        | Finding::ReleaseVulnerable { is_packaged: true, .. } => {
+            text!(
+                "the OpenSaola package determines the release. Ask its maintainers for a newer one, or restore a backup into a new ensemble without OpenSaola.",
+                "版本由 OpenSaola 软件包决定。请向其维护者索取更新的版本，或把备份恢复到不使用 OpenSaola 的新集群。"
+            )
+        }
+        Finding::ReleaseFlawed { .. } | Finding::ReleaseUnsupported { .. } | Finding::ReleaseVulnerable { .. } => {
+            text!("upgrade to the release that the finding names.", "升级到问题描述中指出的版本。")
+        }
+        Finding::Unprotected => {
+            text!(
+                "check that Menagerie is allowed to patch ConfigMaps and StatefulSets in the namespace; it then adds the protection itself, without a restart.",
+                "检查 Menagerie 是否有权修改该命名空间中的 ConfigMap 和 StatefulSet；之后它会自行加上保护，无需重启。"
+            )
+        }
+        Finding::RolloutRunning { .. } => {
+            text!(
+                "let it finish. If no pod is replaced for minutes, read the StatefulSet's events and check its partition.",
+                "让它完成；若几分钟内没有 Pod 被替换，请查看 StatefulSet 的事件及其 partition。"
+            )
+        }
+        Finding::RestartNeeded { .. } | Finding::SettingsPending { .. } => {
+            text!(
+                "restart the members one by one, while all others serve; it does not happen automatically.",
+                "在其他成员都正常服务时逐个重启成员；成员不会自动重启。"
+            )
+        }
+        Finding::VolumeDeleted { last: true, .. } => {
+            text!("don't restart the pod; add members that copy the data, or back it up.", "不要动该 Pod；增加成员来复制数据，或先备份。")
+        }
+        Finding::VolumeDeleted { .. } => text!(
+            "restart this member while the others are healthy: it gets a new volume and copies the data.",
+            "在其他成员正常服务时重启该成员：它会得到新卷并复制数据。"
+        ),
+        Finding::DataInPods { last: true, .. } => text!(
+            "add members that copy the data, or back it up, before anything replaces the pod.",
+            "在替换该 Pod 之前，先增加成员来复制数据，或先备份。"
+        ),
+        Finding::DataInPods { .. } => text!("mount volumes at dataDir and dataLogDir.", "在 dataDir 和 dataLogDir 上挂载卷。"),
+        Finding::ServiceShared { .. } => text!(
+            "give each ensemble its own labels, and let the Service select only one.",
+            "为每个集群使用各自的标签，并让 Service 的选择器只选中一个。"
+        ),
+        Finding::KubernetesUnreachable { .. } => text!("check the cluster's API server.", "检查该 Kubernetes 集群的 API server。"),
+        Finding::Stopped { .. } => text!("start it when you need it again.", "需要时再启动它。"),
+        Finding::Owner { problem, .. } => (OWNER.advice)(problem).unwrap_or_default(),
+    }
+}

@@ -1,0 +1,112 @@
+use menagerie_model::znodes::change::ImportFileError;
+
+use super::super::count;
+use crate::{number::bytes, znodes::import::ZnodeImportMessages};
+
+pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
+    open: text!("Import", "导入"),
+    title: text!("Import znodes", "导入 znode"),
+    file: text!("Exported file", "导出的文件"),
+    file_hint: |max| {
+        message!(
+            "An export or backup of Menagerie, ZooNavigator, zk-shell or zkui, at most {} unpacked. For more, or a folder, use menagerie znodes import.",
+            "Menagerie、ZooNavigator、zk-shell 或 zkui 的导出或备份，解压后最多 {}。更大的文件或文件夹请使用 menagerie znodes import。",
+            bytes(max)
+        )
+    },
+    destination: text!("Import to", "导入到"),
+    destination_hint: text!(
+        "Empty: the exported paths. Otherwise the first znode of the file gets this path.",
+        "留空则使用导出时的路径。否则文件中的第一个 znode 使用此路径。"
+    ),
+    replace: text!("Replace the data of existing znodes", "替换已有 znode 的数据"),
+    check: text!("Check", "检查"),
+    result: text!("Result of the check", "检查结果"),
+    in_file: text!("In the file", "文件中"),
+    current: text!("Now", "当前"),
+    import_selected: text!("Import selected only", "仅导入所选"),
+    selected_hint: text!(
+        "Selected znodes get the data of the file. Nothing is deleted.",
+        "所选 znode 将使用文件中的数据。不会删除任何内容。"
+    ),
+    truncated: text!("Only the first differences are listed.", "仅列出前面的差异。"),
+    skipped: |paths| {
+        message!("Left out, because ZooKeeper keeps them for itself: {paths}", "以下路径由 ZooKeeper 自己保留，已略过：{paths}")
+    },
+    counts: |[created, replaced, unchanged]| {
+        message!(
+            "{} to create, {replaced} to replace, {unchanged} unchanged.",
+            "新建 {}，替换 {replaced} 个，{unchanged} 个相同。",
+            count!(created, ["znode", "znodes"], ["个"])
+        )
+    },
+    conflicts: |n| message!("{} with other data will be left alone.", "{} 的数据不同，将保持不变。", count::znodes(n)),
+    import: |n| message!("Import {}", "导入 {}", count::znodes(n)),
+};
+
+pub fn file_error(error: &ImportFileError) -> String {
+    match error {
+        ImportFileError::Empty => {
+            message!("The file has no znodes. Check whether the export succeeded.", "文件中没有 znode。请检查导出是否成功。")
+        }
+        ImportFileError::ServerData => message!(
+            "This is a ZooKeeper snapshot or transaction log. Import its folder with menagerie znodes import.",
+            "这是 ZooKeeper 的快照或事务日志。请使用 menagerie znodes import 导入它所在的文件夹。"
+        ),
+        ImportFileError::ZkCliScript => message!(
+            "This is a zkCli script. Run it with zkCli.sh, or import an export instead.",
+            "这是 zkCli 脚本。请用 zkCli.sh 运行，或改为导入导出的文件。"
+        ),
+        ImportFileError::Archive => {
+            message!(
+                "This is an archive. Unpack it, and import the file or folder in it.",
+                "这是压缩包。请先解压，再导入其中的文件或文件夹。"
+            )
+        }
+        ImportFileError::Xml => message!(
+            "This is XML or HTML, not an export. To store it in one znode, upload it as that znode's data.",
+            "这是 XML 或 HTML，不是导出的文件。若要存入一个 znode，请将其作为该 znode 的数据上传。"
+        ),
+        ImportFileError::Unknown => message!(
+            "Unknown format. Import an export of Menagerie, ZooNavigator, zk-shell or zkui.",
+            "未知格式。请导入 Menagerie、ZooNavigator、zk-shell 或 zkui 导出的文件。"
+        ),
+        ImportFileError::Damaged => {
+            message!("The file is cut off or damaged. Download or export it again.", "文件不完整或已损坏。请重新下载或导出。")
+        }
+        ImportFileError::Encoding => {
+            message!(
+                "The text is neither UTF-8 nor UTF-16. Save the file as UTF-8.",
+                "文本既不是 UTF-8 也不是 UTF-16。请将文件另存为 UTF-8。"
+            )
+        }
+        ImportFileError::TooManyValues => message!(
+            "Too many JSON values to hold at once. menagerie znodes import takes more, and JSON lines of any size.",
+            "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多，JSON Lines 不限大小。"
+        ),
+        ImportFileError::TooLarge { max } => message!(
+            "More than {}. menagerie znodes import takes JSON lines of any size.",
+            "超过 {}。menagerie znodes import 可导入任意大小的 JSON Lines。",
+            bytes(*max)
+        ),
+        ImportFileError::UnknownKey { key } => {
+            message!(
+                "Unknown key “{key}”. Menagerie's keys are path, text, base64, null, acl and sequence.",
+                "未知的键“{key}”。Menagerie 的键为 path、text、base64、null、acl 和 sequence。"
+            )
+        }
+        ImportFileError::WrongValue { key } => message!("The value of “{key}” is missing or invalid.", "“{key}”的值缺失或无效。"),
+        ImportFileError::Duplicate { path } => {
+            message!("{path} appears twice, with different contents. Remove one.", "{path} 出现了两次且内容不同。请删除其中一个。")
+        }
+        ImportFileError::Deletion => {
+            message!("An import deletes nothing. Remove the lines that begin with a minus.", "导入不会删除任何内容。请删除以减号开头的行。")
+        }
+        ImportFileError::Outside { path } => {
+            message!(
+                "{path} isn't below the file's first znode. Import to the exported paths, or split the file.",
+                "{path} 不在文件的第一个 znode 之下。请导入到导出时的路径，或拆分文件。"
+            )
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! The user's own web sessions and password.
+
+use leptos::{either::Either, prelude::*};
+use menagerie_model::{Timestamp, access::AccountId};
+use menagerie_routes as routes;
+use menagerie_view::access::account::{SessionRow, SessionsPage};
+
+use super::users::Tabs;
+use crate::{
+    components::PageTitle,
+    i18n::messages,
+    server_fns,
+    state::{subscribe_layout, use_form_error},
+    ui::{FormErrorNote, Loaded, TimeOfDay},
+};
+
+#[component]
+pub fn Sessions() -> impl IntoView {
+    let text = &messages().access;
+    let form_error = use_form_error();
+    let page = server_fns::page_resource(|| (), |()| server_fns::list_sessions());
+    subscribe_layout();
+    view! {
+        <PageTitle text=text.profile/>
+        <div class="view access-page">
+            <header class="row"><h1>{text.title}</h1></header>
+            {move || view! { <FormErrorNote error=form_error.get()/> }}
+            <Loaded resource=page now=|page: &SessionsPage| Some(page.now) view=|page| view! { <Body page/> }/>
+        </div>
+    }
+}
+
+#[component]
+fn Body(page: SessionsPage) -> impl IntoView {
+    let text = &messages().access;
+    let page_text = &text.profile_page;
+    let now = page.now;
+    let account = page.account;
+    let rows = page.rows.into_iter().map(|session| view! { <Row session account=account.clone() now/> }).collect_view();
+    view! {
+        <Tabs active="you" can_admin=page.can_admin/>
+        <section class="panel" aria-labelledby="sessions">
+            <header><h2 id="sessions">{page_text.sessions}</h2><span class="dim">{page_text.sessions_note}</span></header>
+            <div class="scroll" tabindex="0" role="group" aria-labelledby="sessions">
+                <table class="tbl ppl">
+                    <caption class="vh">{page_text.caption}</caption>
+                    <thead><tr><th scope="col">{page_text.since}</th><th scope="col">{page_text.from}</th><th scope="col">{page_text.expires}</th><th scope="col"><span class="vh">{page_text.actions}</span></th></tr></thead>
+                    <tbody>{rows}</tbody>
+                </table>
+            </div>
+        </section>
+        <PasswordForm/>
+    }
+}
+
+#[component]
+fn Row(session: SessionRow, account: AccountId, now: Timestamp) -> impl IntoView {
+    let page_text = &messages().access.profile_page;
+    let end = if session.is_own {
+        Either::Left(view! { <span class="tag">{page_text.current}</span> })
+    } else {
+        let action = routes::end_session(&account, &session.key).to_string();
+        Either::Right(view! { <form method="post" action=action><button class="btn s">{page_text.end}</button></form> })
+    };
+    view! {
+        <tr>
+            <th scope="row"><TimeOfDay at=session.started_at now/></th>
+            <td class="mono soft">{session.origin}</td>
+            <td class="soft"><TimeOfDay at=session.expires_at now/></td>
+            <td class="n">{end}</td>
+        </tr>
+    }
+}
+
+#[component]
+fn PasswordForm() -> impl IntoView {
+    let page_text = &messages().access.profile_page;
+    view! {
+        <section class="panel" aria-labelledby="password">
+            <header><h2 id="password">{page_text.password}</h2></header>
+            <form method="post" action=routes::password().to_string() class="body stack">
+                <p class="soft">{page_text.password_detail}</p>
+                <div class="fields">
+                    <div class="field"><label for="old">{page_text.old}</label><input class="in" id="old" name="old" type="password" autocomplete="current-password" required=""/></div>
+                    <div class="field">
+                        <label for="new">{page_text.new}</label>
+                        <input class="in" id="new" name="new" type="password" autocomplete="new-password" minlength="12" required="" aria-describedby="new-hint"/>
+                        <p class="hint" id="new-hint">{page_text.new_hint}</p>
+                    </div>
+                </div>
+                <div class="row"><button class="btn primary">{page_text.submit}</button></div>
+            </form>
+        </section>
+    }
+}

@@ -1,0 +1,4 @@
+//! The pages of policies, ceilings and teams.
+
+pub(super) mod policies;
+pub(super) mod teams;

@@ -1,0 +1,278 @@
+//! Endpoints that change znodes.
+//!
+//! Each change names the expected version, is recorded before it is applied, and can be undone unless the znodes have been modified since.
+
+use std::sync::Arc;
+
+use axum::{
+    Json,
+    http::header,
+    response::{IntoResponse, Response},
+};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::EnsembleName;
+use menagerie_service::{
+    Services,
+    znodes::{AppliedChange, Confirmation},
+};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::change::{ZnodeChange, action::ZnodeAction, form::ZnodeForm},
+};
+use menagerie_wire::{
+    ChangeRequest, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode,
+    ZnodeChangeResult, ZnodeChangeRow,
+};
+use serde::Deserialize;
+use utoipa::IntoParams;
+
+use super::convert::{self, describe_change, parse_confirmation};
+use crate::{
+    actions::change_options::{ChangeParams, SubmitParams},
+    caller::{Caller, EnsemblePath},
+    ensemble::single_page,
+    extract::{ApiJson, ApiQuery},
+    problem::ApiError,
+    requests::respond_requested,
+};
+
+type ChangeResponse = Result<Response, ApiError>;
+
+/// The znode to read.
+#[derive(Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct ZnodeParams {
+    /// The absolute path, such as `/brokers/ids`.
+    #[serde(default)]
+    #[param(nullable = false)]
+    path: String,
+}
+
+/// Returns a znode's raw data. The `ETag` is the version to send with a change.
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/data", tag = "znodes", operation_id = "getZnodeData", params(EnsemblePath, ZnodeParams),
+    responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>, headers(("ETag" = String, description = "The version of the data.")))))]
+pub(crate) async fn get_data(
+    Caller(services, cx): Caller,
+    EnsemblePath(ensemble): EnsemblePath,
+    ApiQuery(params): ApiQuery<ZnodeParams>,
+) -> Result<Response, ApiError> {
+    let (path, bytes, version) = services.znode_data(&cx, &ensemble, &params.path).await?;
+    let name: String = path.name().chars().map(|c| if c.is_ascii_alphanumeric() || "-._".contains(c) { c } else { '_' }).collect();
+    let name = if name.is_empty() { "root".to_owned() } else { name };
+    let headers = [
+        (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
+        (header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")),
+        (header::ETAG, format!("\"{version}\"")),
+    ];
+    Ok((headers, bytes).into_response())
+}
+
+/// Lists the last ten changes made through Menagerie to a znode or its descendants.
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/changes", tag = "znodes", operation_id = "listZnodeChanges", params(EnsemblePath, ZnodeParams),
+    responses((status = 200, body = Page<ZnodeChangeRow>)))]
+pub(crate) async fn list(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ZnodeParams>,
+) -> Result<Json<Page<ZnodeChangeRow>>, ApiError> {
+    let changes = services.list_znode_changes(&cx, &name, &params.path).await?;
+    Ok(single_page(changes.into_iter().map(ZnodeChangeRow::from).collect()))
+}
+
+/// Creates a znode.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/create", tag = "znodes", operation_id = "createZnode", params(EnsemblePath, SubmitParams),
+    request_body = CreateZnode, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn create(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    params: SubmitParams,
+    ApiJson(body): ApiJson<CreateZnode>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    apply(&services, &cx, &name, convert::parse_create(&body)?, parse_confirmation(&body.reason, "", "")?).await
+}
+
+/// Replaces a znode's data.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/write", tag = "znodes", operation_id = "writeZnode", params(EnsemblePath, SubmitParams),
+    request_body = WriteZnode, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn write(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    params: SubmitParams,
+    ApiJson(body): ApiJson<WriteZnode>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    apply(
+        &services,
+        &cx,
+        &name,
+        convert::parse_write(&body)?,
+        Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
+    )
+    .await
+}
+
+/// Replaces a znode's ACL, recursively if `below` is set.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl", tag = "znodes", operation_id = "setZnodeAcl", params(EnsemblePath, ChangeParams),
+    request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn set_acl(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiJson(body): ApiJson<SetZnodeAcl>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    if params.dry_run {
+        let form = ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) };
+        let page = services.plan_znode_change(&cx, &name, (ZnodeAction::Acl, form), None).await?;
+        return match page.subtree_refusal {
+            Some(refusal) if body.below.is_some() => Err(Error::new(*refusal, "could not plan the ACL of a subtree").into()),
+            _ => Ok(Json(ZnodeChangeResult::from_plan(page)).into_response()),
+        };
+    }
+    apply(&services, &cx, &name, convert::parse_acl(&body)?, convert::parse_acl_confirmation(&body)?).await
+}
+
+/// Sets or removes a subtree's quota.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/quota", tag = "znodes", operation_id = "setZnodeQuota", params(EnsemblePath, SubmitParams),
+    request_body = SetZnodeQuota, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn set_quota(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    params: SubmitParams,
+    ApiJson(body): ApiJson<SetZnodeQuota>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    apply(&services, &cx, &name, convert::parse_quota(&body)?, parse_confirmation(&body.reason, &body.confirm, &body.czxid)?).await
+}
+
+/// Copies a subtree, except for ephemeral znodes.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy", tag = "znodes", operation_id = "copyZnode", params(EnsemblePath, ChangeParams),
+    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn copy(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiJson(body): ApiJson<CopyZnode>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    copy_or_move(&services, &cx, &name, (ZnodeAction::Copy, params), body).await
+}
+
+/// Moves a subtree. The move is atomic if it fits into one transaction.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/move", tag = "znodes", operation_id = "moveZnode", params(EnsemblePath, ChangeParams),
+    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn move_subtree(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiJson(body): ApiJson<CopyZnode>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    copy_or_move(&services, &cx, &name, (ZnodeAction::Move, params), body).await
+}
+
+/// Deletes a znode, recursively if `below` is set.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete", tag = "znodes", operation_id = "deleteZnode", params(EnsemblePath, ChangeParams),
+    request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn delete(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiJson(body): ApiJson<DeleteZnode>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    if params.dry_run {
+        return plan(&services, &cx, &name, ZnodeAction::Delete, path_form(body.path)).await;
+    }
+    apply(&services, &cx, &name, convert::parse_delete(&body)?, convert::parse_delete_confirmation(&body)?).await
+}
+
+/// Recursively deletes a batch of a znode's children, in name order. Repeat the request until `cleared.remaining` is 0.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(EnsemblePath, ChangeParams),
+    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or with `dryRun=true` whether it could be undone."),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn clear(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiJson(body): ApiJson<ClearZnode>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    if params.dry_run {
+        return plan(&services, &cx, &name, ZnodeAction::Clear, path_form(body.path)).await;
+    }
+    let (clear, confirmation) = convert::parse_clear(&body)?;
+    apply(&services, &cx, &name, clear, confirmation).await
+}
+
+/// Undoes a change from the last 30 days, unless the znodes have been modified since.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo", tag = "znodes", operation_id = "undoZnodeChange", params(EnsemblePath, SubmitParams),
+    request_body = UndoZnodeChange, responses((status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn undo(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    params: SubmitParams,
+    ApiJson(body): ApiJson<UndoZnodeChange>,
+) -> ChangeResponse {
+    let cx = params.apply(cx)?;
+    respond(&services, &cx, services.undo_znode_change(&cx, &name, body.number).await?).await
+}
+
+async fn copy_or_move(
+    services: &Arc<Services>,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    (action, params): (ZnodeAction, ChangeParams),
+    body: CopyZnode,
+) -> ChangeResponse {
+    if params.dry_run {
+        return plan(services, cx, name, action, path_form(body.path)).await;
+    }
+    apply(
+        services,
+        cx,
+        name,
+        convert::parse_copy(&body, action)?,
+        Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
+    )
+    .await
+}
+
+async fn apply(
+    services: &Arc<Services>,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    change: ZnodeChange,
+    confirmation: Confirmation<'_>,
+) -> ChangeResponse {
+    respond(services, cx, services.change_znode(cx, name, &change, confirmation).await?).await
+}
+
+async fn respond(services: &Services, cx: &RequestContext, submitted: Submitted<AppliedChange>) -> ChangeResponse {
+    match submitted {
+        Submitted::Started(applied) => Ok(Json(describe_change(applied)).into_response()),
+        Submitted::Requested(id) => respond_requested(services, cx, &id).await,
+    }
+}
+
+async fn plan(services: &Services, cx: &RequestContext, name: &EnsembleName, action: ZnodeAction, form: ZnodeForm) -> ChangeResponse {
+    let page = services.plan_znode_change(cx, name, (action, form), None).await?;
+    Ok(Json(ZnodeChangeResult::from_plan(page)).into_response())
+}
+
+fn path_form(path: String) -> ZnodeForm {
+    ZnodeForm { path, ..ZnodeForm::default() }
+}

@@ -1,0 +1,336 @@
+//! Runs the `menagerie znodes` subcommands.
+
+use std::{
+    fs,
+    io::{IsTerminal, Read},
+    path::Path,
+    time::Duration,
+};
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_model::kubernetes::quantity::Quantity;
+use menagerie_wire::{
+    CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, Restore, SetZnodeAcl, SetZnodeQuota, Stat, UndoZnodeChange, WriteZnode, Znode,
+    ZnodeChangeResult,
+};
+use serde::Serialize;
+
+use super::{
+    super::{
+        Failure, Output,
+        client::{ApiClient, Reply},
+        run::{ensemble_path, fetch_all, show, show_list},
+        table,
+    },
+    DataArgs, SubmitArgs, TargetArgs, ZnodeCommand,
+    clear::clear,
+    export::Export,
+    folder,
+    import::Import,
+    source,
+};
+use crate::{progress, requests::Schedule};
+
+/// Runs a subcommand and prints its result.
+pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeCommand) -> Result<(), Failure> {
+    match command {
+        ZnodeCommand::Get { ensemble, path } => {
+            show(output, &client.get(&ensemble_path(ensemble, &["znode"])?, &[("path", path)]).await?, table::znode)
+        }
+        ZnodeCommand::Ls { ensemble, path } => show_list(
+            output,
+            fetch_all(client, &ensemble_path(ensemble, &["znode", "children"])?, &[("path", path)]).await?,
+            table::children,
+        ),
+        ZnodeCommand::Find { ensemble, text, below: path } => {
+            let hits = fetch_all(client, &ensemble_path(ensemble, &["znode", "find"])?, &[("path", path), ("text", text)]).await?;
+            show_list(output, hits, table::hits)
+        }
+        ZnodeCommand::Create { target, .. } if target.czxid.is_some() => Err(Failure::Usage("--czxid: a new znode has none yet".into())),
+        ZnodeCommand::Create { target, data, mode, ttl } => {
+            let body = CreateZnode {
+                path: target.path.clone(),
+                mode: mode.clone(),
+                ttl_seconds: *ttl,
+                base64: Some(read_base64(data)?),
+                null: data.null,
+                reason: target.reason.clone(),
+                ..CreateZnode::default()
+            };
+            post_change(client, output, (&target.ensemble, &target.submit), "create", &body).await
+        }
+        ZnodeCommand::Set { target, data, version } => {
+            let version = version_or_current(client, target, |stat| stat.version, *version).await?;
+            let body = WriteZnode {
+                path: target.path.clone(),
+                czxid: target.czxid.clone().unwrap_or_default(),
+                confirm: target.confirm.clone(),
+                reason: target.reason.clone(),
+                version,
+                base64: Some(read_base64(data)?),
+                null: data.null,
+                ..WriteZnode::default()
+            };
+            post_change(client, output, (&target.ensemble, &target.submit), "write", &body).await
+        }
+        ZnodeCommand::Acl { target, entries, version, all } => {
+            let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
+            warn_of_lockout(client, target, entries).await?;
+            let body = SetZnodeAcl {
+                path: target.path.clone(),
+                czxid: target.czxid.clone().unwrap_or_default(),
+                confirm: target.confirm.clone(),
+                reason: target.reason.clone(),
+                version,
+                acl: entries.clone(),
+                below: *all,
+                ..SetZnodeAcl::default()
+            };
+            post_change(client, output, (&target.ensemble, &target.submit), "acl", &body).await
+        }
+        ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
+            let body = SetZnodeQuota {
+                path: target.path.clone(),
+                czxid: target.czxid.clone().unwrap_or_default(),
+                confirm: target.confirm.clone(),
+                reason: target.reason.clone(),
+                znodes: *znodes,
+                bytes: parse_amount("--bytes", bytes.as_deref())?,
+                hard_znodes: *hard_znodes,
+                hard_bytes: parse_amount("--hard-bytes", hard_bytes.as_deref())?,
+                version: None,
+            };
+            post_change(client, output, (&target.ensemble, &target.submit), "quota", &body).await
+        }
+        ZnodeCommand::Copy { target, to } => {
+            post_change(client, output, (&target.ensemble, &target.submit), "copy", &copy_body(target, to)).await
+        }
+        ZnodeCommand::Move { target, to } => {
+            post_change(client, output, (&target.ensemble, &target.submit), "move", &copy_body(target, to)).await
+        }
+        ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
+        ZnodeCommand::Delete { target, all, newest, .. } => delete(client, output, target, *all, newest.as_deref()).await,
+        ZnodeCommand::Clear { target, limit, batch } => clear(client, output, target, limit.unwrap_or(u64::MAX), *batch).await,
+        ZnodeCommand::Changes { ensemble, path } => {
+            let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
+            show_list(output, changes.items, table::changes)
+        }
+        ZnodeCommand::Undo { ensemble, number, submit } => {
+            post_change(client, output, (ensemble, submit), "undo", &UndoZnodeChange { number: *number }).await
+        }
+        ZnodeCommand::Export { ensemble, path, to } => {
+            let export = Export::start(client, ensemble, path).await?;
+            match to {
+                Some(to) => folder::write(to, export).await,
+                None => export.print().await,
+            }
+        }
+        ZnodeCommand::Backups { ensemble } => {
+            let backups: Page<_> = client.get(&ensemble_path(ensemble, &["backups"])?, &[]).await?;
+            show_list(output, backups.items, table::backups)
+        }
+        ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
+        ZnodeCommand::Import { ensemble, from, options } => {
+            let mut import = Import::new(client, ensemble, options)?;
+            let (znodes, total) = source::read(from, options.under.is_some())?;
+            import.expected = total;
+            for znode in znodes {
+                import.add(znode?).await?;
+            }
+            import.finish(output).await
+        }
+        ZnodeCommand::Transfer { ensemble, to, .. } if ensemble == to => {
+            Err(Failure::Usage("within one ensemble, use `menagerie znodes copy`".into()))
+        }
+        ZnodeCommand::Transfer { ensemble, path, to, options } => {
+            let mut import = Import::new(client, to, options)?;
+            let mut export = Export::start(client, ensemble, path).await?;
+            export.shows_progress = false;
+            while let Some(znode) = export.next().await? {
+                import.add(znode).await?;
+            }
+            import.finish(output).await
+        }
+        ZnodeCommand::Restore { ensemble, into, at, substitute_acl, reason, start_at, emergency, wait } => {
+            let request = NewRestore {
+                into: into.clone(),
+                at: at.clone().unwrap_or_default(),
+                substitute_acl: substitute_acl.clone(),
+                reason: reason.clone(),
+            };
+            let schedule = Schedule { at: start_at.clone(), emergency: emergency.clone() };
+            restore(client, output, ensemble, &request, &SubmitArgs { schedule, wait: *wait }).await
+        }
+        ZnodeCommand::Usage { ensemble, path } => {
+            show(output, &client.get(&ensemble_path(ensemble, &["znode", "usage"])?, &[("path", path)]).await?, table::usage)
+        }
+    }
+}
+
+async fn plan_deletion(client: &ApiClient, target: &TargetArgs) -> Result<Reply<ZnodeChangeResult>, Failure> {
+    let body = DeleteZnode { path: target.path.clone(), ..DeleteZnode::default() };
+    client.post(&ensemble_path(&target.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
+}
+
+/// Deletes a znode or subtree. Prompts first if the deletion can't be undone; otherwise requires the server to keep an undo.
+async fn delete(client: &ApiClient, output: Output, target: &TargetArgs, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
+    let plan = plan_deletion(client, target).await?;
+    let subtree = plan.body.below.as_ref();
+    let newest = newest.or(subtree.and_then(|subtree| subtree.newest.as_deref()));
+    let mut body = DeleteZnode {
+        path: target.path.clone(),
+        czxid: target.czxid.clone().unwrap_or_default(),
+        confirm: target.confirm.clone(),
+        reason: target.reason.clone(),
+        below: all,
+        newest: newest.unwrap_or_default().into(),
+        ..DeleteZnode::default()
+    };
+    if subtree.map_or(1, |subtree| subtree.count) == all.unwrap_or(1) {
+        match &plan.body.no_undo {
+            // An older server rejects this field, which is safer than a deletion that it may be unable to undo.
+            None => body.needs_undo = true,
+            Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
+        }
+    }
+    post_change(client, output, (&target.ensemble, &target.submit), "delete", &body).await
+}
+
+/// Prompts for confirmation if the ACL may lock Menagerie out.
+async fn warn_of_lockout(client: &ApiClient, target: &TargetArgs, entries: &[String]) -> Result<(), Failure> {
+    let endpoint = ensemble_path(&target.ensemble, &["znode", "acl"])?;
+    let body = SetZnodeAcl { path: target.path.clone(), acl: entries.to_vec(), ..SetZnodeAcl::default() };
+    let plan: ZnodeChangeResult = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
+    if !plan.locks_out {
+        return Ok(());
+    }
+    let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", target.path);
+    warn_and_confirm(&warning, "the ACL was not changed")
+}
+
+/// Prints a warning and prompts for confirmation. Skips the prompt without a terminal, so that scripts continue.
+fn warn_and_confirm(warning: &str, if_declined: &str) -> Result<(), Failure> {
+    progress::note(&format!("warning: {warning}"));
+    if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
+        return Ok(());
+    }
+    let mut answer = String::new();
+    let prompt = || {
+        eprint!("Continue? [y/N] ");
+        std::io::stdin().read_line(&mut answer)
+    };
+    progress::suspend(prompt).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
+    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked(if_declined.into())) }
+}
+
+/// Returns the given version, or else `field` of the znode's current stat.
+async fn version_or_current(client: &ApiClient, target: &TargetArgs, field: fn(&Stat) -> i32, input: Option<i64>) -> Result<i32, Failure> {
+    match input {
+        Some(version) => i32::try_from(version).map_err(|_| Failure::Blocked(format!("--version: {version} is out of range"))),
+        None => Ok(field(&fetch_stat(client, target).await?)),
+    }
+}
+
+pub(super) async fn fetch_stat(client: &ApiClient, target: &TargetArgs) -> Result<Stat, Failure> {
+    let znode: Znode = client.get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)]).await?;
+    Ok(znode.stat)
+}
+
+fn copy_body(target: &TargetArgs, to: &str) -> CopyZnode {
+    CopyZnode {
+        path: target.path.clone(),
+        czxid: target.czxid.clone().unwrap_or_default(),
+        confirm: target.confirm.clone(),
+        reason: target.reason.clone(),
+        to: to.into(),
+        needs_undo: false,
+    }
+}
+
+async fn post_change(
+    client: &ApiClient,
+    output: Output,
+    (ensemble, submit): (&str, &SubmitArgs),
+    action: &str,
+    body: &impl Serialize,
+) -> Result<(), Failure> {
+    let applied = submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await?;
+    applied.map_or(Ok(()), |applied| show(output, &applied, table::change_result))
+}
+
+fn parse_amount(option: &str, input: Option<&str>) -> Result<Option<u64>, Failure> {
+    let parse =
+        |input: &str| Quantity::parse(input).ok_or_else(|| Failure::Usage(format!("{option}: “{input}” is not an amount, e.g. 10M")));
+    Ok(input.map(parse).transpose()?.map(Quantity::units))
+}
+
+fn read_base64(data: &DataArgs) -> Result<String, Failure> {
+    let read_error = |error| Failure::Usage(format!("could not read --file: {error}"));
+    let bytes = match (&data.text, &data.file) {
+        (Some(text), _) => text.clone().into_bytes(),
+        (None, Some(file)) if file == Path::new("-") => {
+            let mut bytes = Vec::new();
+            progress::stdin().read_to_end(&mut bytes).map_err(read_error)?;
+            bytes
+        }
+        (None, Some(file)) => fs::read(file).map_err(read_error)?,
+        (None, None) => Vec::new(),
+    };
+    Ok(STANDARD.encode(bytes))
+}
+
+const RESTORE_POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Starts a restore and waits for it. Fails if a znode, a subtree or a sequence counter is known to be missing.
+async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &NewRestore, submit: &SubmitArgs) -> Result<(), Failure> {
+    let endpoint = ensemble_path(ensemble, &["restores"])?;
+    let mut reply: Reply<Restore> = match submit.post(client, output, &endpoint, request).await? {
+        Some(started) => started,
+        // A request is done once its restore has begun.
+        None => find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?,
+    };
+    while reply.body.state == "running" {
+        let Restore { written, same, different, .. } = &reply.body;
+        progress::set(format!("Restoring: {written} znodes written, {} compared", same + different));
+        tokio::time::sleep(RESTORE_POLL_INTERVAL).await;
+        let number = reply.body.number;
+        reply = find_restore(client, &endpoint, |restore| restore.number == number).await?;
+    }
+    let restore = &reply.body;
+    let Restore { into, same, different, counters_behind, .. } = restore;
+    show(output, &reply, |_| {
+        format!(
+            "{into}: {same} znodes as in the backup, {different} different{}{}",
+            restore_warnings(restore),
+            table::counter_warning(counters_behind)
+        )
+    })?;
+    let failure = |text: String| Err(Failure::Failed(text));
+    match &restore.error {
+        Some(error) => failure(format!("the restore failed: {error}")),
+        None if restore.different != 0 => failure("the restored znodes differ from the backup".into()),
+        None if restore.denied != 0 => failure(format!("the backup is incomplete: ACLs denied access to {} branches", restore.denied)),
+        None if restore.counters_behind_count != 0 => failure(format!(
+            "the sequence counters of {} znodes were reset: don't switch clients to this ensemble",
+            restore.counters_behind_count
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Returns the newest restore that matches.
+async fn find_restore(client: &ApiClient, endpoint: &[&str], matches: impl Fn(&Restore) -> bool) -> Result<Reply<Restore>, Failure> {
+    let restores: Page<Reply<Restore>> = client.with_retries(async || client.get(endpoint, &[]).await).await?;
+    let found = restores.items.into_iter().find(|item| matches(&item.body));
+    found.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))
+}
+
+fn restore_warnings(restore: &Restore) -> String {
+    let substituted = format!("{} znodes have the substitute ACL", restore.substituted);
+    let warnings = [
+        (restore.substituted != 0, substituted.as_str()),
+        (!restore.has_counters, "this backup has no sequence counters, so numbers of sequential znodes may be used twice"),
+        (restore.has_ledgers, "BookKeeper deletes all ledgers newer than the backup if its bookies switch to this ensemble"),
+    ];
+    warnings.into_iter().filter(|(applies, _)| *applies && restore.state == "done").map(|(_, text)| format!("\nwarning: {text}")).collect()
+}

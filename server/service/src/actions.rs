@@ -1,0 +1,7 @@
+//! The use cases of the actions on an ensemble.
+
+pub mod create;
+pub mod plan;
+pub mod pod_template;
+mod security;
+pub mod settings;

@@ -1,0 +1,129 @@
+//! The forms and the planning inputs of a restore and of a recovery.
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, OperationId, Timestamp, Zxid,
+    access::Scope,
+    actions::{
+        ActionKind,
+        intent::Intent,
+        settings::{SettingValues, SettingsObject},
+    },
+    error::AppError,
+    plan::Plan,
+};
+use menagerie_planner::restore::{self, RestoreInputs};
+use menagerie_view::{
+    actions::restore::{RestorePage, RestorePointForm},
+    backups::page::ExactBackups,
+    requests::page::Submitted,
+};
+
+use super::inputs::ignore_refusal;
+use crate::{
+    Services,
+    timeline::time_param::{bad_parameter, parse_time},
+};
+
+const ACTION: ActionKind = ActionKind::Restore;
+
+impl Services {
+    /// Loads the form with the times that can be restored. For a review, adds its error or its plan.
+    pub async fn get_restore(&self, cx: &RequestContext, name: &EnsembleName, form: RestorePointForm) -> Result<RestorePage> {
+        cx.authorize(ACTION.descriptor().verb, name)?;
+        let (status, observed) = self.ensemble_state(name)?;
+        let missing = self.missing_permissions(name, ACTION, status.driver);
+        let running = self.running_operation(name);
+        let blocker = restore::blocker(&self.plan_context(&status, &observed, running.as_ref(), &missing), self.archive.is_some());
+        let mut error = None;
+        let mut plan = None;
+        if !form.review.is_empty() {
+            match self.plan_restore(cx, name, &form).await {
+                Ok(planned) => plan = Some(planned),
+                Err(failure) if matches!(failure.kind, AppError::BadParameter { .. } | AppError::BackupBlocked { .. }) => {
+                    error = Some(failure.kind)
+                }
+                Err(failure) => return Err(failure),
+            }
+        }
+        let ExactBackups { backups, ranges, .. } = match parse_source(name, &form.source) {
+            Ok(source) if plan.is_none() => self.get_exact_backups(cx, &source).await?,
+            _ => ExactBackups::default(),
+        };
+        let backups = backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
+        let blocked_by = blocker.filter(|_| plan.is_none());
+        Ok(RestorePage { name: name.clone(), form, backups, ranges, error, blocked_by, plan, now: self.clock.now() })
+    }
+
+    /// Plans the restore, or fails with the form's error.
+    pub async fn plan_restore(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Plan> {
+        self.plan(cx, name, &self.parse_restore_form(cx, name, form).await?).await
+    }
+
+    /// Requests the restore that was reviewed with this fingerprint. A form also passes the name that the user has typed.
+    pub async fn request_restore(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RestorePointForm,
+        typed_name: Option<&str>,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<Submitted<OperationId>> {
+        match self.parse_restore_form(cx, name, form).await {
+            Ok(intent) => self.request_with_confirmation(cx, name, intent, typed_name.unwrap_or(&name.name), reason, fingerprint).await,
+            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+        }
+    }
+
+    pub(super) async fn restore_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<RestoreInputs> {
+        let (status, observed) = self.ensemble_state(name)?;
+        let mut inputs = RestoreInputs::default();
+        if !status.is_native() || self.archive.is_none() {
+            return Ok(inputs);
+        }
+        if let Intent::Restore { source, at, zxid } = intent {
+            inputs.settings = self.own_settings(name).await?;
+            let (backup, log_warnings) = self.restore_source(cx, name, source, *at, *zxid, &inputs.settings).await?;
+            inputs.backup = Some(backup);
+            inputs.log_warnings = log_warnings;
+        } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
+            (inputs.backup, inputs.volumes) = self.recovery_sources(name).await?;
+        }
+        for member in &status.members {
+            inputs.resources.push((member.myid, self.member_resources(name, member.myid).await?));
+        }
+        Ok(inputs)
+    }
+
+    /// Reads the settings that the members of one of Menagerie's own ensembles start with.
+    pub async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
+        let Some(object) = SettingsObject::for_ensemble(&*self.status_of(name)?, &self.stateful_set(name)) else {
+            return Ok(SettingValues::new());
+        };
+        let settings = self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
+        Ok(ignore_refusal(name, settings)?.flatten().unwrap_or_default())
+    }
+
+    async fn parse_restore_form(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
+        cx.authorize(ACTION.descriptor().verb, name)?;
+        let source = parse_source(name, &form.source)?;
+        if let Some(zxid) = Zxid::parse_hex(&form.time.to_ascii_lowercase()) {
+            let backup = parse_time("backup", &form.backup)?.map(Timestamp::from);
+            let at = self.find_backup_before(cx, &source, zxid, backup).await?;
+            return Ok(Intent::Restore { source, at, zxid: Some(zxid) });
+        }
+        let missing = || bad_parameter("time", "Give a backup's time, one that the logs cover, or a zxid.");
+        Ok(Intent::Restore { source, at: parse_time("time", &form.time)?.ok_or_else(missing)?.into(), zxid: None })
+    }
+}
+
+fn parse_source(name: &EnsembleName, source: &str) -> Result<EnsembleName> {
+    match source.trim() {
+        "" => Ok(name.clone()),
+        source => match source.parse() {
+            Ok(Scope::Ensemble(source)) => Ok(source),
+            _ => Err(bad_parameter("source", "Expected cluster/namespace/name.")),
+        },
+    }
+}

@@ -1,0 +1,132 @@
+//! Shows and changes an ensemble's TLS and SASL, and renews the certificates of Menagerie's CA.
+
+mod platform;
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, OperationId, Timestamp, Verb,
+    actions::{ActionKind, intent::Intent, security::SecurityFact},
+    audit::AuditAction,
+    ensemble::{
+        diagnostics::Validity,
+        security::{CertificateSource, Security},
+    },
+    error::AppError,
+    form_field::InvalidField,
+    plan::{GuardFact, Plan},
+};
+use menagerie_planner::security;
+use menagerie_store::AuditOutcome;
+use menagerie_view::{
+    actions::security::{SecurityOverview, SecurityPage, form::SecurityForm},
+    requests::page::Submitted,
+};
+use serde_json::json;
+
+use crate::{Services, operations::invalid};
+
+const ACTION: ActionKind = ActionKind::Security;
+
+impl Services {
+    /// Loads the form. For a review, adds its errors or its plan.
+    pub async fn get_security(&self, cx: &RequestContext, name: &EnsembleName, form: SecurityForm) -> Result<SecurityPage> {
+        cx.authorize(ACTION.descriptor().verb, name)?;
+        let (errors, plan) = match form.to_change() {
+            _ if !form.is_review() => (Vec::new(), None),
+            Ok(change) => (Vec::new(), Some(self.plan(cx, name, &Intent::Security(Box::new(change))).await?)),
+            Err(errors) => (errors, None),
+        };
+        let overview = if plan.is_some() { SecurityOverview::default() } else { self.security_overview(cx, name).await? };
+        let blocked_by = self.security_blocker(name)?;
+        Ok(SecurityPage { name: name.clone(), overview, form, errors, blocked_by, plan, now: self.clock.now() })
+    }
+
+    /// Returns the configuration without any secret, and who still connects in plaintext.
+    pub async fn security_overview(&self, cx: &RequestContext, name: &EnsembleName) -> Result<SecurityOverview> {
+        cx.authorize(Verb::View, name)?;
+        let (status, observed) = self.ensemble_state(name)?;
+        if security::platform::applies(&status) {
+            return Box::pin(self.platform_overview(name)).await;
+        }
+        let Some(state) = &observed.startup.security else { return Ok(SecurityOverview::default()) };
+        let mut overview =
+            SecurityOverview { security: state.template.completed(), is_unfinished: state.is_unfinished(), ..SecurityOverview::default() };
+        if let Some(source) = state.template.certificate_source() {
+            let validity = self.cluster(&name.cluster)?.certificate_validity(name, source).await;
+            overview.certificate_expires_at = validity.ok().flatten().map(|validity| validity.until);
+            if state.all().any(Security::allows_plaintext) && cx.rights().may(Verb::ZnodeRead, name) {
+                overview.plaintext_clients = Some(self.plaintext_clients(cx, name).await?);
+            }
+        }
+        Ok(overview)
+    }
+
+    /// Plans the change, or fails with the form's first error.
+    pub async fn plan_security(&self, cx: &RequestContext, name: &EnsembleName, form: &SecurityForm) -> Result<Plan> {
+        self.plan(cx, name, &parse_form(cx, name, form)?).await
+    }
+
+    /// Requests the change that was reviewed with this fingerprint.
+    pub async fn request_security(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &SecurityForm,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<Submitted<OperationId>> {
+        match parse_form(cx, name, form) {
+            Ok(intent) => self.request(cx, name, intent, reason, fingerprint).await,
+            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+        }
+    }
+
+    fn security_blocker(&self, name: &EnsembleName) -> Result<Option<GuardFact>> {
+        let unsupported = || GuardFact::Security(SecurityFact::Unsupported);
+        Ok(if security::is_offered(&*self.status_of(name)?) { self.form_blocker(name, ACTION) } else { Some(unsupported()) })
+    }
+
+    /// Renews the certificate that Menagerie's CA has issued to the members, if it is due at `at`. Returns whether it did.
+    ///
+    /// It restarts nothing and needs no quorum, so it is no operation, and no policy delays it.
+    pub async fn renew_certificate_if_due(&self, name: &EnsembleName, at: Timestamp) -> Result<bool> {
+        let cluster = self.cluster(&name.cluster)?;
+        let failed = |error| {
+            let kind = AppError::ClusterUnreachable { cluster: name.cluster.clone() };
+            Error::new(kind, format!("could not renew the certificate of `{name}`")).with_source(error)
+        };
+        let validity = cluster.certificate_validity(name, &CertificateSource::Menagerie).await.map_err(failed)?;
+        if validity.is_some_and(|validity| at < renewal_time(validity)) {
+            return Ok(false);
+        }
+        let live = cluster.fetch_security(name, self.clock.now()).await.map_err(failed)?;
+        let is_in_use = |security: &Security| security.trusted_sources().any(|ca| *ca == CertificateSource::Menagerie);
+        let Some(live) = live.filter(|live| live.security.as_ref().is_some_and(is_in_use)) else { return Ok(false) };
+        let before = validity.map(|validity| json!({"expiresAt": validity.until.rfc3339()}));
+        let intent = self.internal_intent(AuditAction::RenewCertificate).with_ensemble(name).with_change(before, None);
+        let number = self.store.begin_audit(&intent).await?;
+        let result = cluster.renew_certificate(&live).await.map_err(failed);
+        let outcome = match &result {
+            Ok(()) => AuditOutcome::done(self.clock.now()),
+            Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.key()),
+        };
+        self.store.complete_audit(number, &outcome).await?;
+        result.map(|()| true)
+    }
+}
+
+/// Leaves a third of the lifetime, in case Menagerie is down or lacks access.
+const fn renewal_time(validity: Validity) -> Timestamp {
+    validity.from.plus_ms((validity.until.ms() - validity.from.ms()) / 3 * 2)
+}
+
+fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &SecurityForm) -> Result<Intent> {
+    cx.authorize(ACTION.descriptor().verb, name)?;
+    form.to_change().map(|change| Intent::Security(Box::new(change))).map_err(|errors| match errors.into_iter().next() {
+        Some(InvalidField { field, error }) => invalid(field, error),
+        None => Error::new(AppError::BadRequest, "could not accept the security form"),
+    })
+}

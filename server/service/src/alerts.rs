@@ -1,0 +1,133 @@
+//! Lists the alerts visible to a user: those on their ensembles, on the enclosing clusters and on Menagerie itself.
+//!
+//! Alerts are cached in memory, so that they can be read without Postgres.
+
+mod change;
+mod page;
+pub mod receiver;
+mod rules;
+
+use std::sync::Arc;
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Scope,
+    alerts::{Alert, Mute, Threshold, receiver::Topic},
+};
+use menagerie_view::alerts::page::{AlertRow, AlertsFrame};
+use tokio::sync::watch;
+
+use super::Services;
+
+pub(crate) use self::change::{not_found, parse_configurable_scope};
+
+/// Cached alerts, mutes and thresholds.
+#[derive(Default)]
+pub struct AlertCache {
+    /// Unsettled alerts.
+    pub alerts: watch::Sender<Arc<Vec<Alert>>>,
+    /// Unexpired mutes.
+    pub mutes: watch::Sender<Arc<Vec<Mute>>>,
+    pub thresholds: watch::Sender<Arc<Vec<Threshold>>>,
+}
+
+impl AlertCache {
+    /// Returns the end of the longest mute that covers the alert.
+    pub fn muted_until(&self, alert: &Alert, now: Timestamp) -> Option<Timestamp> {
+        self.mutes.borrow().iter().filter(|mute| mute.covers(alert, now)).map(|mute| mute.until).max()
+    }
+}
+
+impl Services {
+    /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another replica's at the next periodic refresh.
+    pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
+        let times = self.store.alert_setting_times().await?;
+        let is_stale = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.predates_ensemble(scope, *at));
+        let mut mutes = self.store.mutes(self.clock.now()).await?;
+        mutes.retain(|mute| !is_stale(&mute.scope, &mute.id));
+        self.alerting.mutes.send_replace(Arc::new(mutes));
+        let mut thresholds = self.store.thresholds().await?;
+        thresholds.retain(|threshold| !is_stale(&threshold.scope, &threshold.id));
+        self.alerting.thresholds.send_replace(Arc::new(thresholds));
+        let mut alerts = self.store.unsettled_alerts().await?;
+        alerts.retain(|alert| {
+            self.config.alerts.enabled && alert.scope.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some())
+        });
+        let alerts = Arc::new(alerts);
+        self.alerting.alerts.send_replace(alerts.clone());
+        Ok(alerts)
+    }
+
+    /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest first.
+    pub fn list_alerts(&self, cx: &RequestContext, scope: &str) -> Vec<AlertRow> {
+        let rights = cx.rights();
+        let now = self.clock.now();
+        let row = |alert: Alert| AlertRow {
+            muted_until: self.alerting.muted_until(&alert, now),
+            can_change: rights.may_within(Verb::Configure, &alert.scope),
+            remedies: Vec::new(),
+            alert,
+        };
+        let alerts = self.alerting.alerts.borrow().clone();
+        let mut rows: Vec<AlertRow> = firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
+        rows.sort_by_key(|row| {
+            (row.muted_until.is_some(), row.alert.rule.severity(), row.alert.acknowledged_by.is_some(), -row.alert.since.ms())
+        });
+        rows
+    }
+
+    /// Lists the most recently resolved alerts.
+    pub async fn list_resolved_alerts(&self, cx: &RequestContext, scope: &str) -> Result<Vec<Alert>> {
+        Ok(self.store.resolved_alerts(&visible_scopes(cx, scope)).await?)
+    }
+
+    /// Lists mutes, each with whether the caller may end it.
+    pub fn list_mutes(&self, cx: &RequestContext, scope: &str) -> Vec<(Mute, bool)> {
+        let scopes = visible_scopes(cx, scope);
+        let rights = cx.rights();
+        let now = self.clock.now();
+        let mutes = self.alerting.mutes.borrow().clone();
+        let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
+        active.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.scope))).collect()
+    }
+
+    /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
+    pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
+        let alerts = self.alerting.alerts.borrow().clone();
+        let now = self.clock.now();
+        firing(&alerts, scopes).filter(|alert| self.alerting.muted_until(alert, now).is_none()).count() as u32
+    }
+
+    /// Counts the unmuted firing alerts that affect one ensemble.
+    pub(super) fn count_ensemble_alerts(&self, name: &EnsembleName) -> u32 {
+        self.count_alerts(&[Scope::Ensemble(name.clone())])
+    }
+
+    pub(crate) fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
+        let visible = visible_scopes(cx, "");
+        let receivers = self.receivers.current();
+        let mut covered = receivers.subscribed_to(Topic::Alerts).flat_map(|receiver| receiver.config.scopes());
+        AlertsFrame {
+            is_enabled: self.config.alerts.enabled,
+            has_receivers: covered.any(|scope| overlaps(&visible, scope)),
+            can_see_receivers: cx.rights().may_somewhere(Verb::Configure),
+            scopes: self.scopes_for(cx, Verb::Configure),
+            now: self.clock.now(),
+        }
+    }
+}
+
+fn firing<'a>(alerts: &'a [Alert], scopes: &[Scope]) -> impl Iterator<Item = &'a Alert> {
+    alerts.iter().filter(|alert| alert.resolved_at.is_none() && overlaps(scopes, &alert.scope))
+}
+
+/// Returns the parts of `scope` that the caller may view. An invalid scope means the whole fleet.
+fn visible_scopes(cx: &RequestContext, scope: &str) -> Vec<Scope> {
+    let requested = scope.parse().unwrap_or(Scope::Everything);
+    cx.rights().scopes(Verb::View).iter().filter_map(|granted| granted.intersect(requested.ensembles())).collect()
+}
+
+fn overlaps(scopes: &[Scope], other: &Scope) -> bool {
+    scopes.iter().any(|scope| scope.contains(other) || other.contains(scope))
+}

@@ -1,0 +1,75 @@
+//! The alerts page of the fleet, and the alerts tab of an ensemble.
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    MyId, Verb,
+    access::Scope,
+    alerts::{Alert, Evidence, Rule},
+};
+use menagerie_view::{
+    alerts::{
+        list::{AlertList, AlertQuery, BY_ENSEMBLE, Grouping},
+        page::{AlertRow, AlertsPage},
+    },
+    timeline::range::TimeQuery,
+};
+
+use super::visible_scopes;
+use crate::{
+    Services,
+    timeline::{time_param::bad_parameter, time_window::page_window},
+};
+
+const DEFAULT_FLEET_RANGE: &str = "24h";
+
+impl Services {
+    /// Loads the alerts page. The time range selects resolved alerts, and never hides one that is firing.
+    pub async fn get_alerts_page(&self, cx: &RequestContext, query: &AlertQuery, mut time: TimeQuery) -> Result<AlertsPage> {
+        let is_tab = !query.ensemble.is_empty();
+        if is_tab {
+            let name = query.ensemble_name().ok_or_else(|| bad_parameter("ensemble", "Expected cluster/namespace/name."))?;
+            cx.authorize(Verb::View, &name)?;
+        } else if time.range.is_empty() {
+            time.range = DEFAULT_FLEET_RANGE.into();
+        }
+        let scope = if is_tab { &query.ensemble } else { &query.scope };
+        let window = page_window(&time, self.clock.now())?;
+        let scopes = visible_scopes(cx, scope);
+        let stored = self.store.resolved_alerts_within(&scopes, &(window.from..window.to)).await.ok();
+        let is_truncated = matches!(stored, Some((_, true)));
+        let resolved_row = |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
+        let resolved: Option<Vec<AlertRow>> = stored.map(|(alerts, _)| alerts.into_iter().map(resolved_row).collect());
+        let firing = self.list_alerts(cx, scope);
+
+        let counts = Rule::ALL.into_iter().map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));
+        let rules = counts.filter(|(rule, count)| *count > 0 || resolved.iter().flatten().any(|row| row.alert.rule == *rule)).collect();
+        let grouping = if query.group == BY_ENSEMBLE { Grouping::Scope } else { Grouping::Rule };
+        let list = |mut rows: Vec<AlertRow>, grouping: Grouping, page: &str| {
+            rows.retain(|row| query.matches(row));
+            AlertList::new(rows, grouping, page, |row| self.alerting_member(&row.alert))
+        };
+        let mut firing = list(firing, grouping, &query.page);
+        let rights = cx.rights();
+        for (row, _) in firing.groups.iter_mut().flat_map(|group| &mut group.rows) {
+            row.alert = self.diagnose_alert(Some(&rights), &row.alert);
+            row.remedies = match &row.alert.diagnosis {
+                Some(diagnosis) => diagnosis.remedies.clone(),
+                None => self.alert_remedies(&rights, &row.alert),
+            };
+        }
+        Ok(AlertsPage {
+            firing,
+            rules,
+            mutes: self.list_mutes(cx, scope),
+            resolved: resolved.map(|rows| list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)),
+            is_truncated,
+            window,
+            frame: self.alerts_frame(cx),
+        })
+    }
+
+    fn alerting_member(&self, alert: &Alert) -> Option<MyId> {
+        let (Scope::Ensemble(name), Evidence::Number { pod, .. }) = (&alert.scope, &alert.evidence) else { return None };
+        self.status_of(name).ok()?.members.iter().find(|member| member.pod == *pod).map(|member| member.myid)
+    }
+}

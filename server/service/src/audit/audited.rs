@@ -1,0 +1,120 @@
+//! Audits changes that are not ensemble operations.
+//!
+//! Nothing runs without an audit record, and the outcome is recorded even if the client disconnects.
+
+use std::{future::Future, sync::Arc};
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{EnsembleName, Timestamp, audit::AuditAction, error::AppError};
+use menagerie_store::{AuditIntent, AuditOutcome};
+use serde_json::Value;
+use tokio::task::JoinHandle;
+use tracing::{Instrument, error};
+
+use crate::{Services, access::account::Visitor, opensaola::ChangeOutcome, operations};
+
+/// A pending change, as described in the audit log.
+pub struct Change<'a> {
+    pub action: AuditAction,
+    pub reason: &'a str,
+    /// The affected ensemble, if any.
+    pub ensemble: Option<&'a EnsembleName>,
+    pub details: Value,
+}
+
+impl Change<'_> {
+    fn intent(&self, cx: &RequestContext, services: &Services) -> AuditIntent {
+        let intent =
+            AuditIntent::new(cx, self.action, services.clock.now()).with_reason(self.reason).with_change(None, Some(self.details.clone()));
+        self.ensemble.map_or(intent.clone(), |ensemble| intent.with_ensemble(ensemble))
+    }
+}
+
+impl Services {
+    /// Returns the audit entry for something that Menagerie does by itself.
+    pub(crate) fn internal_intent(&self, action: AuditAction) -> AuditIntent {
+        let Visitor { origin, request_id } = Visitor::internal();
+        AuditIntent {
+            at: self.clock.now(),
+            actor: origin.clone(),
+            action,
+            ensemble: None,
+            reason: None,
+            origin,
+            request_id,
+            operation: None,
+            before: None,
+            after: None,
+            token: None,
+        }
+    }
+
+    /// Validates the reason, audits `result` if it is a refusal, and returns it. Permission denials are audited by the authorisation check
+    /// instead.
+    pub(crate) async fn audit_refused_change<T>(&self, cx: &RequestContext, change: &Change<'_>, result: Result<T>) -> Result<T> {
+        let result = result.and_then(|result| operations::validate_reason(change.reason).map(|_| result));
+        let refusal = result.as_ref().err().filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
+        if let Some(refusal) = refusal
+            && let Err(error) = self.store.record_refused(&change.intent(cx, self), refusal.kind.key()).await
+        {
+            // Nothing was changed, so a missing record is harmless.
+            error!(request.id = cx.request_id, error = %error, "could not record that a change was refused");
+        }
+        result
+    }
+
+    /// Audits a change, runs it in its own task, and records the outcome.
+    pub(crate) async fn run_audited(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        change: &Change<'_>,
+        task: impl Future<Output = Result<ChangeOutcome>> + Send + 'static,
+    ) -> Result<ChangeOutcome> {
+        let number = self.store.begin_audit(&change.intent(cx, self)).await?;
+        let outcome = |state: &ChangeOutcome, now| match state {
+            ChangeOutcome::Done => AuditOutcome::done(now),
+            ChangeOutcome::Pending => AuditOutcome::failed(now, "timed_out"),
+        };
+        self.run_and_record(cx, number, task, outcome).await
+    }
+
+    /// Calls [`Self::spawn_and_record`] and waits for the result.
+    pub(crate) async fn run_and_record<T: Send + 'static>(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        number: i64,
+        task: impl Future<Output = Result<T>> + Send + 'static,
+        to_outcome: fn(&T, Timestamp) -> AuditOutcome,
+    ) -> Result<T> {
+        let handle = self.spawn_and_record(cx, number, task, to_outcome);
+        handle.await.unwrap_or_else(|error| Err(Error::internal("could not finish a change").with_source(error)))
+    }
+
+    /// Runs a change in its own task, then writes the outcome to audit record `number`.
+    pub(crate) fn spawn_and_record<T: Send + 'static>(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        number: i64,
+        task: impl Future<Output = Result<T>> + Send + 'static,
+        to_outcome: fn(&T, Timestamp) -> AuditOutcome,
+    ) -> JoinHandle<Result<T>> {
+        let services = self.clone();
+        let request_id = cx.request_id.clone();
+        let run_and_record = async move {
+            let result = task.await;
+            let now = services.clock.now();
+            let outcome = match &result {
+                Ok(result) => to_outcome(result, now),
+                Err(error) => AuditOutcome::failed(now, error.kind.key()),
+            };
+            if let Err(error) = services.store.complete_audit(number, &outcome).await {
+                error!(request.id = request_id, error = %error, audit.number = number, "could not record how a change ended");
+            }
+            result
+        };
+        tokio::spawn(run_and_record.in_current_span())
+    }
+}

@@ -1,0 +1,240 @@
+//! Lists, schedules and downloads znode backups.
+//!
+//! A backup file holds everything that any credential can read, so only the ensemble's administrators may download it.
+
+mod check;
+mod create;
+mod earlier;
+mod exact;
+mod file;
+mod replaced;
+mod restore;
+mod retention;
+mod schedule;
+mod slots;
+mod snapshot;
+
+use std::{collections::HashMap, sync::Arc};
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_integrations::archive::{Archive, Content};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::{Rights, Scope},
+    backups::{Backup, BackupBlocker, BackupState, Restore},
+    error::AppError,
+    name::is_temporary,
+};
+use menagerie_state::metrics::LastBackup;
+use menagerie_view::backups::{
+    page::{BackupSummary, BackupsPage},
+    rehearsal::Rehearsals,
+};
+use time::{OffsetDateTime, format_description::well_known::Rfc3339};
+use tokio::sync::watch;
+
+use super::{Services, ensemble::ownership::may_see_deleted};
+
+pub use self::exact::{RestoreMember, Saved, Staged, Upload, read_keys};
+
+const HOUR_MS: i64 = 3_600_000;
+
+/// A file to send to the caller.
+pub struct Download {
+    pub name: String,
+    /// The size, if known.
+    pub bytes: Option<u64>,
+    pub content: Content<'static>,
+}
+
+/// A cache of each ensemble's latest backups and schedule.
+#[derive(Default)]
+pub struct BackupCache {
+    latest: watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>,
+    schedules: watch::Sender<schedule::Schedules>,
+    exact: exact::ExactCache,
+    exports: slots::ExportSlots,
+}
+
+#[derive(Clone, Default)]
+struct LatestBackups {
+    /// The start of the period of the last successful backup.
+    period: Option<i64>,
+    last: Option<Backup>,
+    complete_at: Option<Timestamp>,
+    failed: Option<Backup>,
+}
+
+impl Services {
+    /// Reloads the cache of latest backups and schedules.
+    pub async fn refresh_backups(&self) -> Result<()> {
+        self.refresh_schedules().await?;
+        self.refresh_exact_backups().await?;
+        let mut cache: HashMap<EnsembleName, LatestBackups> = HashMap::new();
+        for (name, period, backup) in self.store.newest_backups().await? {
+            if self.state.observed(&name).is_some() && !self.is_backup_of_current(&name, &backup) {
+                continue;
+            }
+            let latest = cache.entry(name).or_default();
+            match backup.state {
+                BackupState::Done => {
+                    latest.period = latest.period.max(Some(period));
+                    if backup.is_complete() {
+                        latest.complete_at = Some(backup.at);
+                    }
+                    latest.last = Some(backup);
+                }
+                BackupState::Failed { .. } => latest.failed = Some(backup),
+                BackupState::Running => {}
+            }
+        }
+        self.backups.latest.send_replace(Arc::new(cache));
+        Ok(())
+    }
+
+    /// Returns the serving ensembles that have no backup for the current period.
+    pub fn due_backups(&self) -> Vec<EnsembleName> {
+        let cache = self.backups.latest.borrow().clone();
+        let now = self.clock.now();
+        // A retry in the same period would only hit the limit again.
+        let hit_limit = |name: &EnsembleName| {
+            let failed =
+                cache.get(name).and_then(|latest| latest.failed.as_ref()).filter(|failed| failed.at.ms() >= self.period_start(name, now));
+            failed.is_some_and(|failed| failed.is_over_limit)
+        };
+        let is_due = |name: &EnsembleName| {
+            self.is_backed_up(name) && cache.get(name).and_then(|latest| latest.period) < Some(self.period_start(name, now))
+        };
+        let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
+        serving.map(|status| status.name.clone()).filter(|name| is_due(name) && !hit_limit(name)).collect()
+    }
+
+    /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps periods ordered when their length changes.
+    ///
+    /// An ensemble's first period begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
+    fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
+        let start = at.ms() - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
+        start.max(self.lifetime_start(name).ms())
+    }
+
+    fn is_backup_of_current(&self, name: &EnsembleName, backup: &Backup) -> bool {
+        self.belongs_to_current(name, backup.ensemble_uid.as_deref(), backup.at)
+    }
+
+    /// Returns the last backup of each ensemble that has one.
+    pub fn last_backups(&self) -> Vec<LastBackup> {
+        let cache = self.backups.latest.borrow().clone();
+        let last = |(name, latest): (&EnsembleName, &LatestBackups)| {
+            Some(LastBackup { ensemble: name.clone(), is_complete: latest.last.as_ref()?.is_complete(), complete_at: latest.complete_at })
+        };
+        cache.iter().filter_map(last).collect()
+    }
+
+    /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and has no backup.
+    pub(super) fn backup_summary(&self, rights: &Rights, name: &EnsembleName) -> Option<BackupSummary> {
+        let LatestBackups { last, failed, .. } = self.backups.latest.borrow().get(name).cloned().unwrap_or_default();
+        let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
+        let failed = failed.filter(is_later);
+        let can_download = rights.may(Verb::Admin, name);
+        let needs_schedule = self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
+        (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download, needs_schedule })
+    }
+
+    /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted ensembles with the same name.
+    pub async fn list_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+        cx.authorize(Verb::View, name)?;
+        self.visible_backups(cx, name).await
+    }
+
+    async fn visible_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+        let sees_all = may_see_deleted(&cx.rights(), name);
+        let mut backups = self.store.backups(name).await?;
+        backups.retain(|backup| sees_all || self.is_backup_of_current(name, backup));
+        Ok(backups)
+    }
+
+    /// Lists the backups that retention applies to. Those of a deleted ensemble with this name are kept.
+    async fn current_backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
+        let mut backups = self.store.backups(name).await?;
+        backups.retain(|backup| self.is_backup_of_current(name, backup));
+        Ok(backups)
+    }
+
+    /// Loads the backups page, which outlives the ensemble.
+    pub async fn get_backups_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<BackupsPage> {
+        let (backups, restores, exact) =
+            tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name), self.get_exact_backups(cx, name))?;
+        if backups.is_empty() && exact.backups.is_empty() {
+            self.status_of(name)?;
+        }
+        let with_address = |restore: Restore| {
+            let address = self.status_of(&restore.into).ok().and_then(|status| status.client_endpoint.clone());
+            (restore, address)
+        };
+        let rights = cx.rights();
+        let is_scheduled = self.has_schedule(name) && self.status_of(name).is_ok();
+        let earlier = self.select_earlier(name, &backups, &exact.backups);
+        Ok(BackupsPage {
+            earlier: earlier.count(),
+            assigned: if may_see_deleted(&rights, name) { earlier::select_assigned(&exact.backups).count() } else { 0 },
+            may_still_run: self.may_run_unseen(name),
+            can_assign: earlier.has_exact() && self.status_of(name).is_ok() && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
+            ensemble: name.clone(),
+            schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
+            backups,
+            rehearsals: if exact.is_on { self.get_rehearsals(cx, name).await? } else { Rehearsals::default() },
+            exact,
+            targets: self.restore_targets(cx, &restores).await?,
+            restores: restores.into_iter().map(with_address).collect(),
+            can_manage: rights.may(Verb::Admin, name),
+            has_snapshots: self.snapshot_target(name).is_some(),
+            read_at: self.clock.now(),
+        })
+    }
+
+    /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty.
+    pub async fn download_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
+        cx.authorize(Verb::Admin, name)?;
+        let backup = self.find_backup(cx, name, at).await?;
+        let content = self.backup_content(name, backup.at).await?;
+        Ok(Download { name: format!("{}-{}", name.name, Backup::file_name(backup.at)), bytes: Some(backup.bytes), content })
+    }
+
+    async fn find_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Backup> {
+        let requested = OffsetDateTime::parse(at, &Rfc3339).ok().map(Timestamp::from);
+        let is_requested = |backup: &Backup| backup.state == BackupState::Done && (at.is_empty() || Some(backup.at) == requested);
+        self.visible_backups(cx, name).await?.into_iter().find(is_requested).ok_or_else(|| blocked(BackupBlocker::NoBackup))
+    }
+
+    async fn backup_content(&self, name: &EnsembleName, at: Timestamp) -> Result<Content<'static>> {
+        self.archive()?.get(&archive_key(name, at)).await.map_err(file::unreadable)
+    }
+
+    fn archive(&self) -> Result<&dyn Archive> {
+        self.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::Off))
+    }
+
+    fn has_schedule(&self, name: &EnsembleName) -> bool {
+        self.is_backed_up(name) || self.has_exact_backups(name)
+    }
+
+    pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
+        self.archive.is_some() && !is_temporary(name) && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
+    }
+}
+
+/// Returns the key of a backup's file in the archive.
+fn archive_key(name: &EnsembleName, at: Timestamp) -> String {
+    format!("{name}/{}", Backup::file_name(at))
+}
+
+fn blocked(blocker: BackupBlocker) -> Error {
+    Error::new(AppError::BackupBlocked { blocker }, "could not create or read a backup")
+}
+
+fn state_after(result: &Result<()>) -> BackupState {
+    result.as_ref().map_or_else(|error| BackupState::Failed { reason: error.chain() }, |()| BackupState::Done)
+}

@@ -1,0 +1,215 @@
+//! Creates a backup by writing a compressed export to the archive. Old backups are removed only after a new one succeeds.
+
+use std::{
+    io::{self, Write},
+    sync::Arc,
+    time::Duration,
+};
+
+use bytes::Bytes;
+use flate2::{Compression, write::GzEncoder};
+use futures::{StreamExt, stream};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    audit::AuditAction,
+    backups::{Backup, BackupBlocker, BackupState},
+};
+use menagerie_store::{AuditIntent, AuditOutcome, BackupClaim};
+use tokio::time::Instant;
+use tracing::{info, warn};
+
+use super::{archive_key, blocked, file::RecordReader, retention, state_after};
+use crate::{Services, znodes::Export};
+
+/// The interval between progress reports. After `STALE_AFTER_MS` without one, another replica starts the backup again. A failed backup is
+/// retried after the same delay.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+const STALE_AFTER_MS: i64 = 600_000;
+
+impl Services {
+    /// Runs the scheduled backup, unless another replica has claimed it.
+    pub async fn back_up_when_due(&self, name: &EnsembleName) -> Result<()> {
+        let at = self.clock.now().floor_to_second();
+        let claim = BackupClaim { name: name.clone(), uid: self.status_of(name)?.uid.clone(), slot_ms: self.period_start(name, at), at };
+        if self.claim_backup(&claim).await? { self.create_backup(&claim).await } else { Ok(()) }
+    }
+
+    /// Starts a backup on request, and returns without waiting for it.
+    pub async fn back_up(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName) -> Result<Backup> {
+        cx.authorize(Verb::Admin, name)?;
+        let uid = self.status_of(name)?.uid.clone();
+        if !self.is_backed_up(name) {
+            return Err(blocked(BackupBlocker::Off));
+        }
+        let at = self.clock.now().floor_to_second();
+        let claim = BackupClaim { name: name.clone(), uid, slot_ms: at.ms(), at };
+        if !self.claim_backup(&claim).await? {
+            return Err(blocked(BackupBlocker::Running));
+        }
+        let intent = AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).with_ensemble(name);
+        let audited = self.store.begin_audit(&intent).await;
+        if audited.is_err() {
+            // A running backup blocks all others until it counts as interrupted.
+            let state = BackupState::Failed { reason: "could not write the audit entry".into() };
+            if let Err(error) = self.store.update_backup(&claim, self.clock.now(), &Backup { state, ..Backup::started(at) }).await {
+                warn!(ensemble = %name, %error, "could not mark a backup as failed");
+            }
+        }
+        let number = audited?;
+        let services = self.clone();
+        let backup = Backup::started(at);
+        self.spawn_and_record(cx, number, async move { services.create_backup(&claim).await }, |(), now| AuditOutcome::done(now));
+        Ok(backup)
+    }
+
+    /// Takes a backup for an operation, and waits for it.
+    ///
+    /// Doesn't wait for a running backup, which may be the one that a killed engine has left.
+    pub async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup> {
+        let uid = self.status_of(name)?.uid.clone();
+        let claim = loop {
+            let at = self.clock.now().floor_to_second();
+            let claim = BackupClaim { name: name.clone(), uid: uid.clone(), slot_ms: at.ms(), at };
+            let is_free = self.store.backups(name).await?.iter().all(|backup| backup.at != at);
+            if is_free && self.store.begin_backup(&claim, at.plus_ms(-STALE_AFTER_MS)).await? {
+                break claim;
+            }
+            tokio::time::sleep(Duration::from_secs(1)).await;
+        };
+        self.create_backup(&claim).await?;
+        self.store.backups(name).await?.into_iter().find(|backup| backup.at == claim.at).ok_or_else(|| blocked(BackupBlocker::NoBackup))
+    }
+
+    /// Tries to claim a backup. Only one may run per ensemble, to limit the load, and only one may start per second, because that names the
+    /// file.
+    async fn claim_backup(&self, claim: &BackupClaim) -> Result<bool> {
+        let conflicts = |backup: &Backup| backup.state == BackupState::Running || backup.at == claim.at;
+        let is_free = !self.store.backups(&claim.name).await?.iter().any(conflicts);
+        Ok(is_free && self.store.begin_backup(claim, claim.at.plus_ms(-STALE_AFTER_MS)).await?)
+    }
+
+    async fn create_backup(&self, claim: &BackupClaim) -> Result<()> {
+        let export = Export::new(claim.name.clone());
+        let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
+        let mut writer =
+            BackupWriter { services: self, claim, export, encoder, backup: Backup::started(claim.at), reported_at: Instant::now() };
+        let content = stream::try_unfold(&mut writer, |writer| async { Ok(writer.next().await?.map(|bytes| (bytes, writer))) }).boxed();
+        let result = self.archive()?.put(&archive_key(&claim.name, claim.at), content).await;
+        let result = match result {
+            Ok(()) => writer.verify().await,
+            Err(error) => Err(Error::internal("could not write the backup").with_source(error)),
+        };
+        let backup = Backup { state: state_after(&result), ..writer.backup };
+        self.store.update_backup(claim, self.clock.now(), &backup).await?;
+        if let Some(error) = backup.state.failure_reason() {
+            warn!(ensemble = %claim.name, error, "could not create a backup");
+        } else {
+            info!(ensemble = %claim.name, znodes = backup.znodes, bytes = backup.bytes, denied = backup.denied, "created a backup");
+            if let Err(error) = self.remove_old_backups(&claim.name).await {
+                warn!(ensemble = %claim.name, error = error.chain(), "could not remove old backups");
+            }
+        }
+        result
+    }
+
+    /// Applies the retention policy. If a file cannot be removed, its record stays, so removal is retried after the next backup.
+    async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
+        // An incomplete backup must not be mistaken for the last complete one.
+        let unchecked = self.check_older_backups(Some(name)).await?;
+        let keep = self.load_schedule(name).await?.effective().keep.into();
+        for at in retention::before_drops(&self.current_backups(name).await?, keep) {
+            self.store.mark_backup_before_drop(name, at).await?;
+        }
+        let mut in_use = self.store.requested_backups(name).await?;
+        let restores = self.store.restores(name).await?;
+        in_use.extend(restores.iter().filter(|restore| restore.state == BackupState::Running).map(|restore| restore.backup_at));
+        let expired = retention::expired(&self.current_backups(name).await?, keep, &unchecked);
+        for at in expired.into_iter().filter(|at| !in_use.contains(at)) {
+            self.archive()?
+                .remove(&archive_key(name, at))
+                .await
+                .map_err(|error| Error::internal("could not remove a file").with_source(error))?;
+            self.store.remove_backup(name, at).await?;
+        }
+        Ok(())
+    }
+}
+
+struct BackupWriter<'a> {
+    services: &'a Services,
+    claim: &'a BackupClaim,
+    export: Export,
+    /// `None` after the end of the export.
+    encoder: Option<GzEncoder<Vec<u8>>>,
+    backup: Backup,
+    reported_at: Instant,
+}
+
+impl BackupWriter<'_> {
+    async fn next(&mut self) -> io::Result<Option<Bytes>> {
+        let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
+        let bytes = match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
+            None => encoder.finish()?,
+            Some(batch) => {
+                batch.records.iter().try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
+                self.backup.znodes += batch.records.len() as u64;
+                self.backup.denied += batch.denied.len() as u64;
+                self.backup.hidden_digests += batch.records.iter().filter(|record| record.has_hidden_digests()).count() as u64;
+                std::mem::take(self.encoder.insert(encoder).get_mut())
+            }
+        };
+        self.backup.bytes += bytes.len() as u64;
+        self.check_limits().inspect_err(|_| self.backup.is_over_limit = true)?;
+        self.report_progress().await?;
+        Ok(Some(bytes.into()))
+    }
+
+    fn check_limits(&self) -> io::Result<()> {
+        let config = &self.services.config.backup;
+        if self.backup.bytes > u64::from(config.max_mib) << 20 {
+            return Err(io::Error::other(format!("it is larger than {} MiB (backup.max_mib)", config.max_mib)));
+        }
+        if self.claim.at.seconds_until(self.services.clock.now()) > i64::from(config.max_minutes) * 60 {
+            return Err(io::Error::other(format!("it took more than {} minutes (backup.max_minutes)", config.max_minutes)));
+        }
+        Ok(())
+    }
+
+    /// Reads the stored file as a restore would, and removes it if that fails.
+    async fn verify(&mut self) -> Result<()> {
+        let Err(error) = self.read_back().await else { return Ok(()) };
+        if let Err(error) = self.services.archive()?.remove(&archive_key(&self.claim.name, self.claim.at)).await {
+            warn!(ensemble = %self.claim.name, %error, "could not remove an unreadable backup");
+        }
+        Err(Error::internal("could not read the backup back").with_source(error))
+    }
+
+    async fn read_back(&mut self) -> io::Result<()> {
+        let mut file = RecordReader::new(self.services.backup_content(&self.claim.name, self.claim.at).await.map_err(io::Error::other)?);
+        let mut znodes = 0;
+        while let Some(records) = file.next().await? {
+            znodes += records.len() as u64;
+            self.report_progress().await?;
+        }
+        if znodes == self.backup.znodes {
+            Ok(())
+        } else {
+            Err(io::Error::other(format!("it has {znodes} of {} znodes", self.backup.znodes)))
+        }
+    }
+
+    async fn report_progress(&mut self) -> io::Result<()> {
+        if self.reported_at.elapsed() > PROGRESS_INTERVAL {
+            // A brief database outage doesn't abort the backup.
+            if !self.services.store.update_backup(self.claim, self.services.clock.now(), &self.backup).await.unwrap_or(true) {
+                return Err(io::Error::other("it was marked as interrupted"));
+            }
+            self.reported_at = Instant::now();
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,263 @@
+//! Lists and downloads exact backups, and tells which are due.
+//!
+//! Their files hold every znode whatever its ACL, so only the ensemble's administrators may download or restore them.
+//!
+//! # Invariants
+//!
+//! - A backup is done only after its stored file was read back and replayed.
+//! - A restore or a download never mixes the files of two ensembles that have had the same name.
+
+mod blocking;
+mod compare;
+mod create;
+mod member;
+mod past;
+mod point;
+mod rehearsal;
+mod restore;
+mod retention;
+mod scan;
+mod ship;
+mod stage;
+mod surroundings;
+mod upload;
+
+use std::{collections::HashMap, sync::Arc};
+
+use menagerie_backup::Keys;
+use menagerie_core::{
+    config::ExactBackupConfig,
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_integrations::archive::Archive;
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Rights,
+    actions::restore::EXEC,
+    audit::AuditAction,
+    backups::{
+        BackupBlocker,
+        exact::{ExactBackup, Ownership, file_name},
+    },
+    name::is_temporary,
+};
+use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
+use menagerie_state::metrics::LastExactBackup;
+use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::backups::page::ExactBackups;
+use parking_lot::Mutex;
+use secrecy::ExposeSecret;
+use serde_json::{Value, json};
+use tokio::sync::{Semaphore, watch};
+use uuid::Uuid;
+
+use super::{Download, blocked, file::unreadable};
+use crate::{Services, ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
+
+pub use self::{
+    restore::{RestoreMember, Saved},
+    stage::Staged,
+    upload::Upload,
+};
+
+/// Each read of a backup takes a core, and up to 256 MiB.
+const PARALLEL_READS: usize = 2;
+const PARALLEL_COPIES: usize = 3;
+const MAX_OFFERED_TARGETS: usize = 20;
+
+pub(super) struct ExactCache {
+    /// By the ensemble's UID: when its newest backup began, and how far its logs are shipped.
+    newest: watch::Sender<HashMap<String, (Timestamp, Option<Timestamp>)>>,
+    /// By the UID of each ensemble with a rehearsal schedule: when its last proven rehearsal began.
+    proven: watch::Sender<HashMap<String, Option<Timestamp>>>,
+    reads: Arc<Semaphore>,
+    /// Apart from `reads`, so that a slow download can't prolong an outage.
+    replays: Arc<Semaphore>,
+    /// Each account has one read at a time, so that it can't take all.
+    readers: Mutex<HashMap<Uuid, Arc<Semaphore>>>,
+    copies: Semaphore,
+    /// An upload takes up to `backup.max_mib` of this replica's disk.
+    uploads: Arc<Semaphore>,
+}
+
+impl Default for ExactCache {
+    fn default() -> Self {
+        Self {
+            newest: watch::Sender::default(),
+            proven: watch::Sender::default(),
+            reads: Arc::new(Semaphore::new(PARALLEL_READS)),
+            replays: Arc::new(Semaphore::new(PARALLEL_READS)),
+            readers: Mutex::default(),
+            copies: Semaphore::new(PARALLEL_COPIES),
+            uploads: Arc::new(Semaphore::new(1)),
+        }
+    }
+}
+
+/// Reads the configured secrets.
+pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
+    let failed = || Error::internal("could not read `backup.exact.key`");
+    let Some(text) = config.read_key().map_err(|error| failed().with_source(error))? else { return Ok(Keys::default()) };
+    Keys::parse(text.expose_secret()).map_err(|problem| failed().with_source(format!("it {problem}")))
+}
+
+impl Services {
+    /// Lists an ensemble's exact backups, and what its logs cover. Cluster administrators also get those of deleted ensembles.
+    pub async fn get_exact_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackups> {
+        cx.authorize(Verb::View, name)?;
+        let rights = cx.rights();
+        let backups = self.visible_exact_backups(&rights, name).await?;
+        let is_on = self.has_exact_backups(name) && self.status_of(name).is_ok();
+        let lacks_permission = is_on && self.lacks_exec(name);
+        let can_upload = self.archive.is_some() && self.status_of(name).is_ok() && !is_temporary(name) && rights.may(Verb::Admin, name);
+        if backups.is_empty() {
+            return Ok(ExactBackups { is_on, lacks_permission, can_upload, ..ExactBackups::default() });
+        }
+        let mut chains = self.store.log_chains(name).await?;
+        for chain in &mut chains {
+            chain.is_open = self.is_shipping(chain);
+        }
+        let ranges = point::ranges(&backups, &chains);
+        let targets = self.exact_restore_targets(&rights, name);
+        Ok(ExactBackups { is_on, lacks_permission, backups, ranges, targets, can_upload })
+    }
+
+    /// Opens the file of the exact backup taken at `at`, or of the newest one, as it is stored.
+    pub async fn download_exact_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
+        cx.authorize(Verb::Admin, name)?;
+        let at = parse_time("at", at)?.map(Timestamp::from);
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let backup = backups.iter().find(|backup| backup.is_done() && at.is_none_or(|at| at == backup.at));
+        let backup = backup.ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
+        self.audit_backup_read(cx, name, json!({ "backup": backup.at.rfc3339() })).await?;
+        let content = self.archive()?.get(&backup_key(name, backup)).await.map_err(unreadable)?;
+        Ok(Download { name: format!("{}-{}", name.name, file_name(backup.at, backup.is_encrypted)), bytes: Some(backup.bytes), content })
+    }
+
+    /// Returns the serving ensembles that have no exact backup for the current period, or whose log shipping needs a new one.
+    pub fn due_exact_backups(&self) -> Vec<EnsembleName> {
+        if self.config.backup.exact.ensembles.is_empty() {
+            return Vec::new();
+        }
+        let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
+        let is_due = |name: &EnsembleName, uid: &str| {
+            let is_shipping = self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
+            self.has_exact_backups(name) && (self.lacks_scheduled_backup(name, uid) || self.ships_logs(name) && !is_shipping)
+        };
+        serving.filter(|status| is_due(&status.name, &status.uid)).map(|status| status.name.clone()).collect()
+    }
+
+    /// Returns the state of each ensemble that should have exact backups.
+    pub fn last_exact_backups(&self) -> Vec<LastExactBackup> {
+        if self.config.backup.exact.ensembles.is_empty() {
+            return Vec::new();
+        }
+        let covered = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
+        let lasts = covered.map(|status| {
+            let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
+            let proven = self.backups.exact.proven.borrow().get(&status.uid).copied();
+            LastExactBackup {
+                ensemble: status.name.clone(),
+                at,
+                ships_logs: self.ships_logs(&status.name),
+                shipped_until: shipped.flatten(),
+                has_rehearsals: proven.is_some(),
+                proven_at: proven.flatten(),
+            }
+        });
+        lasts.collect()
+    }
+
+    pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
+        if !self.config.backup.exact.ensembles.is_empty() {
+            let newest = self.store.newest_exact_backups().await?;
+            self.backups.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
+            self.backups.exact.proven.send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
+        }
+        Ok(())
+    }
+
+    /// Records that someone gets znodes regardless of their ACLs.
+    async fn audit_backup_read(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> Result<()> {
+        self.store.record_audit(&self.backup_read_intent(cx, name, details), &AuditOutcome::done(self.clock.now())).await?;
+        Ok(())
+    }
+
+    pub(crate) fn backup_read_intent(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> AuditIntent {
+        AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details))
+    }
+
+    fn newest_exact_backup(&self, uid: &str) -> Option<(Timestamp, Option<Timestamp>)> {
+        self.backups.exact.newest.borrow().get(uid).copied()
+    }
+
+    fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &str) -> bool {
+        self.newest_exact_backup(uid).is_none_or(|(at, _)| at.ms() < self.period_start(name, self.clock.now()))
+    }
+
+    pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
+        self.archive.is_some() && !is_temporary(name) && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
+    }
+
+    fn ships_logs(&self, name: &EnsembleName) -> bool {
+        self.has_exact_backups(name) && self.config.backup.exact.ship_logs.iter().any(|scope| scope.covers(name))
+    }
+
+    fn lacks_exec(&self, name: &EnsembleName) -> bool {
+        self.clusters.find(&name.cluster).is_some_and(|cluster| !cluster.missing_permissions(&[EXEC], &name.namespace).is_empty())
+    }
+
+    pub(super) async fn visible_exact_backups(&self, rights: &Rights, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+        let mut backups = self.store.exact_backups(name).await?;
+        for backup in &mut backups {
+            backup.ownership = self.ownership(name, backup);
+        }
+        backups.retain(|backup| may_see_deleted(rights, name) || backup.ownership != Ownership::Earlier);
+        Ok(backups)
+    }
+
+    fn ownership(&self, name: &EnsembleName, backup: &ExactBackup) -> Ownership {
+        if self.is_exact_backup_of_current(name, backup) {
+            Ownership::Own
+        } else if backup.assigned_uid.as_deref().is_some_and(|uid| self.belongs_to_current(name, Some(uid), backup.at)) {
+            Ownership::Assigned
+        } else {
+            Ownership::Earlier
+        }
+    }
+
+    /// Lists the backups of the ensemble that has this name now.
+    async fn current_exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+        let mut backups = self.store.exact_backups(name).await?;
+        backups.retain(|backup| self.is_exact_backup_of_current(name, backup));
+        Ok(backups)
+    }
+
+    fn is_exact_backup_of_current(&self, name: &EnsembleName, backup: &ExactBackup) -> bool {
+        self.belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
+    }
+
+    fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
+        let mut statuses = self.state.statuses.statuses();
+        statuses.retain(|status| status.name == *source || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
+        statuses.retain(|status| status.is_native() && rights.may(Verb::Admin, &status.name));
+        let mut names: Vec<EnsembleName> = statuses.iter().map(|status| status.name.clone()).collect();
+        names.sort_by_cached_key(|name| (name != source, name.namespace != source.namespace, name.clone()));
+        names.truncate(MAX_OFFERED_TARGETS);
+        names
+    }
+
+    /// Returns what a blocking task needs to read or write the files.
+    fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
+        Ok((self.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?, read_keys(&self.config.backup.exact)?))
+    }
+}
+
+fn backup_key(name: &EnsembleName, backup: &ExactBackup) -> String {
+    format!("{name}/exact/{}", file_name(backup.at, backup.is_encrypted))
+}
+
+fn segment_key(name: &EnsembleName, shipped_at: Timestamp, is_encrypted: bool) -> String {
+    format!("{name}/exact/logs/{}", file_name(shipped_at, is_encrypted))
+}

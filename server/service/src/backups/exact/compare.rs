@@ -1,0 +1,161 @@
+//! Compares a subtree in an exact backup with the live one. Neither is held in memory, only a hash of each past path.
+
+use std::{
+    hash::{BuildHasher, RandomState},
+    io,
+};
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_datadir::Lifetime;
+use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
+use menagerie_view::{
+    backups::past::{PastComparison, PastQuery},
+    znodes::compare::Difference,
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{ReadError, ReadOutcome, Step, Walk},
+};
+use serde_json::json;
+use tokio::sync::mpsc;
+
+use super::{blocking, past::in_time, point::read_error};
+use crate::{
+    Services,
+    znodes::{ZnodeAccessError, cmp_walk_order, is_client_znode, parse_path},
+};
+
+const MAX_ROWS: usize = 200;
+const BATCH_ZNODES: usize = 1_000;
+const BATCH_BYTES: usize = 1 << 20;
+
+/// Paths with their past data.
+type Batch = Vec<(ZnodePath, Option<Vec<u8>>)>;
+
+impl Services {
+    /// Compares a subtree as it was with the live one. That ignores past ACLs, so it is audited and for administrators.
+    pub async fn compare_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
+        in_time(Box::pin(self.compare_past(cx, name, query))).await
+    }
+
+    async fn compare_past(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
+        cx.authorize(Verb::Admin, name)?;
+        let root = parse_path(&query.path)?;
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
+        self.status_of(name)?;
+        let session = self.require_session(cx, name, &root).await?;
+        let open = self.opener(&stored)?;
+        let permit = self.acquire_read(cx).await?;
+        self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root, "comparison": true })).await?;
+        let (sender, receiver) = mpsc::channel(1);
+        let subtree = root.clone();
+        let read_past = blocking::run(move |runtime| {
+            let send = |batch: Batch| runtime.wait(async { sender.send(batch).await.map_err(io::Error::other) });
+            let mut batch = Batch::new();
+            let mut bytes = 0;
+            let keeps = |path: &str| subtree.contains_str(path);
+            open(&runtime).walk(keeps, |path, znode| {
+                let path = ZnodePath::parse(path).map_err(|_| io::Error::other("a path can't be compared"))?;
+                if is_compared(&subtree, &path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)) {
+                    bytes += path.as_str().len() + znode.data.as_ref().map_or(0, Vec::len);
+                    batch.push((path, znode.data));
+                }
+                if batch.len() < BATCH_ZNODES && bytes < BATCH_BYTES {
+                    return Ok(());
+                }
+                bytes = 0;
+                send(std::mem::take(&mut batch))
+            })?;
+            send(batch)?;
+            Ok(permit)
+        });
+        let mut comparer = Comparer { session, comparison: PastComparison::default(), hasher: RandomState::new(), past_paths: Vec::new() };
+        let unreadable = |error: ReadError| ZnodeAccessError::from(error).into_error(name, &root);
+        let (permit, compared) = tokio::join!(read_past, comparer.compare_past(receiver));
+        compared.map_err(unreadable)?;
+        let _permit = permit.map_err(read_error)?;
+        comparer.find_created(&root).await.map_err(unreadable)?;
+        comparer.keep_first_rows();
+        Ok(comparer.comparison)
+    }
+}
+
+/// The znodes of ZooKeeper and of operators are compared only if `root` selects them.
+fn is_compared(root: &ZnodePath, path: &ZnodePath) -> bool {
+    root.depth() > 0 || is_client_znode(path)
+}
+
+struct Comparer {
+    session: Session,
+    comparison: PastComparison,
+    hasher: RandomState,
+    past_paths: Vec<u64>,
+}
+
+impl Comparer {
+    async fn compare_past(&mut self, mut batches: mpsc::Receiver<Batch>) -> Result<(), ReadError> {
+        while let Some(batch) = batches.recv().await {
+            let (paths, data): (Vec<ZnodePath>, Vec<Option<Vec<u8>>>) = batch.into_iter().unzip();
+            self.past_paths.extend(paths.iter().map(|path| self.hasher.hash_one(path.as_str())));
+            let counts = &mut self.comparison;
+            let compare = |index: usize, outcome| {
+                let (count, live_bytes) = match outcome {
+                    ReadOutcome::Data(live, _) if live == data[index] => (&mut counts.same, None),
+                    ReadOutcome::Data(live, _) => (&mut counts.changed, Some(Some(size(live.as_deref())))),
+                    ReadOutcome::Denied => (&mut counts.denied, None),
+                    ReadOutcome::NotFound | ReadOutcome::Children(_) => (&mut counts.deleted, Some(None)),
+                };
+                *count += 1;
+                let bytes = Some(size(data[index].as_deref()));
+                Ok(live_bytes.map(|other_bytes| Difference { relative_path: paths[index].to_string(), bytes, other_bytes }))
+            };
+            let rows = self.session.read_each(&paths, compare).await?;
+            rows.into_iter().flatten().for_each(|row| self.add_row(row));
+        }
+        Ok(())
+    }
+
+    async fn find_created(&mut self, root: &ZnodePath) -> Result<(), ReadError> {
+        self.past_paths.sort_unstable();
+        let mut walk = Walk::new(root);
+        loop {
+            let step = match walk.next(&self.session).await {
+                Ok(Some(step)) => step,
+                Ok(None) | Err(ReadError::NoNode) => return Ok(()),
+                Err(error) => return Err(error),
+            };
+            if !is_compared(root, step.path()) || self.past_paths.binary_search(&self.hasher.hash_one(step.path().as_str())).is_ok() {
+                continue;
+            }
+            match step {
+                Step::Denied(_) => self.comparison.denied += 1,
+                Step::Found(znode) if znode.stat.is_ephemeral() => {}
+                Step::Found(znode) => {
+                    self.comparison.created += 1;
+                    self.add_row(Difference {
+                        relative_path: znode.path.to_string(),
+                        bytes: None,
+                        other_bytes: Some(size(znode.data.as_deref())),
+                    });
+                }
+            }
+        }
+    }
+
+    fn add_row(&mut self, row: Difference) {
+        self.comparison.rows.push(row);
+        if self.comparison.rows.len() >= 2 * MAX_ROWS {
+            self.keep_first_rows();
+        }
+    }
+
+    fn keep_first_rows(&mut self) {
+        self.comparison.rows.sort_by(|a, b| cmp_walk_order(&a.relative_path, &b.relative_path));
+        self.comparison.rows.truncate(MAX_ROWS);
+    }
+}
+
+fn size(data: Option<&[u8]>) -> u64 {
+    data.map_or(0, |data| data.len() as u64)
+}

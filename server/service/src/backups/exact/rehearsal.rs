@@ -1,0 +1,193 @@
+//! Starts, schedules and lists rehearsals.
+//!
+//! # Invariants
+//!
+//! - A rehearsal has the permissions of the administrator who started or scheduled it, as they are at each of its operations.
+//! - No role reads the znodes of its ensemble, no stored credential applies to it, and it is never backed up. Menagerie creates no
+//!   other ensemble with such a name.
+
+mod run;
+
+use std::collections::HashSet;
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    actions::intent::Intent,
+    audit::AuditAction,
+    backups::BackupBlocker,
+    error::AppError,
+    form_field::{Field, FieldError},
+    name::{self, check_label},
+    plan::Plan,
+    rehearsal::{MAX_EVERY_DAYS, Rehearsal, RehearsalSchedule, RehearsalStage},
+    self_service::policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
+    timestamp::{DAY, MINUTE},
+};
+use menagerie_store::{AuditIntent, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
+use menagerie_view::backups::rehearsal::{self, RehearsalForm, Rehearsals};
+use serde_json::json;
+use uuid::Uuid;
+
+use crate::{Services, access::validate, backups::blocked, operations::invalid};
+
+const MAX_NAMESPACE_LEN: u8 = 63;
+const REMOVAL: Intent = Intent::Delete { volumes: true };
+
+impl Services {
+    /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who can't view the temporary ensemble.
+    pub async fn get_rehearsals(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Rehearsals> {
+        cx.authorize(Verb::View, name)?;
+        let uid = self.status_of(name)?.uid.clone();
+        let (stored, schedule) = tokio::try_join!(self.store.rehearsals(&uid), self.store.find_rehearsal_schedule(&uid))?;
+        let rights = cx.rights();
+        let to_visible = |StoredRehearsal { rehearsal, .. }| match rights.may(Verb::View, &rehearsal.target) {
+            true => rehearsal,
+            false => Rehearsal { operation: None, failure: None, delay: None, ..rehearsal },
+        };
+        Ok(Rehearsals { schedule, all: stored.into_iter().map(to_visible).collect() })
+    }
+
+    /// Begins a rehearsal in `namespace`, or in the ensemble's own if that is empty.
+    pub async fn rehearse(&self, cx: &RequestContext, name: &EnsembleName, namespace: &str) -> Result<Rehearsal> {
+        let owner = self.rehearsal_owner(cx, name)?;
+        let target = self.check_rehearsal(cx, name, namespace).await?;
+        if !self.has_committed_backup(name).await? {
+            return Err(blocked(BackupBlocker::NoBackup));
+        }
+        let new = self.new_rehearsal(owner, cx.actor.clone(), target);
+        let intent = AuditIntent::new(cx, AuditAction::Rehearse, self.clock.now());
+        match self.store.begin_rehearsal(&new, None, &describe(intent, &new)).await? {
+            true => Ok(new.rehearsal),
+            false => Err(blocked(BackupBlocker::RehearsalRunning)),
+        }
+    }
+
+    /// Sets the schedule, or removes it if the form has no interval. The next rehearsal is due one interval after the last proven one.
+    pub async fn save_rehearsal_schedule(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RehearsalForm,
+    ) -> Result<Option<RehearsalSchedule>> {
+        let owner = self.rehearsal_owner(cx, name)?;
+        let current = self.get_rehearsals(cx, name).await?;
+        let now = self.clock.now();
+        let mut schedule = None;
+        if !form.every_days.trim().is_empty() {
+            let every_days = validate::number(Field::EveryDays, (1, MAX_EVERY_DAYS), &form.every_days)?;
+            let namespace = self.check_rehearsal(cx, name, &form.namespace).await?.namespace;
+            let proven = current.all.iter().find(|rehearsal| rehearsal.proof.is_some());
+            let due_at = proven.map_or(now, |proven| now.max(proven.began_at.plus_ms(i64::from(every_days) * DAY)));
+            schedule = Some(RehearsalSchedule { every_days, namespace, set_by: cx.actor.clone(), due_at });
+        }
+        let audit_state = |schedule: &RehearsalSchedule| json!({ "every_days": schedule.every_days, "namespace": schedule.namespace });
+        let intent = AuditIntent::new(cx, AuditAction::SetRehearsalSchedule, now)
+            .with_ensemble(name)
+            .with_change(current.schedule.as_ref().map(audit_state), schedule.as_ref().map(audit_state));
+        self.store.save_rehearsal_schedule(&owner, schedule.as_ref(), &intent).await?;
+        Ok(schedule)
+    }
+
+    /// Begins one scheduled rehearsal, if any is due.
+    pub async fn begin_due_rehearsal(&self) -> Result<()> {
+        let scheduled: HashSet<String> = self.backups.exact.proven.borrow().keys().cloned().collect();
+        if scheduled.is_empty() {
+            return Ok(());
+        }
+        // The schedule of a deleted ensemble never runs, and another replica may know a cluster that this one doesn't.
+        let statuses = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
+        let uids: Vec<String> = statuses.map(|status| status.uid.clone()).filter(|uid| scheduled.contains(uid)).collect();
+        let now = self.clock.now();
+        let Some(due) = self.store.claim_rehearsal_schedule(now, now.plus_ms(MINUTE), &uids).await? else { return Ok(()) };
+        let StoredRehearsalSchedule { owner, schedule } = due;
+        if self.has_committed_backup(&owner.ensemble).await? {
+            let target = temporary_ensemble(&owner.ensemble, &schedule.namespace);
+            let new = self.new_rehearsal(owner, schedule.set_by, target);
+            let next_due = now.plus_ms(i64::from(schedule.every_days) * DAY);
+            self.store.begin_rehearsal(&new, Some(next_due), &describe(self.internal_intent(AuditAction::Rehearse), &new)).await?;
+        }
+        Ok(())
+    }
+
+    fn rehearsal_owner(&self, cx: &RequestContext, name: &EnsembleName) -> Result<RehearsalOwner> {
+        cx.authorize(Verb::Admin, name)?;
+        let ensemble_uid = self.status_of(name)?.uid.clone();
+        Ok(RehearsalOwner { ensemble: name.clone(), ensemble_uid, account: cx.account(), token: cx.access.token_id() })
+    }
+
+    async fn has_committed_backup(&self, name: &EnsembleName) -> Result<bool> {
+        Ok(self.current_exact_backups(name).await?.iter().any(|backup| backup.is_committed()))
+    }
+
+    fn new_rehearsal(&self, owner: RehearsalOwner, requested_by: String, target: EnsembleName) -> StoredRehearsal {
+        let rehearsal = Rehearsal {
+            began_at: self.clock.now(),
+            requested_by,
+            target,
+            stage: RehearsalStage::Create,
+            operation: None,
+            proof: None,
+            failure: None,
+            delay: None,
+            has_leftovers: false,
+        };
+        StoredRehearsal { id: Uuid::now_v7(), owner, rehearsal }
+    }
+
+    /// Finds what would keep a rehearsal from starting, while the caller can still correct it. Returns a temporary ensemble's name.
+    async fn check_rehearsal(&self, cx: &RequestContext, name: &EnsembleName, namespace: &str) -> Result<EnsembleName> {
+        if !self.has_exact_backups(name) {
+            return Err(blocked(BackupBlocker::ExactOff));
+        }
+        let namespace = Some(namespace.trim()).filter(|namespace| !namespace.is_empty()).unwrap_or(&name.namespace);
+        check_label(namespace, MAX_NAMESPACE_LEN).map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
+        let target = temporary_ensemble(name, namespace);
+        let plan = Box::pin(self.plan_temporary(cx, name, &target)).await?;
+        match plan.blocker() {
+            Some(fact) => Err(Error::new(AppError::Blocked { fact: Box::new(fact.clone()) }, "could not plan a rehearsal")),
+            None => Ok(target),
+        }
+    }
+
+    /// Plans the temporary ensemble, if the caller could also restore into it and remove it.
+    async fn plan_temporary(&self, cx: &RequestContext, name: &EnsembleName, target: &EnsembleName) -> Result<Plan> {
+        cx.authorize(Verb::Admin, name)?;
+        if !cx.rights().may_within(Verb::Admin, &Scope::Namespace(target.cluster.clone(), target.namespace.clone())) {
+            return Err(invalid(Field::Namespace, FieldError::NotGranted));
+        }
+        let policies = self.covering_policies(target).await?;
+        let backups = self.current_exact_backups(name).await?;
+        let backup = backups.iter().find(|backup| backup.is_committed());
+        let (status, observed) = self.ensemble_state(name)?;
+        let cluster = self.cluster(&name.cluster)?.offer();
+        let mut versions = self.config.versions.clone();
+        versions.retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
+        let form = rehearsal::create_form(target, &status, observed.requirements.cpu.as_deref(), backup, &cluster, &versions);
+        let plan = self.plan_creation_with_any_name(cx, &form).await?;
+        let restore = Intent::Restore { source: name.clone(), at: plan.planned_at, zxid: None };
+        if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies)) {
+            return Err(blocked(BackupBlocker::RehearsalRestricted));
+        }
+        Ok(plan)
+    }
+}
+
+/// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't wait for.
+fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
+    let change = ProposedChange::from_intent(intent, EnsembleSize::default());
+    policies.iter().flat_map(|policy| policy.evaluate(&change)).all(|check| check.result == CheckResult::Passes)
+}
+
+fn temporary_ensemble(source: &EnsembleName, namespace: &str) -> EnsembleName {
+    EnsembleName::new(source.cluster.clone(), namespace, name::temporary_name(rand::random()))
+}
+
+fn describe(intent: AuditIntent, new: &StoredRehearsal) -> AuditIntent {
+    let details = json!({ "into": new.rehearsal.target.to_string(), "as": new.rehearsal.requested_by });
+    intent.with_ensemble(&new.owner.ensemble).with_change(None, Some(details))
+}

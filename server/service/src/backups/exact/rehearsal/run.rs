@@ -1,0 +1,207 @@
+//! Moves a rehearsal on: starts its creation, its restore and its deletion, each once the one before has ended.
+//!
+//! The operations themselves show which have been started, so a replica that dies before it saves its progress repeats none.
+
+use std::time::Duration;
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+    span,
+};
+use menagerie_model::{
+    EnsembleName, Operation, Timestamp, Verb,
+    actions::{ActionKind, intent::Intent, restore::RestoreFact},
+    error::AppError,
+    operations::{ControlRequest, OperationState},
+    plan::{GuardFact, Plan},
+    rehearsal::{Proof, Rehearsal, RehearsalStage},
+    requests::Cause,
+    timestamp::{DAY, MINUTE},
+};
+use menagerie_store::StoredRehearsal;
+use tokio::time::timeout;
+use tracing::{Instrument, info, warn};
+
+use super::{super::backup_key, REMOVAL};
+use crate::{Services, requests::to_cause};
+
+const CLAIM_MS: i64 = MINUTE;
+/// Shorter than the claim, so that no two replicas start an operation.
+const ADVANCE_TIMEOUT: Duration = Duration::from_secs(45);
+const POLL_MS: i64 = 2_000;
+const RETRY_MS: i64 = 15_000;
+/// A shorter wait, as for another replica's cache, is no news.
+const SILENT_WAIT_MS: i64 = 30_000;
+/// How long a rehearsal waits for something that may pass, and for a maintenance window.
+const MAX_WAIT_MS: i64 = 30 * MINUTE;
+const MAX_WINDOW_WAIT_MS: i64 = 8 * DAY;
+/// How long after a failed deletion the next one starts.
+const DELETION_RETRY_MS: i64 = 10 * MINUTE;
+/// How long the watch may take to show what a failed creation has left.
+const WATCH_LAG_MS: i64 = 10_000;
+
+impl Services {
+    /// Moves on one rehearsal that is due. Returns whether there was one.
+    pub async fn advance_rehearsal(&self) -> Result<bool> {
+        let now = self.clock.now();
+        let claimed_until = now.plus_ms(CLAIM_MS);
+        // A replica that hasn't listed a cluster yet would take its ensembles for deleted.
+        let clusters: Vec<String> =
+            self.clusters.iter().map(|cluster| cluster.name().to_owned()).filter(|name| self.state.is_listed(name)).collect();
+        let Some(stored) = self.store.claim_rehearsal(now, claimed_until, &clusters).await? else { return Ok(false) };
+        let span = span::rehearsal(&stored.owner.ensemble);
+        self.advance_claimed_rehearsal(stored, now, claimed_until).instrument(span).await?;
+        Ok(true)
+    }
+
+    async fn advance_claimed_rehearsal(&self, mut stored: StoredRehearsal, now: Timestamp, claimed_until: Timestamp) -> Result<()> {
+        let last = match self.store.last_rehearsal_operation(&stored).await? {
+            Some(id) => self.store.find_operation(&id).await?,
+            None => None,
+        };
+        last.iter().for_each(|operation| follow(&mut stored.rehearsal, operation));
+        stored.rehearsal.delay = None;
+        if let Some(paused) = last.as_ref().filter(|operation| operation.row.state == OperationState::Paused) {
+            stored.rehearsal.delay = Some(AppError::Busy { operation: paused.row.id.clone() }.into());
+            if now.ms() - paused.row.requested_at.ms() >= MAX_WAIT_MS
+                && let Ok(cx) = self.rehearsal_context(&stored).await
+            {
+                self.control_operation(&cx, &paused.row.id, ControlRequest::Abort).await?;
+            }
+        } else if last.as_ref().is_none_or(|operation| operation.row.ended_at.is_some()) {
+            let started = timeout(ADVANCE_TIMEOUT, Box::pin(self.start_next_operation(&mut stored, last.as_ref()))).await;
+            let started = started.map_err(|_| Error::internal("could not continue a rehearsal in time"))?;
+            let waits_since = last.and_then(|operation| operation.row.ended_at).unwrap_or(stored.rehearsal.began_at);
+            started.unwrap_or_else(|cause| wait_or_fail(&mut stored.rehearsal, cause, now.ms() - waits_since.ms()));
+        }
+        let pause_ms = if stored.rehearsal.is_progressing() { POLL_MS } else { RETRY_MS };
+        self.store.save_rehearsal(&stored, claimed_until, self.clock.now().plus_ms(pause_ms)).await?;
+        match (stored.rehearsal.stage, stored.rehearsal.proof) {
+            (RehearsalStage::Ended, Some(proof)) => info!(ensemble = %stored.owner.ensemble, proof.duration_ms, "proved a restore"),
+            (RehearsalStage::Ended, None) => warn!(ensemble = %stored.owner.ensemble, "could not prove a restore in a rehearsal"),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    async fn start_next_operation(&self, stored: &mut StoredRehearsal, last: Option<&Operation>) -> Result<(), Cause> {
+        let source = &stored.owner.ensemble;
+        let target = &stored.rehearsal.target;
+        if self.cluster(&target.cluster).map_err(to_cause)?.unreachable_since().is_some() {
+            return Err(AppError::ClusterUnreachable { cluster: target.cluster.clone() }.into());
+        }
+        let reason = format!("Rehearsal of a restore of {source}");
+        if matches!(stored.rehearsal.stage, RehearsalStage::Remove | RehearsalStage::Ended) {
+            return Box::pin(self.remove_temporary(stored, last, &reason)).await;
+        }
+        // Another ensemble of that name may be another team's.
+        if self.status_of(source).map_err(to_cause)?.uid != stored.owner.ensemble_uid {
+            return Err(Cause::EnsembleGone);
+        }
+        let cx = self.rehearsal_context(stored).await?;
+        if stored.rehearsal.stage == RehearsalStage::Create {
+            let plan = Box::pin(self.plan_temporary(&cx, source, target)).await.map_err(to_cause)?;
+            self.check_start(&cx, &plan)?;
+            let begun = Box::pin(self.begin_operation(&cx, plan, &reason, None)).await;
+            return self.audit_refused_request(&cx, ActionKind::Create, target, &reason, begun).await.map(drop).map_err(to_cause);
+        }
+        let backups = self.current_exact_backups(source).await.map_err(to_cause)?;
+        let at = self.latest_time(source, &backups).await.map_err(to_cause)?;
+        self.start_operation(&cx, target, Intent::Restore { source: source.clone(), at, zxid: None }, &reason).await
+    }
+
+    async fn remove_temporary(&self, stored: &mut StoredRehearsal, last: Option<&Operation>, reason: &str) -> Result<(), Cause> {
+        let target = stored.rehearsal.target.clone();
+        let Some(last) = last.map(|operation| &operation.row) else {
+            stored.rehearsal.stage = RehearsalStage::Ended;
+            return Ok(());
+        };
+        let age_ms = last.ended_at.map_or(0, |ended_at| self.clock.now().ms() - ended_at.ms());
+        let is_deleted = (last.action, last.state) == (ActionKind::Delete, OperationState::Succeeded);
+        if is_deleted || self.status_of(&target).is_err() {
+            // Without its ensemble, only a person can delete the volume.
+            stored.rehearsal.has_leftovers =
+                !is_deleted && self.cluster(&target.cluster).map_err(to_cause)?.retained_volumes_for(&target).is_some();
+            if is_deleted || age_ms >= WATCH_LAG_MS && !stored.rehearsal.has_leftovers {
+                self.remove_saved_data(&target).await.map_err(to_cause)?;
+                stored.rehearsal.stage = RehearsalStage::Ended;
+            }
+            return Ok(());
+        }
+        stored.rehearsal.has_leftovers = last.action == ActionKind::Delete;
+        if stored.rehearsal.has_leftovers && age_ms < DELETION_RETRY_MS {
+            return Ok(());
+        }
+        self.start_operation(&self.rehearsal_context(stored).await?, &target, REMOVAL, reason).await
+    }
+
+    /// Removes the backup that the restore has made of the empty ensemble.
+    async fn remove_saved_data(&self, target: &EnsembleName) -> Result<()> {
+        for backup in self.store.exact_backups(target).await? {
+            self.remove_file(&backup_key(target, &backup)).await?;
+            self.store.remove_exact_backup(target, backup.at).await?;
+        }
+        Ok(())
+    }
+
+    async fn rehearsal_context(&self, stored: &StoredRehearsal) -> Result<RequestContext, Cause> {
+        let cx = self.context_for(stored.owner.account, stored.owner.token).await.map_err(to_cause)?;
+        let cx = cx.filter(|cx| cx.rights().may(Verb::Admin, &stored.rehearsal.target)).ok_or(Cause::RequesterLostRights)?;
+        Ok(RequestContext { request_id: stored.id.to_string(), ..cx })
+    }
+
+    async fn start_operation(&self, cx: &RequestContext, target: &EnsembleName, intent: Intent, reason: &str) -> Result<(), Cause> {
+        self.check_start(cx, &Box::pin(self.plan(cx, target, &intent)).await.map_err(to_cause)?)?;
+        Box::pin(self.request(cx, target, intent, reason, None)).await.map(drop).map_err(to_cause)
+    }
+
+    /// Keeps a wait from adding a refusal to the audit at every attempt.
+    fn check_start(&self, cx: &RequestContext, plan: &Plan) -> Result<(), Cause> {
+        if let Some(cause) = Cause::from_guards(&plan.guards) {
+            return Err(cause);
+        }
+        // A copy that equals a doubtful backup proves nothing.
+        let doubt = GuardFact::Restore(RestoreFact::DigestDiffers);
+        if plan.guards.iter().any(|guard| guard.fact == doubt) {
+            return Err(Cause::Blocked { fact: Box::new(doubt) });
+        }
+        self.admit(cx, plan.policy.as_ref()).map(drop).map_err(to_cause)
+    }
+}
+
+/// Takes over what the rehearsal's newest operation tells.
+fn follow(rehearsal: &mut Rehearsal, operation: &Operation) {
+    let row = &operation.row;
+    if row.action == ActionKind::Delete {
+        rehearsal.stage = RehearsalStage::Remove;
+        return;
+    }
+    rehearsal.operation = Some(row.id.clone());
+    let has_succeeded = row.state == OperationState::Succeeded;
+    let reached = match (&operation.plan.intent, row.ended_at) {
+        (Intent::Restore { at, .. }, Some(ended_at)) => {
+            let duration_ms = |started_at: Timestamp| (ended_at.ms() - started_at.ms()).max(0).unsigned_abs();
+            let proof = Proof { point: *at, duration_ms: duration_ms(operation.started_at.unwrap_or(row.requested_at)) };
+            rehearsal.proof = has_succeeded.then_some(proof);
+            RehearsalStage::Remove
+        }
+        (Intent::Restore { .. }, None) => RehearsalStage::Restore,
+        (_, Some(_)) if has_succeeded => RehearsalStage::Restore,
+        (_, Some(_)) => RehearsalStage::Remove,
+        (_, None) => RehearsalStage::Create,
+    };
+    // It may have given up since this operation ended.
+    rehearsal.stage = rehearsal.stage.max(reached);
+}
+
+/// A removal is never given up, because its ensemble holds a copy of the data.
+fn wait_or_fail(rehearsal: &mut Rehearsal, cause: Cause, waited_ms: i64) {
+    let max_wait_ms = if matches!(cause, Cause::OutsideWindow { .. }) { MAX_WINDOW_WAIT_MS } else { MAX_WAIT_MS };
+    if rehearsal.stage == RehearsalStage::Remove || cause.is_temporary() && waited_ms < max_wait_ms {
+        rehearsal.delay = Some(cause).filter(|cause| !cause.is_temporary() || waited_ms >= SILENT_WAIT_MS);
+    } else {
+        rehearsal.failure = Some(cause);
+        rehearsal.stage = RehearsalStage::Remove;
+    }
+}

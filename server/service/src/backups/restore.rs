@@ -1,0 +1,242 @@
+//! Restores a backup. The target must be empty, so that a restore destroys no data and can be rehearsed at any time.
+//!
+//! # Invariants
+//!
+//! - A restore brings back everything in the backup, including ACLs.
+
+mod passes;
+
+use std::{sync::Arc, time::Duration};
+
+use futures::future::join_all;
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb,
+    access::Scope,
+    audit::AuditAction,
+    backups::{Backup, BackupBlocker, BackupState, Restore, RestoreGaps},
+    error::AppError,
+    requests::direct_change::Effect,
+    znodes::Acl,
+};
+use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
+use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::{
+    backups::page::RestoreForm,
+    requests::{direct_change::DirectPreview, page::Submitted},
+};
+use serde_json::{Value, json};
+use tokio::time::timeout;
+
+use super::{blocked, state_after};
+use crate::{
+    Services, audit::audited::Change, operations::validate_reason, requests::direct_change::Handling, znodes::parse_substitute_acl,
+};
+
+/// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
+const MAX_TRIED_TARGETS: usize = 16;
+const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// A restore whose target is empty, or holds an unfinished restore of the same backup.
+pub(crate) struct CheckedRestore {
+    backup: Backup,
+    target: EnsembleName,
+    /// The failed restores that this one resumes.
+    attempts: Vec<Restore>,
+}
+
+impl Services {
+    /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from the caller.
+    pub async fn list_restores(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Restore>> {
+        cx.authorize(Verb::View, name)?;
+        let rights = cx.rights();
+        let since = self.visible_since(&rights, name);
+        let is_visible = |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
+        Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
+    }
+
+    /// Starts a restore, or files a request if the target's policies ask for one. Repeating a failed restore resumes it.
+    pub async fn restore_backup(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RestoreForm,
+    ) -> Result<Submitted<Restore>> {
+        cx.authorize(Verb::Admin, name)?;
+        let backup = self.find_backup(cx, name, &form.at).await?;
+        if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
+            return Err(blocked(BackupBlocker::NewestIsEmpty));
+        }
+        let backup_at = backup.at;
+        let Ok(Scope::Ensemble(target)) = form.into.trim().parse() else { return Err(blocked(BackupBlocker::NoTarget)) };
+        cx.authorize(Verb::Admin, &target)?;
+        let reason = validate_reason(&form.reason)?;
+        let substitute = parse_substitute_acl(&form.acl)?;
+        if backup.hidden_digests > 0 && substitute.is_empty() {
+            return Err(blocked(BackupBlocker::NeedsAcl));
+        }
+        let restore = self.check_restore(cx, name, backup, target.clone()).await?;
+        let decision = self.restore_decision(&target).await?;
+        let change =
+            Change { action: AuditAction::RestoreBackup, reason, ensemble: Some(&target), details: audit_details(name, backup_at) };
+        match self.admit_change(cx, &change, decision.as_ref()).await? {
+            Handling::Run => self.start_restore(cx, name, restore, substitute, reason).await.map(Submitted::Started),
+            Handling::Request => {
+                let effect = Effect::Restore { source: name.clone(), backup_at };
+                self.request_effect(cx, (&target, effect), decision.as_ref(), reason, Some(self.encode_payload(&substitute)?)).await
+            }
+        }
+    }
+
+    /// Adds the substitute ACL to `preview`, and the backup's size if the caller can see its ensemble.
+    pub(crate) async fn preview_restore(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        backup_at: Timestamp,
+        substitute: Vec<Acl>,
+        mut preview: DirectPreview,
+    ) -> Result<DirectPreview> {
+        if cx.rights().may(Verb::View, source) {
+            let backups = self.visible_backups(cx, source).await?;
+            preview.backup_znodes = backups.iter().find(|backup| backup.at == backup_at).map(|backup| backup.znodes);
+        }
+        preview.substitute_acl = substitute.into_iter().map(|entry| entry.masked().to_string()).collect();
+        Ok(preview)
+    }
+
+    /// Checks that the backup of a request still exists, and that its target is still empty.
+    pub(crate) async fn check_requested_restore(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        backup_at: Timestamp,
+        target: &EnsembleName,
+    ) -> Result<CheckedRestore> {
+        let backup = self.find_backup(cx, source, &backup_at.rfc3339()).await?;
+        self.check_restore(cx, source, backup, target.clone()).await.map_err(|error| match error.kind {
+            // The target is known to exist, so the request can wait for it.
+            AppError::BackupBlocked { blocker: BackupBlocker::NoTarget } => {
+                Error::new(AppError::EnsembleUnreachable { name: target.clone() }, "could not start a restore").with_source(error)
+            }
+            _ => error,
+        })
+    }
+
+    async fn check_restore(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        backup: Backup,
+        target: EnsembleName,
+    ) -> Result<CheckedRestore> {
+        let is_empty = self.is_empty(cx, &target).await.map_err(|error| {
+            blocked(if requires_sign_in(&error) { BackupBlocker::NeedsCredential } else { BackupBlocker::NoTarget }).with_source(error)
+        })?;
+        let mut earlier = self.store.restores(name).await?;
+        earlier.retain(|earlier| earlier.into == target);
+        if earlier.first().is_some_and(|last| last.state == BackupState::Running) {
+            return Err(blocked(BackupBlocker::Running));
+        }
+        let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup.at;
+        let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
+        if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
+            return Err(blocked(BackupBlocker::NotEmpty));
+        }
+        Ok(CheckedRestore { backup, target, attempts })
+    }
+
+    /// Starts a restore that the policies have admitted. A freeze that begins later doesn't stop it.
+    pub(crate) async fn start_restore(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        CheckedRestore { backup, target, attempts }: CheckedRestore,
+        substitute: Vec<Acl>,
+        reason: &str,
+    ) -> Result<Restore> {
+        let at = self.clock.now();
+        let details = audit_details(name, backup.at);
+        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
+            .with_ensemble(&target)
+            .with_reason(reason)
+            .with_change(None, Some(details));
+        let number = self.store.begin_audit(&intent).await?;
+        let initial = Restore {
+            number,
+            backup_at: backup.at,
+            into: target,
+            actor: cx.actor.clone(),
+            at,
+            state: BackupState::Running,
+            written: 0,
+            same: 0,
+            different: 0,
+            gaps: RestoreGaps { denied: backup.denied, ..RestoreGaps::default() },
+            has_ledgers: false,
+            target_uid: None,
+        };
+        self.store.save_restore(name, &initial).await?;
+        let services = self.clone();
+        let actor = cx.clone();
+        let name = name.clone();
+        let reason = reason.to_owned();
+        let mut restore = initial.clone();
+        let task = async move {
+            let result = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
+            services.store.save_restore(&name, &Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
+            result
+        };
+        self.spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
+        Ok(initial)
+    }
+
+    /// Returns the targets of the restores that can resume. Such a restore failed, was the last to write to its target, and the target
+    /// hasn't been recreated since.
+    async fn resumable_targets<'a>(&self, restores: &'a [Restore]) -> Result<Vec<&'a EnsembleName>> {
+        let targets: Vec<String> = restores.iter().map(|restore| restore.into.to_string()).collect();
+        let last = self.store.last_restores_into(&targets).await?;
+        let is_resumable = |restore: &&Restore| {
+            is_unfinished(restore)
+                && last.contains(&restore.number)
+                && self.belongs_to_current(&restore.into, restore.target_uid.as_deref(), restore.at)
+        };
+        Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
+    }
+
+    /// Returns the targets to offer: ensembles that look empty or hold an unfinished restore, unless they refuse Menagerie.
+    pub(super) async fn restore_targets(&self, cx: &RequestContext, restores: &[Restore]) -> Result<Vec<String>> {
+        let rights = cx.rights();
+        let resumable = self.resumable_targets(restores).await?;
+        let mut all = self.state.statuses.statuses();
+        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY) || resumable.contains(&&status.name));
+        all.retain(|status| rights.may(Verb::Admin, &status.name));
+        let mut names: Vec<EnsembleName> = all.iter().map(|status| status.name.clone()).collect();
+        names.sort_by_cached_key(ToString::to_string);
+        let mut probes = Vec::new();
+        for (index, name) in names.iter().enumerate() {
+            probes.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
+        }
+        let refusals = join_all(probes).await;
+        Ok(names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect())
+    }
+
+    async fn refuses_sign_in(&self, cx: &RequestContext, name: &EnsembleName) -> bool {
+        matches!(timeout(SIGN_IN_TIMEOUT, self.is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
+    }
+}
+
+fn audit_details(source: &EnsembleName, backup_at: Timestamp) -> Value {
+    json!({ "of": source.to_string(), "backup": backup_at.rfc3339() })
+}
+
+fn requires_sign_in(error: &Error) -> bool {
+    matches!(error.kind, AppError::EnsembleRefuses { .. })
+}
+
+fn is_unfinished(restore: &Restore) -> bool {
+    restore.state.failure_reason().is_some()
+}

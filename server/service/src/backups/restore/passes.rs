@@ -1,0 +1,233 @@
+//! The passes of a restore. Each reads the file again, so that memory doesn't grow with its size.
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName,
+    backups::Restore,
+    znodes::{Acl, ZnodePath},
+};
+use sha2::{Digest, Sha256};
+use tokio::time::Instant;
+
+use super::super::file::{RecordReader, unreadable};
+use crate::{
+    Services,
+    znodes::{Record, RestoreTarget, is_client_znode, substitute_hidden_digests},
+};
+
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
+/// The maximum number of parents listed as having a lagging sequence counter.
+const MAX_LISTED_PARENTS: usize = 20;
+/// Schemes that every server knows.
+const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
+const MAX_CHECKED_SCHEMES: usize = 16;
+
+/// Checks the file against the target, creates the znodes, advances their counters, compares them, and sets narrow ACLs last.
+///
+/// `attempts` are the failed restores that this one continues, newest first.
+pub(crate) async fn run(
+    services: &Arc<Services>,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    reason: &str,
+    substitute: &[Acl],
+    attempts: &[Restore],
+    restore: &mut Restore,
+) -> Result<()> {
+    let into = restore.into.clone();
+    let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
+    let mut passes = Passes { services, name, substitute, restore, reported_at: Instant::now() };
+    let CheckResult { znodes, needs_login } = passes.check(&mut target).await?;
+    let has_counters = passes.restore.gaps.has_counters;
+
+    passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
+    passes.save_progress().await?;
+    if let Err(error) = passes.create(&mut target).await {
+        // A restore that wrote nothing must not be resumable: any znodes that the next attempt finds belong to clients.
+        if !target.may_have_written() || services.is_empty(cx, &into).await.unwrap_or(false) {
+            passes.restore.target_uid = None;
+        }
+        return Err(error);
+    }
+
+    // An earlier attempt may have set final ACLs that deny reads. Reuse its comparison if nothing has been created since.
+    let is_compared = |attempt: &Restore| attempt.same + attempt.different == znodes;
+    let last_effective = attempts.iter().find(|attempt| attempt.written > 0 || is_compared(attempt));
+    match last_effective.filter(|attempt| needs_login && passes.restore.written == 0 && is_compared(attempt)) {
+        Some(compared) => {
+            passes.restore.same = compared.same;
+            passes.restore.different = compared.different;
+            passes.restore.gaps = compared.gaps.clone();
+        }
+        None => passes.compare(&mut target).await?,
+    }
+
+    if needs_login {
+        passes.save_progress().await?;
+        let mut file = passes.open().await?;
+        while let Some(records) = passes.next(&mut file).await? {
+            target.set_final_acls(records, has_counters).await?;
+        }
+    }
+    Ok(())
+}
+
+struct Passes<'a> {
+    services: &'a Services,
+    /// The ensemble that was backed up.
+    name: &'a EnsembleName,
+    substitute: &'a [Acl],
+    restore: &'a mut Restore,
+    reported_at: Instant,
+}
+
+struct CheckResult {
+    znodes: u64,
+    /// Whether restrictive ACLs require the restore's extra login.
+    needs_login: bool,
+}
+
+impl Passes<'_> {
+    /// Finds what would stop the restore halfway, before anything is written.
+    async fn check(&mut self, target: &mut RestoreTarget<'_>) -> Result<CheckResult> {
+        let mut requirements = Requirements::default();
+        let mut file = self.open().await?;
+        while let Some(mut records) = self.next_as_stored(&mut file).await? {
+            let roots = records.iter().take_while(|record| is_root(record)).count();
+            self.restore.gaps.substituted += substitute_hidden_digests(&mut records[roots..], self.substitute)?;
+            for record in records {
+                requirements.add(record, target)?;
+            }
+        }
+        // The root has a counter as soon as it has had a child.
+        let has_counters = requirements.has_counters || requirements.znodes <= 1;
+        self.restore.gaps.has_counters = has_counters;
+        self.restore.has_ledgers = requirements.has_ledgers;
+        if let Some(largest) = requirements.largest {
+            target.check_size(largest).await?;
+        }
+        for (path, entry) in requirements.schemes.values() {
+            target.check_scheme(path, entry).await?;
+        }
+        let needs_login = if has_counters { requirements.needs_login } else { requirements.needs_login_without_counters };
+        if needs_login {
+            target.log_in(hex::encode(requirements.digest.finalize()).into());
+        }
+        Ok(CheckResult { znodes: requirements.znodes, needs_login })
+    }
+
+    async fn create(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
+        let mut file = self.open().await?;
+        while let Some(records) = self.next(&mut file).await? {
+            self.restore.written += target.create(records, self.restore.gaps.has_counters).await?;
+        }
+        Ok(())
+    }
+
+    async fn compare(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
+        let mut file = self.open().await?;
+        while let Some(records) = self.next(&mut file).await? {
+            self.advance_counters(target, &records).await?;
+            let same = target.count_matching(&records).await?;
+            self.restore.same += same;
+            self.restore.different += records.len() as u64 - same;
+        }
+        Ok(())
+    }
+
+    async fn advance_counters(&mut self, target: &mut RestoreTarget<'_>, records: &[Record]) -> Result<()> {
+        for record in records {
+            if !target.advance_counter(record).await? {
+                let gaps = &mut self.restore.gaps;
+                gaps.counters_behind += 1;
+                if gaps.parents_behind.len() < MAX_LISTED_PARENTS {
+                    gaps.parents_behind.push(record.path.clone());
+                }
+            }
+            self.report_progress().await?;
+        }
+        Ok(())
+    }
+
+    async fn open(&self) -> Result<RecordReader> {
+        Ok(RecordReader::new(self.services.backup_content(self.name, self.restore.backup_at).await?))
+    }
+
+    /// Returns the next records as they are to be restored.
+    async fn next(&mut self, file: &mut RecordReader) -> Result<Option<Vec<Record>>> {
+        let mut records = self.next_as_stored(file).await?;
+        substitute_hidden_digests(records.as_deref_mut().unwrap_or_default(), self.substitute)?;
+        Ok(records)
+    }
+
+    /// Returns the next records without an operator's znodes, which are specific to one ensemble.
+    async fn next_as_stored(&mut self, file: &mut RecordReader) -> Result<Option<Vec<Record>>> {
+        self.report_progress().await?;
+        let Some(mut records) = file.next().await.map_err(unreadable)? else { return Ok(None) };
+        records.retain(|record| is_client_znode(&record.path));
+        Ok(Some(records))
+    }
+
+    async fn report_progress(&mut self) -> Result<()> {
+        if self.reported_at.elapsed() >= PROGRESS_INTERVAL { self.save_progress().await } else { Ok(()) }
+    }
+
+    async fn save_progress(&mut self) -> Result<()> {
+        self.restore.at = self.services.clock.now();
+        self.services.store.save_restore(self.name, self.restore).await?;
+        self.reported_at = Instant::now();
+        Ok(())
+    }
+}
+
+/// The requirements that a backup file places on its target.
+#[derive(Default)]
+struct Requirements {
+    znodes: u64,
+    largest: Option<Record>,
+    /// An entry of each scheme that needs an authentication provider, with its znode.
+    schemes: BTreeMap<String, (ZnodePath, Acl)>,
+    has_counters: bool,
+    has_ledgers: bool,
+    needs_login: bool,
+    needs_login_without_counters: bool,
+    /// A hash of all data, used as a password that only readers of the whole backup can compute.
+    digest: Sha256,
+}
+
+impl Requirements {
+    fn add(&mut self, record: Record, target: &RestoreTarget<'_>) -> Result<()> {
+        self.znodes += 1;
+        self.has_counters |= record.sequence > 0;
+        if is_root(&record) {
+            return Ok(());
+        }
+        if record.has_hidden_digests() {
+            return Err(Error::internal(format!("digests are hidden in the ACL of {}: give a substitute ACL", record.path)));
+        }
+        self.has_ledgers |= record.path.name() == "LAYOUT" || record.path.name() == "managed-ledgers";
+        self.needs_login |= target.needs_login(&record, true);
+        self.needs_login_without_counters |= target.needs_login(&record, false);
+        self.digest.update(record.path.as_str());
+        self.digest.update(record.bytes());
+        for entry in record.acl.iter().filter(|entry| !BUILT_IN_SCHEMES.contains(&entry.scheme.as_str())) {
+            if entry.scheme != "auth" && self.schemes.len() < MAX_CHECKED_SCHEMES {
+                self.schemes.entry(entry.scheme.clone()).or_insert_with(|| (record.path.clone(), entry.clone()));
+            }
+        }
+        if self.largest.as_ref().is_none_or(|largest| largest.bytes().len() < record.bytes().len()) {
+            self.largest = Some(record);
+        }
+        Ok(())
+    }
+}
+
+/// The root exists in every ensemble, and keeps its data and ACL.
+fn is_root(record: &Record) -> bool {
+    record.path.depth() == 0
+}

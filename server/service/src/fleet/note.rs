@@ -1,0 +1,34 @@
+//! Users' notes: accepted findings and saved fleet views. They are cached, so that no page queries Postgres for them.
+
+mod finding;
+pub mod finding_groups;
+mod view;
+
+use std::sync::Arc;
+
+use menagerie_core::error::Result;
+use menagerie_model::ensemble::finding::acceptance::Acceptance;
+use menagerie_store::StoredView;
+use tokio::sync::watch;
+
+use crate::Services;
+
+/// Cached accepted findings and saved views.
+#[derive(Default)]
+pub struct Notes {
+    accepted: watch::Sender<Arc<Vec<Acceptance>>>,
+    views: watch::Sender<Arc<Vec<StoredView>>>,
+}
+
+impl Services {
+    /// Reloads the cache. This replica's changes apply immediately, another replica's at the next periodic refresh.
+    pub async fn refresh_notes(&self) -> Result<()> {
+        let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
+        let current = accepted.filter(|(accepted, written_at)| *written_at >= self.lifetime_start(&accepted.ensemble));
+        let accepted = current.map(|(accepted, _)| accepted).collect();
+        let views = self.store.saved_views().await?;
+        self.notes.accepted.send_replace(Arc::new(accepted));
+        self.notes.views.send_replace(Arc::new(views));
+        Ok(())
+    }
+}

@@ -1,0 +1,40 @@
+//! Simulates how the loss of nodes, zones or pods would affect the ensembles visible to the caller. Never reveals nodes that host none of
+//! their members.
+
+pub mod analysis;
+
+use std::{collections::HashSet, sync::Arc};
+
+use menagerie_core::context::RequestContext;
+use menagerie_model::{
+    EnsembleStatus, Verb,
+    kubernetes::node::{CORDONED, Node},
+};
+use menagerie_view::fleet::what_if::{WhatIfPage, WhatIfQuery};
+
+use crate::Services;
+
+impl Services {
+    /// Runs the simulation on the in-memory state.
+    pub fn what_if(&self, cx: &RequestContext, query: &WhatIfQuery) -> WhatIfPage {
+        let describe = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
+        let nodes =
+            self.clusters.iter().map(|cluster| (cluster.name().to_owned(), cluster.nodes().into_iter().flatten().map(describe).collect()));
+        analysis::simulate(&self.visible_statuses(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
+    }
+
+    /// Returns the cordoned nodes that host members of these ensembles, by cluster.
+    pub(crate) fn cordoned_nodes(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<(String, Vec<String>)> {
+        let by_cluster = self.clusters.iter().map(|cluster| {
+            let mut nodes = cluster.cordoned_nodes();
+            if !nodes.is_empty() {
+                let members = statuses.iter().filter(|status| status.name.cluster == cluster.name()).flat_map(|status| &status.members);
+                let used: HashSet<_> = members.filter_map(|member| member.facts.as_ref()?.node.as_ref()).collect();
+                nodes.retain(|node| used.contains(node));
+            }
+            nodes.sort();
+            (cluster.name().to_owned(), nodes)
+        });
+        by_cluster.filter(|(_, nodes)| !nodes.is_empty()).collect()
+    }
+}

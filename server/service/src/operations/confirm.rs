@@ -1,0 +1,176 @@
+//! Confirms a plan. The plan is recomputed, must match the confirmed one and must not be blocked. It is stored with its audit record before
+//! anything is changed.
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, OperationId,
+    actions::intent::Intent,
+    error::AppError,
+    form_field::{Field, FieldError},
+    plan::{GuardFact, Plan},
+    self_service::policy::{PolicyDecision, PolicyFact},
+};
+use menagerie_store::{AuditedNotice, BeginError, BeginOptions, NewOperation};
+use menagerie_view::requests::page::Submitted;
+use serde_json::json;
+
+use crate::{Services, requests::Admission};
+
+const MAX_REASON_LEN: u16 = 500;
+
+impl Services {
+    pub(crate) async fn confirm_plan(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        intent: &Intent,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<Submitted<OperationId>> {
+        let planned = self.plan(cx, name, intent).await;
+        // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong URL.
+        let map_not_found = |error: Error| match error.kind {
+            AppError::NoEnsemble { .. } if fingerprint.is_some_and(|expected| !expected.is_empty()) => outdated(name),
+            _ => error,
+        };
+        self.begin_operation(cx, planned.map_err(map_not_found)?, reason, fingerprint).await
+    }
+
+    /// Runs the checks that every confirmed plan must pass, most informative first, then stores the operation or files a request.
+    pub(crate) async fn begin_operation(
+        &self,
+        cx: &RequestContext,
+        plan: Plan,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<Submitted<OperationId>> {
+        let name = plan.ensemble.clone();
+        if let Some(operation) = self.running_operation(&name) {
+            return Err(busy(&name, operation));
+        }
+        // A ban outlasts the other blockers, so fixing one of those wouldn't help.
+        if let Some(check) = plan.policy.as_ref().and_then(PolicyDecision::blocker)
+            && matches!(check.fact, PolicyFact::Action { .. })
+        {
+            return Err(Error::new(check.clone().into_error(), format!("could not change ensemble `{name}`: a policy forbids it")));
+        }
+        if let Some(fact) = plan.blocker() {
+            return Err(Error::new(
+                AppError::Blocked { fact: Box::new(fact.clone()) },
+                format!("could not change ensemble `{name}`: blocked"),
+            ));
+        }
+        // Without Postgres the policies are unknown, so the fingerprint may differ for no other reason.
+        if let Some(Err(kind)) = plan.policy.as_ref().map(PolicyDecision::ensure_allowed) {
+            return Err(Error::new(kind, format!("could not check the policies of ensemble `{name}`")));
+        }
+        if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
+            return Err(outdated(&name));
+        }
+        let reason = validate_reason(reason)?;
+        let events = match self.admit(cx, plan.policy.as_ref())? {
+            Admission::Request => return self.file_operation(cx, &plan, reason).await.map(Submitted::Requested),
+            Admission::Emergency => vec![self.emergency_event(cx, &name, plan.intent.action().descriptor().audit_action)],
+            Admission::Now => Vec::new(),
+        };
+        let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: None, events };
+        self.record_operation(cx, plan, reason, &options).await.map(Submitted::Started)
+    }
+
+    /// Stores the operation of a plan that has passed all checks, and wakes the engine.
+    pub(crate) async fn record_operation(
+        &self,
+        cx: &RequestContext,
+        mut plan: Plan,
+        reason: &str,
+        options: &BeginOptions,
+    ) -> Result<OperationId> {
+        // No step needs these, and with them an older replica couldn't read the plan.
+        plan.guards.retain(|guard| !matches!(guard.fact, GuardFact::Admission(_)));
+        let name = plan.ensemble.clone();
+        let now = self.clock.now();
+        let new = NewOperation {
+            ensemble: name.clone(),
+            reason: reason.to_owned(),
+            request_id: cx.request_id.clone(),
+            requested_by: cx.actor.clone(),
+            requested_at: now,
+            plan,
+        };
+        let action = new.plan.intent.action();
+        let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
+        let mut options = options.clone();
+        // The other ensemble's administrators get every znode of the source.
+        if let Intent::Restore { source, at, zxid } = &new.plan.intent
+            && *source != name
+        {
+            let audit = self
+                .backup_read_intent(
+                    cx,
+                    source,
+                    json!({ "backup": at.rfc3339(), "zxid": zxid.map(|zxid| zxid.to_string()), "into": name.to_string() }),
+                )
+                .with_reason(reason);
+            options.events.push(AuditedNotice { audit, notices: Vec::new() });
+        }
+        let id = match self.store.begin_operation_with(&new, &intent, &options).await {
+            Ok(id) => id,
+            Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
+            Err(BeginError::Ceiling(exceeded)) => return Err(self.ceiling_error(*exceeded).await),
+            Err(BeginError::RequestChanged) => return Err(outdated(&name)),
+            Err(BeginError::Database(error)) => return Err(error.into()),
+        };
+        self.metrics.record_operation_start(action);
+        self.operations_wake.notify_waiters();
+        Ok(id)
+    }
+}
+
+fn busy(name: &EnsembleName, operation: OperationId) -> Error {
+    let message = format!("could not change ensemble `{name}`: operation {operation} holds it");
+    Error::new(AppError::Busy { operation }, message)
+}
+
+fn outdated(name: &EnsembleName) -> Error {
+    Error::new(AppError::PlanOutdated, format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"))
+}
+
+pub(crate) fn invalid(field: Field, error: FieldError) -> Error {
+    let message = format!("could not accept field `{}`: {error:?}", field.key());
+    Error::new(AppError::Invalid { field, error }, message)
+}
+
+/// Trims a reason. Rejects one that is empty or too long, and never truncates it.
+pub(crate) fn validate_reason(reason: &str) -> Result<&str> {
+    validate_reason_in(Field::Reason, reason)
+}
+
+pub(crate) fn validate_reason_in(field: Field, reason: &str) -> Result<&str> {
+    match reason.trim() {
+        "" => Err(invalid(field, FieldError::Missing)),
+        reason if reason.chars().count() > usize::from(MAX_REASON_LEN) => {
+            Err(invalid(field, FieldError::TooLong { limit: MAX_REASON_LEN }))
+        }
+        reason => Ok(reason),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn error_kind(reason: &str) -> AppError {
+        validate_reason(reason).unwrap_err().kind
+    }
+
+    #[test]
+    fn reason_is_required_and_never_truncated() {
+        assert_eq!(validate_reason("  CHG-1: new CA  ").unwrap(), "CHG-1: new CA");
+        assert_eq!(validate_reason(&"ü".repeat(500)).unwrap().chars().count(), 500);
+        assert_eq!(error_kind(" \n"), AppError::Invalid { field: Field::Reason, error: FieldError::Missing });
+        assert_eq!(error_kind(&"x".repeat(501)), AppError::Invalid { field: Field::Reason, error: FieldError::TooLong { limit: 500 } });
+    }
+}

@@ -1,0 +1,7 @@
+//! The use cases of policies, ceilings and teams.
+
+mod capacity;
+mod onboarding;
+pub mod policy;
+mod policy_pages;
+mod team;

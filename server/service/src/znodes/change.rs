@@ -1,0 +1,289 @@
+//! Changes znodes. A request becomes a list of writes, each with its expected version. The undo is read first, and stored with the audit
+//! record before the first write.
+//!
+//! # Invariants
+//!
+//! - A change or an undo never hits a znode that was recreated since it was read.
+//! - A conflict never loses the user's input.
+//! - A subtree is deleted only after its exact count was shown.
+//! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the user types their name.
+//! - A change is never reported as not made while it may still be applied.
+//! - Names, null data and sequence counters are preserved.
+
+mod apply;
+mod diff;
+mod editor;
+mod history;
+mod inverse;
+mod page;
+mod prepare;
+mod preview;
+mod submit;
+mod undo;
+
+use std::sync::Arc;
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    audit::AuditAction,
+    error::AppError,
+    form_field::{Field, FieldError},
+    znodes::{
+        Acl, ZnodePath,
+        change::{MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode},
+    },
+};
+use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::change::{
+        ZnodeChange,
+        summary::{ClearOutcome, ObservedZxids},
+    },
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{Counter, Write},
+};
+use serde_json::Value;
+
+use self::inverse::Inverse;
+use super::{ZnodeAccessError, counters};
+use crate::{Services, operations::validate_reason};
+
+pub use prepare::{is_client_znode, is_forbidden};
+
+/// The maximum number of znodes in one change.
+const MAX_CHANGED_ZNODES: usize = MAX_ZNODES as usize;
+
+/// The confirmation of a change by a user or API client.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Confirmation<'a> {
+    pub reason: &'a str,
+    /// The znode's name as the user typed it. Required to clear a znode, or to change one that a session or operator owns.
+    pub typed_name: &'a str,
+    pub expected: ObservedZxids,
+    /// Whether the change is refused if no undo can be stored.
+    pub needs_undo: bool,
+    /// Whether an ACL that may lock Menagerie out is refused.
+    pub refuses_lockout: bool,
+}
+
+/// The result of a completed change.
+#[derive(Clone, Debug)]
+pub struct AppliedChange {
+    /// The audit record's number, which identifies the change for an undo.
+    pub number: i64,
+    /// The resulting znode.
+    pub path: ZnodePath,
+    /// The znode to show next: this one, or its parent if it is gone.
+    pub next_path: ZnodePath,
+    pub no_undo: Option<NoUndo>,
+    pub cleared: Option<ClearOutcome>,
+    /// Parents whose sequence counters could not be carried over.
+    pub counters_behind: Vec<ZnodePath>,
+}
+
+impl Services {
+    /// Authorises, checks and applies a change, or files a request for it.
+    pub async fn change_znode(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        change: &ZnodeChange,
+        confirmation: Confirmation<'_>,
+    ) -> Result<Submitted<AppliedChange>> {
+        for (verb, path) in change.required_verbs() {
+            cx.authorize_at(verb, name, path)?;
+        }
+        self.status_of(name)?;
+        let reason = validate_reason(confirmation.reason)?;
+        let is_name_confirmed = confirmation.typed_name.trim() == change.path().name().trim();
+        if !is_name_confirmed && matches!(change, ZnodeChange::Clear { .. }) {
+            return Err(blocked(change.path(), ZnodeBlocker::Unconfirmed));
+        }
+        let session = self.require_session(cx, name, change.path()).await?;
+        let prepared =
+            prepare::writes(&session, change, confirmation.expected).await.map_err(|error| error.into_error(name, change.path()))?;
+        if let Some(by) = prepared.owner.filter(|_| !is_name_confirmed) {
+            return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
+        }
+        // An export of the copy would reveal digests that an export of the source hides.
+        if let ZnodeChange::Copy { path, .. } = change
+            && !cx.rights().may_at(Verb::ZnodeWrite, name, path)
+            && prepared.writes.iter().filter_map(Write::acl).flatten().any(|entry| entry.scheme == "digest")
+        {
+            return Err(blocked(path, ZnodeBlocker::HiddenAcl));
+        }
+        if confirmation.refuses_lockout
+            && matches!(change, ZnodeChange::Acl { .. } | ZnodeChange::Create { acl: Some(_), .. })
+            && let Some(acl) = prepared.writes.first().and_then(Write::acl)
+            && self.locks_out(name, &session, acl)
+        {
+            return Err(blocked(change.path(), ZnodeBlocker::LocksOut));
+        }
+        let record = ChangeRecord {
+            action: change.action().audit_action(),
+            reason,
+            path: prepared.result_path,
+            details: prepared.details,
+            undoes: None,
+            counters: Vec::new(),
+            needs_undo: confirmation.needs_undo,
+            clears: prepared.cleared,
+        };
+        self.submit_writes(cx, (name, change.path()), session, prepared.writes, record).await
+    }
+
+    /// Returns whether an ACL may leave the session without READ or ADMIN.
+    pub(super) fn locks_out(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
+        !self.are_acls_skipped(name) && session.identity.is_locked_out(acl)
+    }
+
+    pub(super) fn are_acls_skipped(&self, name: &EnsembleName) -> bool {
+        self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some())
+    }
+
+    pub(crate) async fn require_session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {
+        self.session(cx, name, path).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, path))
+    }
+
+    /// Stores the audit record and the undo, applies the writes, and records the outcome.
+    ///
+    /// Only for writes that the policies have admitted, such as the batches of a restore. All others go through [`Self::submit_writes`].
+    pub(super) async fn write_audited(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        session: Session,
+        writes: Vec<Write>,
+        record: ChangeRecord<'_>,
+    ) -> Result<AppliedChange> {
+        let undo = self.check_size_and_undo(name, &session, &writes, &record).await?;
+        let mut no_undo = undo.as_ref().err().copied();
+        let mut undo = undo.ok();
+        // The undo of a change that creates znodes is stored once they are known.
+        let full_undo = undo.as_ref().and_then(|undo| undo.to_json(writes.len(), &[]));
+        let intent = AuditIntent::new(cx, record.action, self.clock.now())
+            .with_ensemble(name)
+            .with_reason(record.reason)
+            .with_change(None, Some(record.details));
+        let uid = self.status_of(name)?.uid.clone();
+        let number = self.store.begin_znode_change(&intent, (name, &uid, &record.path), full_undo.as_deref()).await?;
+        let services = self.clone();
+        let actor = cx.clone();
+        let name = name.clone();
+        let path = record.path;
+        let undoes = record.undoes;
+        let counters: Vec<Counter> = counters::from_writes(&writes).chain(record.counters).collect();
+        let clears = record.clears;
+        let task = async move {
+            let mut created = Vec::new();
+            let mut skipped = Vec::new();
+            let result = match clears {
+                Some(_) => services.apply_deletes(&name, &session, &writes, &mut skipped).await,
+                None => services.apply_writes(&actor, &name, &session, &writes, &mut created).await,
+            };
+            if let Some(undo) = &mut undo {
+                skipped.iter().for_each(|skipped| undo.skip(skipped.index));
+            }
+            if undo.is_some() {
+                services.fill_czxids(&actor, &name, &mut created).await;
+            }
+            let undo_json = |done: usize| undo.as_ref().and_then(|undo| undo.to_json(done, &created));
+            if let Err(error) = &result
+                && let AppError::ZnodeBlocked { blocker: ZnodeBlocker::Partial { done, .. }, .. } = error.kind
+            {
+                services.store.save_partial_undo(number, undo_json(done as usize).as_deref()).await?;
+            }
+            result?;
+            let path = created.first().filter(|_| is_sequential(&writes)).map_or(path, |numbered| numbered.path.clone());
+            if !skipped.is_empty() && skipped.len() == writes.len() {
+                no_undo = Some(NoUndo::NothingDeleted);
+            }
+            if !created.is_empty() || !skipped.is_empty() {
+                let final_undo = undo_json(writes.len());
+                no_undo = no_undo.or(final_undo.is_none().then_some(NoUndo::Unreadable));
+                services.store.save_undo(number, &path, final_undo.as_deref()).await?;
+            }
+            if let Some(undone) = undoes {
+                services.store.mark_znode_change_undone(undone, number).await?;
+            }
+            let mut budget = counters::MAX_STEPS;
+            let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
+            let cleared = clears.map(|planned| prepare::clear::without_skipped(planned, &path, &writes, &skipped));
+            Ok(AppliedChange { number, next_path: path_to_show(&writes, &path), path, no_undo, cleared, counters_behind })
+        };
+        self.run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await
+    }
+
+    /// Returns the undo. Fails if a write is too large for the ensemble, or a promised undo can't be stored.
+    async fn check_size_and_undo(
+        &self,
+        name: &EnsembleName,
+        session: &Session,
+        writes: &[Write],
+        record: &ChangeRecord<'_>,
+    ) -> Result<Result<Inverse, NoUndo>> {
+        self.check_sizes(name, session, writes).await.map_err(|error| error.into_error(name, &record.path))?;
+        match self.prepare_undo(session, writes).await.map_err(|error| error.into_error(name, &record.path))? {
+            Err(reason) if record.needs_undo => Err(blocked(&record.path, ZnodeBlocker::NoUndo(reason))),
+            undo => Ok(undo),
+        }
+    }
+
+    pub(crate) fn is_secret(&self, path: &ZnodePath) -> bool {
+        self.config.znodes.secret.iter().any(|secret| secret.contains(path))
+    }
+
+    async fn prepare_undo(&self, session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
+        if writes.iter().any(|write| self.is_secret(write.path())) {
+            return Ok(Err(NoUndo::Secret));
+        }
+        inverse::build(session, writes).await
+    }
+}
+
+/// The description of a change, recorded before its writes are applied.
+pub struct ChangeRecord<'a> {
+    pub action: AuditAction,
+    pub reason: &'a str,
+    /// The resulting znode.
+    pub path: ZnodePath,
+    /// Details for the audit log. Never includes znode data.
+    pub details: Value,
+    /// The number of the change that this one undoes.
+    pub undoes: Option<i64>,
+    /// Counters to advance afterwards, in addition to those of the writes.
+    pub counters: Vec<Counter>,
+    pub needs_undo: bool,
+    /// The planned counts, if the writes clear a batch of children. Such deletes skip znodes that have changed.
+    pub clears: Option<ClearOutcome>,
+}
+
+/// Returns the znode to show next: `path` or, if the writes deleted it, its new location or else its parent.
+fn path_to_show(writes: &[Write], path: &ZnodePath) -> ZnodePath {
+    if !writes.iter().any(|write| matches!(write, Write::Delete { .. }) && write.path() == path) {
+        return path.clone();
+    }
+    let moved = writes.iter().find(|write| matches!(write, Write::Create { .. })).map(|write| write.path().clone());
+    moved.or_else(|| path.parent()).unwrap_or_else(ZnodePath::root)
+}
+
+/// Returns whether ZooKeeper appends a sequence number to the name.
+fn is_sequential(writes: &[Write]) -> bool {
+    matches!(writes, [Write::Create { mode: ZnodeMode::Sequential, .. }])
+}
+
+/// Builds the error for an invalid field of a znode change.
+pub fn invalid((field, error): (Field, FieldError)) -> Error {
+    Error::new(AppError::Invalid { field, error }, "could not read a change of a znode")
+}
+
+pub fn blocked(path: &ZnodePath, blocker: ZnodeBlocker) -> Error {
+    Error::new(AppError::ZnodeBlocked { path: path.clone(), blocker }, format!("could not change znode {path}"))
+}

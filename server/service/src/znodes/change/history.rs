@@ -1,0 +1,47 @@
+//! Lists the znode changes made through Menagerie, and the actions that a user may take on a znode.
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{EnsembleName, Verb, audit::znode_change::ZnodeChangeRecord, znodes::ZnodePath};
+use menagerie_view::znodes::change::action::ZnodeAction;
+use tokio::time::timeout;
+
+use super::{
+    super::{DATABASE_TIMEOUT, parse_path},
+    prepare,
+};
+use crate::Services;
+
+const MAX_LISTED_CHANGES: i64 = 10;
+
+impl Services {
+    /// Lists the latest changes at and below a znode that are visible to the caller.
+    pub async fn list_znode_changes(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<Vec<ZnodeChangeRecord>> {
+        let path = parse_path(path)?;
+        cx.authorize_at(Verb::ZnodeRead, name, &path)?;
+        let rights = cx.rights();
+        let mut changes = self.store.znode_changes(name, &self.incarnation(&rights, name), &path, MAX_LISTED_CHANGES).await?;
+        for change in &mut changes {
+            change.undoable &= rights.may_at(Verb::ZnodeWrite, name, &change.path) || rights.may_at(Verb::ZnodeDelete, name, &change.path);
+        }
+        Ok(changes)
+    }
+
+    /// Like [`Self::list_znode_changes`], but returns `None` if Postgres is unavailable, so that the page still loads.
+    pub(in crate::znodes) async fn try_list_znode_changes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Option<Vec<ZnodeChangeRecord>> {
+        timeout(DATABASE_TIMEOUT, self.list_znode_changes(cx, name, path.as_str())).await.ok()?.ok()
+    }
+
+    /// Returns the actions that the caller may take on a znode.
+    pub(in crate::znodes) fn allowed_znode_actions(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Vec<ZnodeAction> {
+        let rights = cx.rights();
+        let can_write = !rights.paths(Verb::ZnodeWrite, name).is_empty();
+        let is_allowed =
+            |action: &ZnodeAction| can_write && rights.may_at(action.verb(), name, path) && !prepare::is_forbidden(*action, path);
+        ZnodeAction::ALL.into_iter().filter(is_allowed).collect()
+    }
+}

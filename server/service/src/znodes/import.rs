@@ -1,0 +1,307 @@
+//! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
+
+use std::{
+    collections::{BTreeSet, HashMap},
+    sync::Arc,
+};
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb, Zxid,
+    audit::AuditAction,
+    error::AppError,
+    form_field::{Field, FieldError},
+    self_service::policy::PolicyDecision,
+    znodes::{
+        Acl, AclPermission, ZnodePath,
+        change::{ZnodeBlocker, ZnodeInputError, ZnodeMode},
+    },
+};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::{
+        change::{acl_text::parse_acl, action::ZnodeAction},
+        import::ImportPage,
+    },
+};
+use menagerie_zookeeper::{
+    name_list::NameRange,
+    session::Session,
+    znodes::{Counter, ReadError, ReadOutcome, Write},
+};
+use serde_json::json;
+
+use super::{
+    ZnodeAccessError, acl_bytes,
+    batch::Record,
+    change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
+    counters, join_limited,
+};
+use crate::{Services, operations::validate_reason};
+
+/// The maximum size of a file imported through the web UI.
+pub const MAX_IMPORT_FILE_BYTES: usize = 2_000_000;
+const MAX_LISTED_CONFLICTS: usize = 20;
+/// The maximum total size of the copies of a substitute ACL in one batch of records.
+const MAX_SUBSTITUTED_BYTES: usize = 12 << 20;
+
+/// The result of an import or its dry run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ImportSummary {
+    /// The number of the audit entry, or `None` if nothing was written.
+    pub audit_number: Option<i64>,
+    pub created: u64,
+    pub replaced: u64,
+    /// The number of znodes that already had the same data.
+    pub unchanged: u64,
+    /// The number of znodes that have different data and were left unchanged.
+    pub conflicts: u64,
+    pub first_conflicts: Vec<ZnodePath>,
+    /// Parents whose sequence counters were not carried over, or would not be.
+    pub counters_behind: Vec<ZnodePath>,
+}
+
+impl Services {
+    /// Returns the import page. Requires permission to write znodes.
+    pub fn open_import(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ImportPage> {
+        cx.authorize(Verb::ZnodeWrite, name)?;
+        self.status_of(name)?;
+        Ok(ImportPage { ensemble: name.clone(), max_bytes: MAX_IMPORT_FILE_BYTES as u64, preview: None })
+    }
+
+    /// Returns what the policies say about an import.
+    pub async fn import_decision(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<PolicyDecision>> {
+        cx.authorize(Verb::ZnodeWrite, name)?;
+        self.znode_decision(name, &[Verb::ZnodeWrite]).await
+    }
+
+    /// Returns whether the ensemble has no znodes created by clients.
+    pub(crate) async fn is_empty(&self, cx: &RequestContext, name: &EnsembleName) -> Result<bool> {
+        let root = ZnodePath::root();
+        self.status_of(name)?;
+        let session = self.require_session(cx, name, &root).await?;
+        // The start of a long list is enough, because only a few names are internal.
+        let names =
+            session.names(&root, NameRange::default()).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
+        Ok(!names.iter().any(|child| is_client_znode(&root.child(child))))
+    }
+
+    /// Creates missing znodes. Overwrites those with different data only if `replace` is set. A dry run never files a request.
+    pub async fn import_znodes(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        records: Vec<Record>,
+        (replace, reason, dry_run): (bool, &str, bool),
+    ) -> Result<Submitted<ImportSummary>> {
+        cx.authorize(Verb::ZnodeWrite, name)?;
+        for record in &records {
+            cx.authorize_at(Verb::ZnodeWrite, name, &record.path)?;
+            if is_forbidden(ZnodeAction::Write, &record.path) {
+                return Err(blocked(&record.path, ZnodeBlocker::Reserved));
+            }
+        }
+        self.import(cx, name, records, (replace, reason, dry_run)).await
+    }
+
+    async fn import(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        records: Vec<Record>,
+        (replace, reason, dry_run): (bool, &str, bool),
+    ) -> Result<Submitted<ImportSummary>> {
+        self.status_of(name)?;
+        let Some(first) = records.first().map(|record| record.path.clone()) else {
+            return Ok(Submitted::Started(ImportSummary::default()));
+        };
+        let reason = if dry_run { "" } else { validate_reason(reason)? };
+        let session = self.require_session(cx, name, &first).await?;
+        let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
+        let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
+        let mut summary = ImportSummary::default();
+        let mut writes = Vec::new();
+        let mut counters = Vec::new();
+        for (record, existing) in records.into_iter().zip(existing) {
+            counters.extend(record.counter().filter(|_| !matches!(existing, TargetState::Protected)));
+            match existing {
+                TargetState::Unreadable => return Err(map_error(ZnodeAccessError::Denied(record.path))),
+                TargetState::Same => summary.unchanged += 1,
+                TargetState::Missing if record.has_hidden_digests() => return Err(blocked(&record.path, ZnodeBlocker::HiddenAcl)),
+                TargetState::Missing if self.relies_on_password(name, &session, &record.acl) => {
+                    return Err(invalid((Field::Acl, FieldError::Znode(ZnodeInputError::NotADigest))));
+                }
+                TargetState::Missing => {
+                    summary.created += 1;
+                    let Record { path, data, acl, .. } = record;
+                    writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
+                }
+                TargetState::Different { version, czxid } if replace => {
+                    summary.replaced += 1;
+                    writes.push(Write::Set { path: record.path, data: record.data, version, czxid: Some(czxid) });
+                }
+                TargetState::Different { .. } | TargetState::Protected => {
+                    summary.conflicts += 1;
+                    if summary.first_conflicts.len() < MAX_LISTED_CONFLICTS {
+                        summary.first_conflicts.push(record.path);
+                    }
+                }
+            }
+        }
+        // The import itself leaves the decision to the servers.
+        if dry_run
+            && !self.are_acls_skipped(name)
+            && let Some(path) = find_closed_parent(&session, &writes).await.map_err(|error| map_error(error.into()))?
+        {
+            let message = format!("could not plan an import below znode {path}");
+            return Err(Error::new(AppError::ZnodeDenied { path, permission: AclPermission::Create }, message));
+        }
+        let missing = counters::missing_after(&session, &counters, &writes).await.map_err(map_error)?;
+        if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
+            self.check_sizes(name, &session, &writes).await.map_err(map_error)?;
+            let counters_behind = counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing));
+            return Ok(Submitted::Started(ImportSummary { counters_behind, ..summary }));
+        }
+        let details = json!({ "znode": first, "created": summary.created, "replaced": summary.replaced });
+        let audit = ChangeRecord {
+            action: AuditAction::ImportZnodes,
+            reason,
+            path: first.clone(),
+            details,
+            undoes: None,
+            counters,
+            needs_undo: false,
+            clears: None,
+        };
+        let submitted = self.submit_writes(cx, (name, &first), session, writes, audit).await?;
+        Ok(submitted.map(|applied| ImportSummary {
+            audit_number: Some(applied.number),
+            counters_behind: applied.counters_behind,
+            ..summary
+        }))
+    }
+
+    /// Returns whether an ACL depends on an entry that has a password in place of a digest.
+    ///
+    /// An export may contain such entries without needing them, left over from a mistake.
+    fn relies_on_password(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
+        let has_other_admin = acl.iter().any(|entry| entry.admin && !entry.has_invalid_digest());
+        acl.iter().any(Acl::has_invalid_digest) && (!has_other_admin || self.locks_out(name, session, acl))
+    }
+
+    /// Advances the counters of znodes that earlier imports created. Their children must already exist, or the counters end up too high.
+    pub async fn import_counters(
+        self: &Arc<Self>,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        mut counters: Vec<Counter>,
+        reason: &str,
+        dry_run: bool,
+    ) -> Result<Submitted<Vec<ZnodePath>>> {
+        counters.iter().try_for_each(|counter| cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent))?;
+        counters.retain(|counter| is_client_znode(&counter.parent));
+        let Some(first) = counters.first().map(|counter| counter.parent.clone()) else { return Ok(Submitted::Started(Vec::new())) };
+        self.status_of(name)?;
+        let session = self.require_session(cx, name, &first).await?;
+        let missing = session.missing_steps(&counters).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
+        if dry_run || missing.iter().all(|steps| *steps == 0) {
+            return Ok(Submitted::Started(counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing))));
+        }
+        let details = json!({ "znode": first, "counters": missing.iter().filter(|steps| **steps > 0).count() });
+        let audit = ChangeRecord {
+            action: AuditAction::ImportZnodes,
+            reason: validate_reason(reason)?,
+            path: first.clone(),
+            details,
+            undoes: None,
+            counters,
+            needs_undo: false,
+            clears: None,
+        };
+        Ok(self.submit_writes(cx, (name, &first), session, Vec::new(), audit).await?.map(|applied| applied.counters_behind))
+    }
+}
+
+enum TargetState {
+    Missing,
+    Unreadable,
+    Same,
+    /// Has different data that a client or an operator relies on. Changing it requires typing its name as confirmation.
+    Protected,
+    Different {
+        version: i32,
+        czxid: Zxid,
+    },
+}
+
+async fn read_target_states(session: &Session, records: &[Record]) -> Result<Vec<TargetState>, ReadError> {
+    let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
+    let classify = |index: usize, response| match response {
+        ReadOutcome::Data(data, _) if records[index].has_data(data.as_deref()) => Ok(TargetState::Same),
+        ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&paths[index]) => Ok(TargetState::Protected),
+        ReadOutcome::Data(_, stat) => Ok(TargetState::Different { version: stat.version, czxid: stat.czxid }),
+        ReadOutcome::Denied => Ok(TargetState::Unreadable),
+        ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(TargetState::Missing),
+    };
+    session.read_each(&paths, classify).await
+}
+
+/// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session create its children.
+async fn find_closed_parent(session: &Session, writes: &[Write]) -> Result<Option<ZnodePath>, ReadError> {
+    let mut created: HashMap<&ZnodePath, &[Acl]> = HashMap::new();
+    let mut existing = BTreeSet::new();
+    for write in writes {
+        let Write::Create { path, acl, .. } = write else { continue };
+        let parent = AclPermission::Create.checked_at(path);
+        match created.get(&parent) {
+            Some(parent_acl) if refuses_children(session, parent_acl) => return Ok(Some(parent)),
+            Some(_) => {}
+            None => _ = existing.insert(parent),
+        }
+        created.insert(path, acl);
+    }
+    let checks = existing.into_iter().map(|parent| keep_if_closed(session, parent)).collect();
+    Ok(join_limited(checks).await?.into_iter().flatten().next())
+}
+
+async fn keep_if_closed(session: &Session, parent: ZnodePath) -> Result<Option<ZnodePath>, ReadError> {
+    match session.acl(&parent).await {
+        Ok(acl) => Ok(refuses_children(session, &acl).then_some(parent)),
+        // An earlier batch would create it, or its ACL is hidden.
+        Err(ReadError::NoNode | ReadError::NoAuth) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+fn refuses_children(session: &Session, acl: &[Acl]) -> bool {
+    session.identity.is_denied(acl, |entry| entry.create)
+}
+
+/// Parses the ACL entries that replace hidden digests. Empty text gives no entries.
+pub fn parse_substitute_acl(text: &str) -> Result<Vec<Acl>> {
+    let invalid_acl = |error| invalid((Field::Acl, FieldError::Znode(error)));
+    let acl = parse_acl(text).map_err(invalid_acl)?;
+    // `auth` would expand to the identity of the restoring session.
+    if let Some(entry) = acl.iter().find(|entry| entry.scheme == "auth") {
+        return Err(invalid_acl(ZnodeInputError::bad_acl_entry(&entry.to_string())));
+    }
+    if acl.iter().any(Acl::is_masked) { Err(invalid_acl(ZnodeInputError::NotADigest)) } else { Ok(acl) }
+}
+
+/// Replaces hidden digests with `substitute`, and returns the number of records changed.
+pub fn substitute_hidden_digests(records: &mut [Record], substitute: &[Acl]) -> Result<u64> {
+    let mut hidden: Vec<_> = records.iter_mut().filter(|record| !substitute.is_empty() && record.has_hidden_digests()).collect();
+    let bytes = acl_bytes(substitute) as u64;
+    let max = (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64;
+    if bytes > max {
+        return Err(invalid((Field::Acl, FieldError::Znode(ZnodeInputError::TooLong { bytes, max }))));
+    }
+    for record in &mut hidden {
+        record.acl.retain(|entry| !entry.is_masked());
+        record.acl.extend_from_slice(substitute);
+    }
+    Ok(hidden.len() as u64)
+}

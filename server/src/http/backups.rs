@@ -1,0 +1,96 @@
+//! Form handlers for an ensemble's backups.
+
+pub mod stored;
+
+use axum::{
+    Form,
+    response::{IntoResponse, Redirect, Response},
+};
+use menagerie_api::{
+    caller::{Caller, EnsemblePath},
+    download::attachment,
+    problem,
+};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::EnsembleName;
+use menagerie_routes as routes;
+use menagerie_view::{
+    backups::{page::RestoreForm, rehearsal::RehearsalForm, schedule::ScheduleForm},
+    requests::page::Submitted,
+};
+use serde::Deserialize;
+
+use super::forms::submit::{WithSubmit, submit_context};
+use crate::http::access::redirect;
+
+/// Starts a backup.
+pub(crate) async fn back_up(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
+    redirect(services.back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+}
+
+/// Starts an exact backup.
+pub(crate) async fn back_up_exactly(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
+    redirect(services.back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+}
+
+/// Starts a rehearsal.
+pub(crate) async fn rehearse(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<RehearsalForm>) -> Response {
+    return_to_rehearsals(services.rehearse(&cx, &name, &form.namespace).await.map(drop), &cx, &name, &form)
+}
+
+/// Sets or removes the rehearsal schedule.
+pub(crate) async fn save_rehearsal_schedule(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Form(form): Form<RehearsalForm>,
+) -> Response {
+    return_to_rehearsals(services.save_rehearsal_schedule(&cx, &name, &form).await.map(drop), &cx, &name, &form)
+}
+
+fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &EnsembleName, form: &RehearsalForm) -> Response {
+    let page = if result.is_ok() { routes::backups(name) } else { routes::backups_with_rehearsal(name, form) };
+    redirect(result, cx, &page)
+}
+
+/// Starts or requests a restore.
+pub(crate) async fn restore_backup(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    WithSubmit(form, submit): WithSubmit<RestoreForm>,
+) -> Response {
+    let submitted = async { services.restore_backup(&submit_context(&cx, &submit)?, &name, &form).await };
+    let url = match submitted.await {
+        Ok(Submitted::Started(_)) => routes::backups(&name).to_string(),
+        Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
+        Err(error) => {
+            let page = routes::restore_form(&name, &routes::RestoreQuery { restore: form.at.clone(), into: form.into.clone() });
+            submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &form.reason))
+        }
+    };
+    Redirect::to(&url).into_response()
+}
+
+/// Responds with a member's snapshot as a download.
+pub(crate) async fn take_snapshot(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
+    services.take_snapshot(&cx, &name).await.map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
+}
+
+/// The schedule form, with the number of stored backups whose removal the user has confirmed.
+#[derive(Deserialize)]
+pub struct ConfirmSchedule {
+    #[serde(flatten)]
+    form: ScheduleForm,
+    #[serde(default)]
+    delete_backups: String,
+}
+
+/// Sets or resets the backup schedule.
+pub(crate) async fn save_backup_schedule(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Form(ConfirmSchedule { form, delete_backups }): Form<ConfirmSchedule>,
+) -> Response {
+    let saved = services.save_backup_schedule(&cx, &name, &form, delete_backups.parse().unwrap_or(0), "").await;
+    let page = if saved.is_ok() { routes::backups(&name) } else { routes::backups_with(&name, &form) };
+    redirect(saved.map(drop), &cx, &page)
+}

@@ -1,0 +1,86 @@
+//! Form handlers for accepted findings, saved fleet views and bookmarks.
+
+use axum::{
+    Form,
+    extract::Path,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
+use menagerie_api::caller::{Caller, EnsemblePath};
+use menagerie_model::{EnsembleName, access::Scope};
+use menagerie_routes as routes;
+use menagerie_view::fleet::{FleetQuery, findings::AcceptForm};
+use serde::Deserialize;
+
+use crate::http::{
+    access::{redirect, redirect_with_reason},
+    forms::form_field,
+};
+
+type Pairs = Form<Vec<(String, String)>>;
+
+/// Accepts a finding for each selected ensemble.
+pub(crate) async fn accept_findings(Caller(services, cx): Caller, Form(pairs): Pairs) -> Response {
+    let field = |key| form_field(&pairs, key);
+    let form = AcceptForm { kind: field("kind"), reason: field("reason"), days: field("days") };
+    let accepted = async {
+        for name in selected_ensembles(&pairs) {
+            services.accept_finding(&cx, &name, &form).await?;
+        }
+        Ok(())
+    };
+    redirect_with_reason(accepted.await, &cx, &routes::findings(), &form.reason)
+}
+
+/// Reopens an accepted finding.
+pub(crate) async fn reopen_finding(Caller(services, cx): Caller, Form(pairs): Pairs) -> Response {
+    let kind = form_field(&pairs, "kind");
+    let reopened = async {
+        for name in selected_ensembles(&pairs) {
+            services.reopen_finding(&cx, &name, &kind).await?;
+        }
+        Ok(())
+    };
+    redirect(reopened.await, &cx, &routes::findings())
+}
+
+/// The form that saves a named view.
+#[derive(Deserialize)]
+pub struct ViewForm {
+    #[serde(default)]
+    view: String,
+    #[serde(default)]
+    query: String,
+    #[serde(default)]
+    shared: String,
+}
+
+/// Saves a view of the fleet.
+pub(crate) async fn save_view(Caller(services, cx): Caller, Form(form): Form<ViewForm>) -> Response {
+    let query: FleetQuery = routes::parse_query(&form.query);
+    let saved = services.save_view(&cx, &form.view, &form.query, !form.shared.is_empty()).await;
+    let page = if saved.is_ok() { routes::fleet(&query) } else { routes::save_view(&query) };
+    redirect(saved, &cx, &page)
+}
+
+/// Removes a saved view.
+pub(crate) async fn remove_view(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
+    redirect(services.remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
+}
+
+/// Bookmarks the page's znode or removes a bookmark, then redirects back to the page unless that posted in the background.
+pub(crate) async fn bookmark_znode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(pairs): Pairs) -> Response {
+    let path = form_field(&pairs, "path");
+    let removed = form_field(&pairs, "remove");
+    let is_set = removed.is_empty();
+    let result = services.bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await;
+    if result.is_ok() && form_field(&pairs, "background") == "yes" {
+        return StatusCode::NO_CONTENT.into_response();
+    }
+    redirect(result, &cx, &routes::znode(&name, &path))
+}
+
+fn selected_ensembles(pairs: &[(String, String)]) -> Vec<EnsembleName> {
+    let scopes = pairs.iter().filter(|(name, _)| name == "on").filter_map(|(_, value)| value.parse().ok());
+    scopes.filter_map(|scope| if let Scope::Ensemble(name) = scope { Some(name) } else { None }).collect()
+}

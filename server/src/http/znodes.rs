@@ -1,0 +1,204 @@
+//! Form handlers that change znodes.
+//!
+//! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly, with the input filled in.
+//! The explorer posts the same forms in the background, and asks for a [`ZnodeReply`] instead.
+
+pub(super) mod import;
+
+use axum::{
+    Extension, Form, Json,
+    body::Body,
+    extract::{DefaultBodyLimit, FromRequest, Path, Request, State},
+    http::{HeaderMap, Method, StatusCode, header},
+    response::{IntoResponse, Redirect, Response},
+};
+use menagerie_api::{
+    body_limit::ZNODE_FIELDS_LIMIT,
+    caller::{Caller, EnsemblePath},
+    problem::{self, problem},
+};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_i18n::Messages;
+use menagerie_model::{
+    EnsembleName,
+    error::AppError,
+    requests::RequestId,
+    znodes::{ZnodePath, change::ZnodeBlocker},
+};
+use menagerie_routes as routes;
+use menagerie_service::znodes::{AppliedChange, Confirmation, invalid};
+use menagerie_view::{
+    requests::page::Submitted,
+    znodes::{
+        change::{
+            action::ZnodeAction,
+            form::ZnodeForm,
+            reply::{AppliedReply, RejectionCause, ZnodeReply},
+        },
+        compare::CompareQuery,
+        page::ZnodeChangePage,
+    },
+};
+
+use super::forms::{
+    form_field,
+    submit::{WithSubmit, submit_context},
+};
+use crate::http::{AppState, language, multipart, ui};
+
+/// A rejected form and its error, used to render the form's page again.
+#[derive(Clone, Debug)]
+pub struct RejectedForm {
+    pub form: ZnodeForm,
+    pub problem: AppError,
+}
+
+pub(crate) async fn change_znode(
+    State(state): State<AppState>,
+    Extension(cx): Extension<RequestContext>,
+    Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
+    request: Request,
+) -> Response {
+    let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let name = EnsembleName::new(cluster, namespace, name);
+    let (mut parts, body) = request.into_parts();
+    let (form, file) = match read_form(Request::from_parts(parts.clone(), body)).await {
+        Ok(parsed) => parsed,
+        Err(error) => return problem(&problem::log(error, &cx.request_id)),
+    };
+    let changed = async {
+        let change = form.to_change(action, file).map_err(invalid)?;
+        let confirmation = Confirmation {
+            reason: &form.reason,
+            typed_name: &form.confirmation,
+            expected: form.observed().map_err(invalid)?,
+            needs_undo: form.undoable == "yes",
+            refuses_lockout: form.lockout != "yes",
+        };
+        let submit =
+            routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
+        state.services.change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation).await
+    };
+    match changed.await {
+        Ok(submitted) if wants_reply(&parts.headers) => reply_accepted(submitted),
+        Err(error) if wants_reply(&parts.headers) => {
+            let error = problem::log(error, &cx.request_id);
+            let cause = RejectionCause::of(&error, &form.path);
+            // A dialog keeps its input, and needs the current values to go on. A write gets them with its conflict.
+            let refusal = (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
+            let page = state.services.plan_znode_change(&cx, &name, (action, form), refusal).await.ok();
+            reply_rejected(&parts.headers, &error, cause, page)
+        }
+        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
+        Ok(Submitted::Started(changed)) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
+            Redirect::to(&routes::znode_change(&name, action, changed.path.as_str()).to_string()).into_response()
+        }
+        Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
+        Err(error) => {
+            let rejected = RejectedForm { form, problem: problem::log(error, &cx.request_id) };
+            parts.method = Method::GET;
+            parts.extensions.insert(rejected);
+            ui::render(State(state), Request::from_parts(parts, Body::empty())).await
+        }
+    }
+}
+
+/// Copies the selected znodes from one compared tree to the other.
+pub(crate) async fn copy_compared_znodes(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
+) -> Response {
+    let field = |key| form_field(&pairs, key);
+    let query = CompareQuery { path: field("path"), with: field("with"), other: field("other"), after: String::new() };
+    let selected: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, relative_path)| relative_path.clone()).collect();
+    let page = routes::compare_znodes(&name, &query);
+    let reason = field("reason");
+    let submitted = async { services.copy_compared_znodes(&submit_context(&cx, &submit)?, &name, (&query, &selected), &reason).await };
+    match submitted.await {
+        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
+        Ok(Submitted::Started(imported)) => redirect_with_warning(&page, &imported.counters_behind),
+        Err(error) => Redirect::to(&submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &reason))).into_response(),
+    }
+}
+
+pub(crate) async fn undo_znode_change(
+    Caller(services, cx): Caller,
+    Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
+    headers: HeaderMap,
+) -> Response {
+    let name = EnsembleName::new(cluster, namespace, name);
+    let submitted = async { services.undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
+    match submitted.await {
+        Ok(submitted) if wants_reply(&headers) => reply_accepted(submitted),
+        Err(error) if wants_reply(&headers) => reply_rejected(&headers, &problem::log(error, &cx.request_id), RejectionCause::Other, None),
+        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
+        Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
+        Err(error) => {
+            let kind = problem::log(error, &cx.request_id);
+            let path = if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
+            Redirect::to(&routes::znode(&name, path).with_problem(&kind, "")).into_response()
+        }
+    }
+}
+
+fn wants_reply(headers: &HeaderMap) -> bool {
+    headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "application/json")
+}
+
+fn reply_accepted(submitted: Submitted<AppliedChange>) -> Response {
+    let reply = match submitted {
+        Submitted::Requested(id) => ZnodeReply::Requested(id),
+        Submitted::Started(AppliedChange { number, path, next_path, no_undo, counters_behind, .. }) => {
+            ZnodeReply::Applied(AppliedReply { undo: no_undo.is_none().then_some(number), path, next_path, counters_behind })
+        }
+    };
+    Json(reply).into_response()
+}
+
+fn reply_rejected(headers: &HeaderMap, error: &AppError, cause: RejectionCause, page: Option<ZnodeChangePage>) -> Response {
+    let text = (Messages::for_language(language::from_headers(headers)).problem.describe)(error);
+    let status = StatusCode::from_u16(error.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+    (status, Json(ZnodeReply::Rejected { message: text.message, advice: text.advice, cause, page: page.map(Box::new) })).into_response()
+}
+
+pub(crate) fn redirect_to_request(id: &RequestId) -> Response {
+    Redirect::to(&routes::request(id).to_string()).into_response()
+}
+
+/// Redirects to a znode after a change, with a warning if sequence counters were lost.
+pub(crate) fn redirect_to_znode(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
+    redirect_with_warning(&routes::znode(name, path.as_str()), counters_behind)
+}
+
+fn redirect_with_warning(page: &routes::Href, counters_behind: &[ZnodePath]) -> Response {
+    let Some((first, more)) = counters_behind.split_first() else { return Redirect::to(&page.to_string()).into_response() };
+    let warning = AppError::ZnodeBlocked { path: first.clone(), blocker: ZnodeBlocker::CountersBehind { more: more.len() as u64 } };
+    Redirect::to(&page.with_problem(&warning, "")).into_response()
+}
+
+/// Parses the form, and the uploaded file if there is one.
+async fn read_form(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
+    // A form without a file may be URL-encoded.
+    if request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded")) {
+        DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
+        let form = Form::<ZnodeForm>::from_request(request, &()).await;
+        return form.map(|Form(form)| (form, None)).map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
+    }
+    let mut pairs = serde_json::Map::new();
+    let mut file = None;
+    let parts = multipart::parts(request).await?;
+    if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>() > ZNODE_FIELDS_LIMIT {
+        return Err(multipart::form_error(413));
+    }
+    for multipart::Part { name, has_file_name, bytes } in parts {
+        if name != "file" {
+            let text = str::from_utf8(&bytes).map_err(|error| multipart::form_error(400).with_source(error))?;
+            pairs.insert(name, text.into());
+        } else if has_file_name || !bytes.is_empty() {
+            file = Some(bytes.into());
+        }
+    }
+    let form = serde_json::from_value(pairs.into()).map_err(|error| multipart::form_error(400).with_source(error))?;
+    Ok((form, file))
+}

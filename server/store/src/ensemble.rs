@@ -1,0 +1,7 @@
+//! The queries for one ensemble.
+
+mod configuration;
+mod confirmed_workload;
+mod data_difference;
+mod recreation;
+pub(crate) mod status_link;

@@ -1,0 +1,5 @@
+//! The queries for znodes.
+
+mod bookmark;
+pub(crate) mod change;
+mod usage;

@@ -1,0 +1,172 @@
+//! Znode changes and their undo data. The actor and the outcome are in the audit log.
+
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    audit::{AuditAction, AuditResult, znode_change::ZnodeChangeRecord},
+    znodes::ZnodePath,
+};
+
+use crate::{AuditIntent, Error, Result, Store, audit::append_intent, error::run_query};
+
+/// How long a change can be undone.
+const UNDO_RETENTION_MS: i64 = 30 * 86_400_000;
+
+/// The data needed to undo a change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Undo {
+    /// The changed znode.
+    pub path: ZnodePath,
+    /// The writes that undo the change, as JSON; `None` if they weren't retained.
+    pub writes: Option<String>,
+    /// Whether the change has already been undone.
+    pub is_undone: bool,
+    /// When the change, or a part of it, was completed; `None` if it failed or never ended.
+    pub completed_at: Option<Timestamp>,
+}
+
+/// One particular ensemble among those that have had the same name over time.
+#[derive(Clone, Debug)]
+pub struct Incarnation {
+    /// The ensemble's UID.
+    pub uid: String,
+    /// The time from which rows without a UID are attributed to this ensemble.
+    pub since: Timestamp,
+}
+
+impl Store {
+    /// Records a change and its undo data before the change is applied. Returns its audit number.
+    pub async fn begin_znode_change(
+        &self,
+        intent: &AuditIntent,
+        (name, uid, path): (&EnsembleName, &str, &ZnodePath),
+        undo: Option<&str>,
+    ) -> Result<i64> {
+        run_query("record a znode change", async {
+            let mut tx = self.begin().await?;
+            let number = append_intent(&mut tx, intent).await?;
+            let query = sqlx::query!(
+                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo, ensemble_uid)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8)",
+                number,
+                name.cluster,
+                name.namespace,
+                name.name,
+                path.as_str(),
+                intent.at.to_datetime(),
+                undo,
+                uid,
+            );
+            query.execute(&mut *tx).await?;
+            tx.commit().await?;
+            Ok(number)
+        })
+        .await
+    }
+
+    /// Saves undo data that is known only after the change, because the change created znodes.
+    pub async fn save_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
+        let query = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
+        run_query("save the undo data of a znode change", query.execute(&self.pool)).await?;
+        Ok(())
+    }
+
+    /// Marks a change as partly applied, and saves the undo data for that part.
+    pub async fn save_partial_undo(&self, number: i64, undo: Option<&str>) -> Result<()> {
+        let query = sqlx::query!("update znode_change set undo = $2, is_part = true where number = $1", number, undo);
+        run_query("save the undo data of a partial znode change", query.execute(&self.pool)).await?;
+        Ok(())
+    }
+
+    /// Records that a change was undone by another change.
+    pub async fn mark_znode_change_undone(&self, number: i64, undone_by: i64) -> Result<()> {
+        let query = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, undone_by);
+        run_query("mark a znode change as undone", query.execute(&self.pool)).await?;
+        Ok(())
+    }
+
+    /// Returns the undo data for one of an ensemble's znode changes.
+    pub async fn find_undo(&self, name: &EnsembleName, incarnation: &Incarnation, number: i64) -> Result<Option<Undo>> {
+        let row = sqlx::query!(
+            r#"select c.path, c.undo, c.undone_by is not null as "is_undone!", o.at as "completed_at?"
+               from znode_change c
+                 left join audit_event o on o.intent = c.number and o.kind = 'outcome' and (o.result = 'done' or c.is_part)
+               where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4 and coalesce(c.ensemble_uid = $5, c.at >= $6)"#,
+            number,
+            name.cluster,
+            name.namespace,
+            name.name,
+            incarnation.uid,
+            incarnation.since.to_datetime(),
+        );
+        let row = run_query("read the undo data of a znode change", row.fetch_optional(&self.pool)).await?;
+        row.map(|row| {
+            Ok(Undo {
+                path: parse_path(&row.path)?,
+                writes: row.undo,
+                is_undone: row.is_undone,
+                completed_at: row.completed_at.map(Timestamp::from),
+            })
+        })
+        .transpose()
+    }
+
+    /// Returns up to `limit` changes at or below `root`, newest first.
+    pub async fn znode_changes(
+        &self,
+        name: &EnsembleName,
+        incarnation: &Incarnation,
+        root: &ZnodePath,
+        limit: i64,
+    ) -> Result<Vec<ZnodeChangeRecord>> {
+        let prefix = if root.as_str() == "/" { "/".to_owned() } else { format!("{root}/") };
+        let rows = sqlx::query!(
+            r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!", coalesce(o.result, 'started') as "result!",
+                      c.undo is not null as "has_undo!", c.undone_by is not null as "is_undone!", c.is_part
+               from znode_change c
+                 join audit_event i on i.number = c.number
+                 left join audit_event o on o.intent = c.number and o.kind = 'outcome'
+               where c.cluster = $1 and c.namespace = $2 and c.ensemble = $3 and (c.path = $4 or starts_with(c.path, $5))
+                 and coalesce(c.ensemble_uid = $7, c.at >= $8)
+               order by c.number desc limit $6"#,
+            name.cluster,
+            name.namespace,
+            name.name,
+            root.as_str(),
+            prefix,
+            limit,
+            incarnation.uid,
+            incarnation.since.to_datetime(),
+        );
+        let rows = run_query("read znode changes", rows.fetch_all(&self.pool)).await?;
+        let changes = rows.into_iter().map(|row| {
+            let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
+            let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result", &row.result))?;
+            let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action", &row.action));
+            Ok(ZnodeChangeRecord {
+                number: row.number,
+                at: row.at.into(),
+                actor: row.actor,
+                action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
+                path: parse_path(&row.path)?,
+                result,
+                undoable: row.has_undo && !row.is_undone && (result == AuditResult::Done || row.is_part),
+                undone: row.is_undone,
+            })
+        });
+        self.all_or_error("znode_change", changes)
+    }
+
+    /// Clears undo data that is past its retention.
+    pub async fn sweep_znode_changes(&self, now: Timestamp) -> Result<()> {
+        let query = sqlx::query!(
+            "update znode_change set undo = null where undo is not null and at < $1",
+            now.plus_ms(-UNDO_RETENTION_MS).to_datetime()
+        );
+        run_query("remove the undo data of old znode changes", query.execute(&self.pool)).await?;
+        Ok(())
+    }
+}
+
+fn parse_path(text: &str) -> Result<ZnodePath> {
+    ZnodePath::parse(text).map_err(|_| Error::Unreadable { what: "a path", value: text.to_owned() })
+}

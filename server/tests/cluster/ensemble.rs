@@ -1,0 +1,4 @@
+//! Tests of one ensemble.
+
+mod diagnosis;
+mod logs;

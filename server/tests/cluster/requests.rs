@@ -1,0 +1,4 @@
+//! Tests of change requests and bulk changes.
+
+mod bulk;
+mod election;

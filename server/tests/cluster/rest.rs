@@ -1,0 +1,4 @@
+//! Tests of the REST API as a whole.
+
+mod curl;
+mod retries;

@@ -1,0 +1,8 @@
+//! Tests of the actions on an ensemble.
+
+mod bundle;
+mod create_checks;
+mod expand_volumes;
+mod helm_release;
+mod nodes;
+mod writes;

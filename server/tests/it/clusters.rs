@@ -1,0 +1,5 @@
+//! Tests of Kubernetes clusters.
+
+mod access;
+mod forbidden;
+mod outage;

@@ -1,0 +1,5 @@
+//! Tests of the fleet as a whole.
+
+mod metrics;
+mod notes;
+mod search;

@@ -1,0 +1,167 @@
+//! Backups of znodes, and restores.
+
+pub(crate) mod exact;
+pub(crate) mod rehearsal;
+pub(crate) mod schedule;
+pub(crate) mod stored;
+
+use menagerie_model::backups;
+use menagerie_view::backups::page::RestoreForm;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// A copy of an ensemble's znodes.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"at": "2026-12-22T02:00:04Z", "state": "done", "complete": true, "znodes": 12345, "bytes": 418000, "denied": 0,
+    "hiddenDigests": 0, "precedesDrop": false, "error": null}))]
+pub struct Backup {
+    /// The start time, which identifies the backup for download.
+    #[schema(format = DateTime)]
+    pub at: String,
+    /// `running`, `done` or `failed`.
+    pub state: String,
+    /// Whether the backup finished without denied branches or hidden digests.
+    #[schema(required = true, nullable = false)]
+    pub complete: Option<bool>,
+    pub znodes: u64,
+    /// The file size.
+    pub bytes: u64,
+    /// The number of subtrees skipped because an ACL denied access.
+    pub denied: u64,
+    /// Znodes whose ACL has hidden digests. Restoring them needs `substituteAcl`.
+    #[schema(required = true, nullable = false)]
+    pub hidden_digests: Option<u64>,
+    /// Whether retention keeps it because the next backup was much smaller.
+    #[schema(required = true, nullable = false)]
+    pub precedes_drop: Option<bool>,
+    /// Why it failed.
+    pub error: Option<String>,
+}
+
+impl From<backups::Backup> for Backup {
+    fn from(backup: backups::Backup) -> Self {
+        let complete = backup.is_complete();
+        let backups::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop, .. } = backup;
+        Self {
+            at: at.rfc3339(),
+            state: state.key().into(),
+            complete: Some(complete),
+            znodes,
+            bytes,
+            denied,
+            hidden_digests: Some(hidden_digests),
+            precedes_drop: Some(precedes_drop),
+            error: state.failure_reason().map(str::to_owned),
+        }
+    }
+}
+
+/// A request to restore a backup.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[schema(example = json!({"at": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "reason": "monthly rehearsal"}))]
+pub struct NewRestore {
+    /// The backup's `at` value from `listBackups`. Defaults to the newest backup.
+    #[serde(default)]
+    pub at: String,
+    /// An empty ensemble, as `cluster/namespace/name`.
+    pub into: String,
+    /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the backup.
+    // Always sent: an older server rejects it, and wouldn't report that a restore is incomplete.
+    #[serde(default)]
+    pub substitute_acl: Vec<String>,
+    pub reason: String,
+}
+
+impl From<NewRestore> for RestoreForm {
+    fn from(NewRestore { at, into, substitute_acl, reason }: NewRestore) -> Self {
+        Self { at, into, acl: substitute_acl.join("\n"), reason }
+    }
+}
+
+/// A restore of a backup.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"number": 812, "backupAt": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "actor": "mei", "at": "2026-12-22T09:14:30Z",
+    "state": "done", "written": 12344, "same": 12345, "different": 0, "identical": true, "denied": 0, "substituted": 0, "hasCounters": true,
+    "countersBehindCount": 0, "countersBehind": [], "hasLedgers": false, "error": null}))]
+pub struct Restore {
+    /// The restore's number in the audit log.
+    pub number: i64,
+    #[schema(format = DateTime)]
+    pub backup_at: String,
+    pub into: String,
+    pub actor: String,
+    /// When it last made progress, or ended.
+    #[schema(format = DateTime)]
+    pub at: String,
+    /// `running`, `done` or `failed`.
+    pub state: String,
+    /// Znodes that were created.
+    pub written: u64,
+    /// Znodes whose data matched the backup when read back.
+    pub same: u64,
+    /// Znodes that were missing or had different data when read back.
+    pub different: u64,
+    /// Whether the target is known to hold everything that the original held. Switch clients to it only if this is true.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub identical: bool,
+    /// Branches missing from the backup.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub denied: u64,
+    /// Znodes that got the substitute ACL.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub substituted: u64,
+    /// Whether the backup records sequence counters; older ones don't.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub has_counters: bool,
+    /// Parents whose sequence counters could not be advanced.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub counters_behind_count: u64,
+    /// The first 20 parents whose sequence counters could not be advanced.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub counters_behind: Vec<String>,
+    /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer ledgers.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub has_ledgers: bool,
+    /// Why it failed.
+    pub error: Option<String>,
+}
+
+impl From<backups::Restore> for Restore {
+    fn from(restore: backups::Restore) -> Self {
+        let identical = restore.is_identical();
+        let backups::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
+        let backup_at = backup_at.rfc3339();
+        let into = into.to_string();
+        let at = at.rfc3339();
+        let error = state.failure_reason().map(str::to_owned);
+        Self {
+            number,
+            backup_at,
+            into,
+            actor,
+            at,
+            state: state.key().into(),
+            written,
+            same,
+            different,
+            identical,
+            denied: gaps.denied,
+            substituted: gaps.substituted,
+            has_counters: gaps.has_counters,
+            counters_behind_count: gaps.counters_behind,
+            counters_behind: gaps.parents_behind.into_iter().map(String::from).collect(),
+            has_ledgers,
+            error,
+        }
+    }
+}

@@ -1,0 +1,4 @@
+//! The types of the fleet as a whole.
+
+pub(crate) mod finding;
+pub(crate) mod object;

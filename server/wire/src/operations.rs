@@ -1,0 +1,158 @@
+//! Operations and the progress of their steps.
+
+use menagerie_model::operations::{Check, FailureReason, StepRecord};
+use menagerie_view::operations::OperationPage;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{actions::plan::Plan, ensemble::member::variant_name};
+use crate::language::messages;
+
+/// A summary of an operation.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
+    "state": "running", "stepsDone": 1, "steps": 4, "askedBy": "mei", "askedAt": "2026-11-25T14:02:17Z", "endedAt": null}))]
+pub struct OperationRow {
+    #[schema(example = "0199c0de-0000-7000-8000-000000000001")]
+    pub id: String,
+    pub cluster: String,
+    pub namespace: String,
+    pub ensemble: String,
+    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
+    /// `undo_adoption`, `restore`, `recover`, `stop`, `start` or `delete`.
+    pub action: String,
+    /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
+    pub state: String,
+    /// The number of finished steps.
+    pub steps_done: u16,
+    pub steps: u16,
+    pub asked_by: String,
+    #[schema(format = DateTime)]
+    pub asked_at: String,
+    #[schema(format = DateTime)]
+    pub ended_at: Option<String>,
+}
+
+impl From<menagerie_model::operations::OperationRow> for OperationRow {
+    fn from(row: menagerie_model::operations::OperationRow) -> Self {
+        Self {
+            id: row.id.0,
+            cluster: row.ensemble.cluster,
+            namespace: row.ensemble.namespace,
+            ensemble: row.ensemble.name,
+            action: row.action.key().into(),
+            state: row.state.key().into(),
+            steps_done: row.done,
+            steps: row.steps,
+            asked_by: row.requested_by,
+            asked_at: row.requested_at.rfc3339(),
+            ended_at: row.ended_at.map(|at| at.rfc3339()),
+        }
+    }
+}
+
+/// The details of an operation: what it is waiting for or where it stopped, and every step with its evidence.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
+    "state": "running", "stepsDone": 1, "steps": 4, "askedBy": "mei", "askedAt": "2026-11-25T14:02:17Z", "endedAt": null, "headline": "Restarting: step 2 of 4", "reason": "CHG-1042: new certificates",
+    "requestId": "0199c0de0000700080000000000000a1", "plan": {"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart", "verdict": "allowed",
+    "guards": [{"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}],
+    "steps": [{"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}],
+    "writes": [], "fingerprint": "3f1c9a", "plannedAt": "2026-11-25T14:02:17Z", "lastTime": null},
+    "progress": [{"says": "Member 1 · zk-orders-0", "state": "done", "startedAt": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:02:41Z",
+    "checks": [{"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}]}],
+    "wish": null, "trouble": null, "why": null, "startedAt": "2026-11-25T14:02:17Z", "longestLeaderlessMs": 400, "elections": 1}))]
+pub struct Operation {
+    #[serde(flatten)]
+    pub row: OperationRow,
+    /// A one-sentence summary.
+    pub headline: String,
+    pub reason: String,
+    pub request_id: String,
+    pub plan: Plan,
+    pub progress: Vec<Step>,
+    /// The pending control request, if any: `pause`, `continue` or `abort`.
+    pub wish: Option<String>,
+    /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`, `timed_out`, `guard_failed`,
+    /// `ensemble_gone`, `deletion_hangs`, `image_not_pulled`, `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or
+    /// `trigger_unheard`.
+    pub trouble: Option<String>,
+    /// A human-readable explanation of `trouble`.
+    pub why: Option<String>,
+    #[schema(format = DateTime)]
+    pub started_at: Option<String>,
+    /// The longest time without a leader while it ran, in milliseconds.
+    pub longest_leaderless_ms: Option<u64>,
+    /// The number of leader changes during the operation.
+    pub elections: u16,
+}
+
+impl From<OperationPage> for Operation {
+    fn from(page: OperationPage) -> Self {
+        let operation = page.operation;
+        Self {
+            headline: (messages().operation.headline)(&operation),
+            progress: operation.steps.into_iter().map(Step::from).collect(),
+            row: operation.row.into(),
+            reason: operation.reason,
+            request_id: operation.request_id,
+            plan: operation.plan.into(),
+            wish: operation.control_request.map(|request| request.key().into()),
+            trouble: operation.failure.as_ref().map(FailureReason::key).map(String::from),
+            why: operation.failure.as_ref().map(messages().operation.failure),
+            started_at: operation.started_at.map(|at| at.rfc3339()),
+            longest_leaderless_ms: operation.longest_leaderless_ms,
+            elections: operation.elections,
+        }
+    }
+}
+
+/// A step and its progress.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"says": "Member 1 · zk-orders-0", "state": "done", "startedAt": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:02:41Z",
+    "checks": [{"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}]}))]
+pub struct Step {
+    pub says: String,
+    /// `waiting`, `running`, `done`, `failed` or `skipped`.
+    pub state: String,
+    #[schema(format = DateTime)]
+    pub started_at: Option<String>,
+    #[schema(format = DateTime)]
+    pub ended_at: Option<String>,
+    pub checks: Vec<Evidence>,
+}
+
+impl From<StepRecord> for Step {
+    fn from(record: StepRecord) -> Self {
+        Self {
+            says: (messages().plan.step)(&record.step),
+            state: variant_name(&record.state),
+            started_at: record.started_at.map(|at| at.rfc3339()),
+            ended_at: record.ended_at.map(|at| at.rfc3339()),
+            checks: record.checks.into_iter().map(Evidence::from).collect(),
+        }
+    }
+}
+
+/// A condition that a step waits for, with its latest observation.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}))]
+pub struct Evidence {
+    /// The condition's identifier.
+    #[schema(example = "synced_with_leader")]
+    pub condition: String,
+    pub met: bool,
+    /// The observed object versions, responses or roles.
+    pub evidence: String,
+    #[schema(format = DateTime)]
+    pub at: String,
+}
+
+impl From<Check> for Evidence {
+    fn from(check: Check) -> Self {
+        Self { condition: variant_name(&check.condition), met: check.met, evidence: check.evidence, at: check.at.rfc3339() }
+    }
+}

@@ -1,0 +1,138 @@
+//! The results and history of znode changes.
+
+use menagerie_model::{audit::znode_change::ZnodeChangeRecord, znodes::change::NoUndo};
+use menagerie_view::znodes::{change::summary::SubtreeSummary, page::ZnodeChangePage};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Problem, actions::plan::PolicyDecision};
+
+/// A planned or applied znode change.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "countersBehind": [], "cleared": null}))]
+#[schema(as = ZnodeChangeMade)]
+pub struct ZnodeChangeResult {
+    /// The change's number in the audit log, used to undo it; null in a dry run.
+    #[schema(example = 4711)]
+    pub number: Option<i64>,
+    /// The znode's path, including the suffix of a sequential znode.
+    #[schema(example = "/config/orders")]
+    pub path: String,
+    /// A summary of the subtree; null if there is none, or once the change has been applied.
+    pub below: Option<Subtree>,
+    /// In a dry run of an ACL change, why it could not be applied to the subtree. `below` is then null.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub below_refused: Option<Problem>,
+    /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if it can.
+    pub no_undo: Option<String>,
+    /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable to undo it.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub locks_out: bool,
+    /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub counters_behind: Vec<String>,
+    /// The result of `clearZnode`.
+    pub cleared: Option<ChildrenCleared>,
+    /// What the policies say, in a dry run. Absent without a policy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub policy: Option<PolicyDecision>,
+}
+
+/// The result of deleting a batch of children.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
+pub struct ChildrenCleared {
+    pub deleted: u64,
+    /// The number of children skipped: newer ones, and subtrees with ephemeral, unreadable or more than 100,000 znodes.
+    pub skipped: u64,
+    /// The number of children left for later batches.
+    pub remaining: u64,
+}
+
+/// A summary of a znode and its descendants.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"], "newest": "0x100000042"}))]
+#[schema(as = ZnodesBelow)]
+pub struct Subtree {
+    /// The number of znodes, including the subtree's root.
+    pub count: u64,
+    /// The total data size.
+    pub bytes: u64,
+    /// The number of ephemeral znodes.
+    pub ephemeral: u64,
+    /// The first 20 paths.
+    pub first: Vec<String>,
+    /// The highest `czxid` in the subtree. Send it back as `newest`.
+    pub newest: Option<String>,
+}
+
+/// An entry in a znode's change history.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"number": 4711, "at": "2026-12-21T14:02:17Z", "actor": "mei", "action": "write_znode", "path": "/config/orders", "result": "done",
+    "undoable": true, "undone": false}))]
+pub struct ZnodeChangeRow {
+    pub number: i64,
+    #[schema(format = DateTime)]
+    pub at: String,
+    /// The account that made the change.
+    pub actor: String,
+    /// The action, as named in the audit log.
+    #[schema(example = "write_znode")]
+    pub action: String,
+    pub path: String,
+    /// `started`, `done`, `refused` or `failed`.
+    #[schema(example = "done")]
+    pub result: String,
+    /// Whether the change can be undone, provided that the znodes have not been modified since.
+    pub undoable: bool,
+    pub undone: bool,
+}
+
+impl ZnodeChangeResult {
+    pub fn from_plan(page: ZnodeChangePage) -> Self {
+        Self {
+            number: None,
+            path: page.path.to_string(),
+            below: page.subtree.map(Subtree::from),
+            below_refused: page.subtree_refusal.as_deref().map(Problem::new),
+            no_undo: page.no_undo.map(NoUndo::key).map(String::from),
+            locks_out: page.locks_out,
+            counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
+            cleared: None,
+            policy: page.policy.map(PolicyDecision::from),
+        }
+    }
+}
+
+impl From<SubtreeSummary> for Subtree {
+    fn from(subtree: SubtreeSummary) -> Self {
+        let first = subtree.first.iter().map(ToString::to_string).collect();
+        Self {
+            count: subtree.count,
+            bytes: subtree.bytes,
+            ephemeral: subtree.ephemeral,
+            first,
+            newest: subtree.newest.map(|zxid| zxid.to_string()),
+        }
+    }
+}
+
+impl From<ZnodeChangeRecord> for ZnodeChangeRow {
+    fn from(change: ZnodeChangeRecord) -> Self {
+        Self {
+            number: change.number,
+            at: change.at.rfc3339(),
+            actor: change.actor,
+            action: change.action.key().into(),
+            path: change.path.to_string(),
+            result: change.result.key().into(),
+            undoable: change.undoable,
+            undone: change.undone,
+        }
+    }
+}
