@@ -22,7 +22,7 @@ use menagerie_core::{
 use menagerie_integrations::oidc::OidcProvider;
 use menagerie_kubernetes::Clusters;
 use menagerie_service::{
-    Components, Services,
+    Services, Setup,
     access::{Credentials, account::Accounts},
     alerts::receiver::ReceiverCache,
     stream::Streams,
@@ -38,7 +38,7 @@ pub struct Server {
     /// All HTTP routes.
     pub router: Router,
     /// The business logic that the handlers call.
-    pub services: Arc<Services>,
+    pub services: Services,
 }
 
 /// Builds the server and starts its background tasks. Doesn't wait for Postgres or any cluster.
@@ -50,42 +50,14 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
     let (denial_sender, denials) = Denials::channel();
     let oidc =
         OidcProvider::from_config(&config, clock).map_err(|error| Error::internal("could not set up OpenID Connect").with_source(error))?;
-    let key = config
+    let encryption_key = config
         .read_encryption_key()
         .map_err(|error| Error::internal("could not read the encryption key for credentials").with_source(error))?;
     let archive = menagerie_integrations::archive::from_config(&config.backup)
         .map_err(|error| Error::internal("could not set up backups").with_source(error))?;
     menagerie_service::backups::read_keys(&config.backup.exact)?;
-    let state = Arc::new(FleetState::default());
-    let services = Arc::new(Services::from(Components {
-        stored_actions: Default::default(),
-        notes: Default::default(),
-        alerting: Default::default(),
-        receivers: ReceiverCache::new(&config.alerts.receivers, key.as_ref()),
-        credentials: Credentials::new(key.as_ref()),
-        backups: Default::default(),
-        comparison_slots: Default::default(),
-        archive: archive.map(Arc::from),
-        znode_caches: ZnodeCaches::default(),
-        accounts: Arc::new(Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender)),
-        clock,
-        clusters,
-        config,
-        metrics: Arc::new(Metrics::default()),
-        open_operations: state.operations.clone(),
-        database_error: watch::Sender::new(None),
-        recreations: watch::Sender::default(),
-        operations_wake: Notify::new(),
-        state,
-        client_cache: Default::default(),
-        page_cache: Default::default(),
-        list_cache: Default::default(),
-        count_cache: Default::default(),
-        started_at: clock.now(),
-        stop: stop.clone(),
-        store,
-        streams: Streams::default(),
-    }));
+    let accounts = Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender);
+    let services = Services::new(Setup { config, clock, store, accounts, clusters, archive, encryption_key, stop: stop.clone() });
     menagerie_tasks::start(&services, denials, tasks, stop);
     Ok(Server { router: http::router(http::AppState::new(services.clone())), services })
 }

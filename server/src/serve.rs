@@ -35,7 +35,7 @@ pub fn run(config: Config) -> impl Future<Output = ExitCode> {
 /// Serves like [`run`], and spawns `on_listening` once the listener is bound.
 pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
     config: Config,
-    on_listening: impl FnOnce(Arc<Services>, SocketAddr) -> F,
+    on_listening: impl FnOnce(Services, SocketAddr) -> F,
 ) -> ExitCode {
     init_logging(&config.log);
     raise_file_limit();
@@ -110,7 +110,7 @@ async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
 }
 
 /// Serves metrics until shutdown.
-async fn serve_metrics(listener: TcpListener, services: Arc<Services>, stop: CancellationToken) {
+async fn serve_metrics(listener: TcpListener, services: Services, stop: CancellationToken) {
     let result = axum::serve(listener, http::metrics::router(services)).with_graceful_shutdown(stop.cancelled_owned()).await;
     if let Err(error) = result {
         error!(error = %error, "could not serve metrics");

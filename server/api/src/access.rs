@@ -39,14 +39,14 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
 #[utoipa::path(post, path = "/me/password", tag = "access", operation_id = "changePassword", request_body = NewPassword,
     responses((status = 204, description = "The password was changed.")))]
 pub(super) async fn change_password(Caller(services, cx): Caller, ApiJson(request): ApiJson<NewPassword>) -> Result<StatusCode, ApiError> {
-    services.change_password(&cx, request.old, request.new).await?;
+    services.access().change_password(&cx, request.old, request.new).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Lists your tokens, newest first. Administrators of all scopes see every account's tokens.
 #[utoipa::path(get, path = "/tokens", tag = "access", operation_id = "listTokens", responses((status = 200, body = Page<Token>)))]
 pub(super) async fn tokens(Caller(services, cx): Caller) -> Result<Json<Page<Token>>, ApiError> {
-    Ok(single_page(services.list_tokens(&cx).await?.rows))
+    Ok(single_page(services.access().list_tokens(&cx).await?.rows))
 }
 
 /// Creates a token. Its secret appears only in this response. Requires a web session, not a token.
@@ -62,7 +62,7 @@ pub(super) async fn create_token(
         days: request.days.to_string(),
         account: request.account,
     };
-    let (id, one_time) = services.create_token(&cx, &form).await?;
+    let (id, one_time) = services.access().create_token(&cx, &form).await?;
     Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: Some(one_time.secret) })))
 }
 
@@ -79,6 +79,6 @@ pub struct IdPath {
 #[utoipa::path(delete, path = "/tokens/{id}", tag = "access", operation_id = "revokeToken", params(IdPath),
     responses((status = 204, description = "The token was revoked.")))]
 pub(super) async fn revoke_token(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
-    services.revoke_token(&cx, &TokenId(path.id)).await?;
+    services.access().revoke_token(&cx, &TokenId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -46,9 +46,9 @@ pub(super) async fn create(
     let form = request.to_form();
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan_creation(&cx, &form).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_creation(&cx, &form).await?)).into_response());
     }
-    let submitted = services.request_create(&cx, &form, &request.reason, request.plan.as_deref()).await?;
+    let submitted = services.operations().request_create(&cx, &form, &request.reason, request.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
 }
 
@@ -146,9 +146,9 @@ pub(super) async fn expand_volumes(
     let cx = params.apply(cx)?;
     let form = ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan_expand_volumes(&cx, &name, &form).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_expand_volumes(&cx, &name, &form).await?)).into_response());
     }
-    let submitted = services.request_expand_volumes(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    let submitted = services.actions().request_expand_volumes(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
 }
 
@@ -169,9 +169,9 @@ pub(super) async fn restore(
     let cx = params.apply(cx)?;
     let form = RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: String::new() };
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan_restore(&cx, &name, &form).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_restore(&cx, &name, &form).await?)).into_response());
     }
-    let submitted = services.request_restore(&cx, &name, &form, None, &body.reason, body.plan.as_deref()).await?;
+    let submitted = services.actions().request_restore(&cx, &name, &form, None, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
 }
 
@@ -273,8 +273,8 @@ async fn plan_or_start(
     check_if_match(services, &cx, name, headers).await?;
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan(&cx, name, &intent).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan(&cx, name, &intent).await?)).into_response());
     }
-    let submitted = services.request(&cx, name, intent, &confirm.reason, confirm.plan.as_deref()).await?;
+    let submitted = services.operations().request(&cx, name, intent, &confirm.reason, confirm.plan.as_deref()).await?;
     respond_submitted(services, &cx, submitted).await
 }

@@ -47,7 +47,7 @@ pub struct Filters {
 /// Lists audit events, newest first, 50 per page.
 #[utoipa::path(get, path = "/audit", tag = "audit", operation_id = "listAudit", params(Filters), responses((status = 200, body = Page<AuditEvent>)))]
 pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<AuditEvent>>, ApiError> {
-    let page = services.list_audit(&cx, &parse_filters(&filters)?).await?;
+    let page = services.audit().list_audit(&cx, &parse_filters(&filters)?).await?;
     let next = page.next_before.map(|number| cursor::encode(CURSOR_KIND, &filters, &number));
     Ok(Json(Page { items: page.events.into_iter().map(AuditEvent::from).collect(), next, total: Some(page.matched.into()) }))
 }
@@ -78,5 +78,5 @@ pub(super) fn parse_filters(filters: &Filters) -> Result<AuditQuery> {
 /// Verifies the hash chain from the first record to the last. Requires permission to read the whole audit log.
 #[utoipa::path(get, path = "/audit/chain", tag = "audit", operation_id = "verifyAudit", responses((status = 200, body = AuditChain)))]
 pub(super) async fn verify(Caller(services, cx): Caller) -> Result<Json<AuditChain>, ApiError> {
-    Ok(Json(services.verify_audit(&cx).await?.into()))
+    Ok(Json(services.audit().verify_audit(&cx).await?.into()))
 }

@@ -42,7 +42,7 @@ pub struct BackupParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "listBackups", params(EnsemblePath),
     responses((status = 200, body = Page<Backup>)))]
 pub(super) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Backup>>, ApiError> {
-    Ok(single_page(services.list_backups(&cx, &name).await?))
+    Ok(single_page(services.backups().list_backups(&cx, &name).await?))
 }
 
 /// Downloads a backup, gzipped, in the format of `exportZnodes`.
@@ -55,21 +55,21 @@ pub(super) async fn get(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<BackupParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.download_backup(&cx, &name, &params.at).await?))
+    Ok(attachment(services.backups().download_backup(&cx, &name, &params.at).await?))
 }
 
 /// Starts a backup. Poll `listBackups` for the result.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/backups", tag = "znodes", operation_id = "createBackup", params(EnsemblePath),
     responses((status = 201, body = Backup)))]
 pub(super) async fn create(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<(StatusCode, Json<Backup>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.back_up(&cx, &name).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.backups().back_up(&cx, &name).await?.into())))
 }
 
 /// Lists the last 20 restores of this ensemble's backups, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restores", tag = "znodes", operation_id = "listRestores", params(EnsemblePath),
     responses((status = 200, body = Page<Restore>)))]
 pub(super) async fn list_restores(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Restore>>, ApiError> {
-    Ok(single_page(services.list_restores(&cx, &name).await?))
+    Ok(single_page(services.backups().list_restores(&cx, &name).await?))
 }
 
 /// Starts restoring a backup into an empty ensemble, which is then compared with the backup.
@@ -85,7 +85,7 @@ pub(super) async fn restore(
     ApiJson(body): ApiJson<NewRestore>,
 ) -> Result<Response, ApiError> {
     let cx = params.apply(cx)?;
-    match services.restore_backup(&cx, &name, &body.into()).await? {
+    match services.backups().restore_backup(&cx, &name, &body.into()).await? {
         Submitted::Started(restore) => Ok((StatusCode::CREATED, Json(Restore::from(restore))).into_response()),
         Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
     }
@@ -97,5 +97,5 @@ pub(super) async fn restore(
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/snapshot", tag = "znodes", operation_id = "takeSnapshot", params(EnsemblePath),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn take_snapshot(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Response, ApiError> {
-    Ok(attachment(services.take_snapshot(&cx, &name).await?))
+    Ok(attachment(services.backups().take_snapshot(&cx, &name).await?))
 }

@@ -1,6 +1,5 @@
 //! The extractors that most handlers begin with, for both REST and forms.
 
-use std::sync::Arc;
 
 use axum::{
     Extension,
@@ -20,11 +19,11 @@ use utoipa::{
 use crate::extract::ApiPath;
 
 /// The services, and the signed-in account that calls them. This authorizes nothing: the services do.
-pub struct Caller(pub Arc<Services>, pub RequestContext);
+pub struct Caller(pub Services, pub RequestContext);
 
 impl<S: Send + Sync> FromRequestParts<S> for Caller
 where
-    Arc<Services>: FromRef<S>,
+    Services: FromRef<S>,
 {
     type Rejection = ExtensionRejection;
 

@@ -109,7 +109,7 @@ pub(super) fn page_size(requested: Option<u16>, default: u16, max: u16) -> Resul
 pub(super) async fn list(Caller(services, cx): Caller, uri: Uri) -> Result<Response, ApiError> {
     let key = uri.query().unwrap_or_default();
     // Only a valid query is cached, so a repeated one needn't be parsed.
-    let body = services.cached_list(&cx, key).map_or_else(|| build_list(&services, &cx, key, &uri), Ok)?;
+    let body = services.fleet().cached_list(&cx, key).map_or_else(|| build_list(&services, &cx, key, &uri), Ok)?;
     Ok(([(header::CONTENT_TYPE, HeaderValue::from_static("application/json"))], body).into_response())
 }
 
@@ -118,7 +118,7 @@ fn build_list(services: &Services, cx: &RequestContext, key: &str, uri: &Uri) ->
     let limit = page_size(filters.limit, 100, 500)?;
     let after: Option<EnsembleName> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let page_request = PageRequest { query: &filters.to_query()?, after: after.as_ref(), limit: limit + 1 };
-    Ok(services.list_ensembles(cx, key.to_owned(), page_request, |rows, total| {
+    Ok(services.fleet().list_ensembles(cx, key.to_owned(), page_request, |rows, total| {
         let page: Page<EnsembleRow> =
             Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.name)).with_total(total as u64);
         Bytes::from(serde_json::to_vec(&page).unwrap_or_default())
@@ -129,7 +129,7 @@ fn build_list(services: &Services, cx: &RequestContext, key: &str, uri: &Uri) ->
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}", tag = "ensembles", operation_id = "getEnsemble", params(EnsemblePath),
     responses((status = 200, body = Ensemble, headers(("ETag" = String, description = "Send it as `If-Match` with an action.")))))]
 pub(super) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Response, ApiError> {
-    let page = services.get_ensemble_summary(&cx, &name).await?;
+    let page = services.ensembles().get_ensemble_summary(&cx, &name).await?;
     let etag = HeaderValue::from_str(&etag(&page.status)).ok();
     let mut response = Json(Ensemble::from(page)).into_response();
     etag.map(|etag| response.headers_mut().insert(header::ETAG, etag));
@@ -145,14 +145,14 @@ pub(super) fn etag(status: &menagerie_model::EnsembleStatus) -> String {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/members", tag = "ensembles", operation_id = "listMembers", params(EnsemblePath),
     responses((status = 200, body = Page<Member>)))]
 pub(super) async fn list_members(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Member>>, ApiError> {
-    Ok(single_page(services.get_status(&cx, &name)?.members.clone()))
+    Ok(single_page(services.ensembles().get_status(&cx, &name)?.members.clone()))
 }
 
 /// Lists recent Kubernetes events for an ensemble's objects, newest first.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/events", tag = "ensembles", operation_id = "listEvents", params(EnsemblePath),
     responses((status = 200, body = Page<KubeEvent>)))]
 pub(super) async fn list_events(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<KubeEvent>>, ApiError> {
-    Ok(single_page(services.get_status(&cx, &name)?.events.iter().map(|event| (**event).clone()).collect()))
+    Ok(single_page(services.ensembles().get_status(&cx, &name)?.events.iter().map(|event| (**event).clone()).collect()))
 }
 
 /// Wraps a list that is never paginated.

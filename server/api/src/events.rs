@@ -45,7 +45,7 @@ pub(super) async fn watch_ensembles(Caller(services, cx): Caller, headers: Heade
     let permit = services.acquire_stream_permit(&cx)?;
     let epoch = services.started_at.ms();
     let resumed = last_event_id(&headers).map(|id| {
-        let visible = services.visible_ensembles(&cx);
+        let visible = services.fleet().visible_ensembles(&cx);
         resume_revision(id, epoch, &visible).map(|revision| (visible, revision))
     });
     let must_reset = resumed == Some(None);
@@ -64,7 +64,7 @@ pub(super) async fn watch_ensembles(Caller(services, cx): Caller, headers: Heade
             rows.mark_unchanged();
             access.mark_unchanged();
             operations.mark_unchanged();
-            let changes = services.fleet_changes(&cx, last_revision, &visible);
+            let changes = services.fleet().fleet_changes(&cx, last_revision, &visible);
             let gone = visible.keys().filter(|name| !changes.visible.contains_key(*name));
             let gone = gone.map(|name| ("gone", json!({ "cluster": name.cluster, "namespace": name.namespace, "name": name.name })));
             let changed = changes.rows.into_iter().map(|row| ("ensemble", json!(EnsembleRow::from(row))));
@@ -107,7 +107,7 @@ pub(super) async fn watch_operation(
 ) -> Result<Response, ApiError> {
     let permit = services.acquire_stream_permit(&cx)?;
     let id = OperationId(path.id);
-    let first = services.get_operation(&cx, &id).await?;
+    let first = services.operations().get_operation(&cx, &id).await?;
     let last_id = last_event_id(&headers).map(str::to_owned);
     if !first.operation.row.state.is_open() && last_id.as_ref() == Some(&encode_operation(&first).0) {
         return Ok(StatusCode::NO_CONTENT.into_response());
@@ -129,7 +129,7 @@ pub(super) async fn watch_operation(
             }
             page = loop {
                 sleep(POLL_INTERVAL).await;
-                match services.get_operation(&cx, &id).await {
+                match services.operations().get_operation(&cx, &id).await {
                     Ok(current) if current.operation != page.operation => break current,
                     Err(error) if error.kind.status() == 404 => return,
                     _ if services.stop.is_cancelled() || !services.accounts.is_still_authenticated(&cx).await => return,

@@ -2,7 +2,6 @@
 //!
 //! A repeated request gets the first response, a different request with the same key is rejected, and concurrent duplicates run once.
 
-use std::sync::Arc;
 
 use axum::{
     body::{Body, Bytes, to_bytes},
@@ -30,7 +29,7 @@ const REPLAYED_HEADER: HeaderName = HeaderName::from_static("idempotency-replaye
 const MAX_KEY_LEN: usize = 200;
 
 /// Runs a handler through [`problem::localize`], and deduplicates POST requests that have an idempotency key.
-pub(super) async fn deduplicate(State(services): State<Arc<Services>>, request: Request, next: Next) -> Response {
+pub(super) async fn deduplicate(State(services): State<Services>, request: Request, next: Next) -> Response {
     let key = request.headers().get(KEY_HEADER).filter(|_| request.method() == Method::POST);
     let keyed = key.zip(request.extensions().get::<RequestContext>()).map(|(key, cx)| (key.clone(), cx.clone()));
     let Some((key, cx)) = keyed else { return problem::localize(request, next).await };

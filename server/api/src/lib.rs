@@ -31,7 +31,7 @@ mod self_service;
 mod timeline;
 mod znodes;
 
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 
 use axum::{
     Router,
@@ -254,7 +254,7 @@ pub fn document() -> OpenApi {
 }
 
 /// Returns the routes under `/api/v1` that require authentication.
-pub fn router(state: &Arc<Services>) -> Router<Arc<Services>> {
+pub fn router(state: &Services) -> Router<Services> {
     let (reads, writes): (Vec<_>, Vec<_>) = endpoints().into_iter().partition(Endpoint::is_read);
     let znodes = route::router(znode_endpoints()).layer((DefaultBodyLimit::max(ZNODE_LIMIT), from_fn(body_limit::limit_values)));
     let writes = route::router(writes).merge(znodes).layer(from_fn_with_state(state.clone(), idempotency::deduplicate));

@@ -54,7 +54,7 @@ pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQue
     let before: Option<OperationId> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
     let query = OperationQuery { state: text(&filters.state), ensemble: text(&filters.ensemble), page: String::new() };
-    let rows = services.operations_before(&cx, &query, before.as_ref(), limit as u32 + 1).await?;
+    let rows = services.operations().operations_before(&cx, &query, before.as_ref(), limit as u32 + 1).await?;
     Ok(Json(Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.id))))
 }
 
@@ -71,7 +71,7 @@ pub struct OperationPath {
 #[utoipa::path(get, path = "/operations/{id}", tag = "operations", operation_id = "getOperation", params(OperationPath),
     responses((status = 200, body = Operation)))]
 pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<OperationPath>) -> Result<Json<Operation>, ApiError> {
-    Ok(Json(services.get_operation(&cx, &OperationId(path.id)).await?.into()))
+    Ok(Json(services.operations().get_operation(&cx, &OperationId(path.id)).await?.into()))
 }
 
 /// Pauses an operation after its current step.
@@ -101,13 +101,13 @@ async fn control(
     request: ControlRequest,
 ) -> Result<Response, ApiError> {
     let id = OperationId(path.id);
-    services.control_operation(&cx, &id, request).await?;
+    services.operations().control_operation(&cx, &id, request).await?;
     respond_accepted(&services, &cx, &id).await
 }
 
 /// Builds a 202 response with the operation's current state, and its URL in `Location`.
 pub(super) async fn respond_accepted(services: &Services, cx: &RequestContext, id: &OperationId) -> Result<Response, ApiError> {
-    let operation = Operation::from(services.get_operation(cx, id).await?);
+    let operation = Operation::from(services.operations().get_operation(cx, id).await?);
     let location = format!("{}{}/operations/{id}", menagerie_routes::base(), super::ROOT);
     Ok((StatusCode::ACCEPTED, [(header::LOCATION, location)], Json(operation)).into_response())
 }

@@ -63,7 +63,7 @@ pub(super) async fn list(
     let before: Option<String> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
     let query = RequestQuery { view: text(&filters.view), state: text(&filters.state), scope: text(&filters.scope), before: text(&before) };
-    let list = services.query_requests(&cx, &query, limit).await?;
+    let list = services.requests().query_requests(&cx, &query, limit).await?;
     let next = list.next.map(|id| cursor::encode(CURSOR_KIND, &filters, &id));
     Ok(Json(Page { items: list.rows.into_iter().map(Into::into).collect(), next, total: None }))
 }
@@ -81,14 +81,14 @@ pub struct RequestPath {
 #[utoipa::path(get, path = "/requests/{id}", tag = "requests", operation_id = "getRequest", params(RequestPath),
     responses((status = 200, body = ChangeRequest)))]
 pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<RequestPath>) -> Result<Json<ChangeRequest>, ApiError> {
-    Ok(Json(services.find_request(&cx, &RequestId(path.id)).await?.into()))
+    Ok(Json(services.requests().find_request(&cx, &RequestId(path.id)).await?.into()))
 }
 
 /// Plans an open request's change as things stand now, without changing anything.
 #[utoipa::path(get, path = "/requests/{id}/preview", tag = "requests", operation_id = "previewRequest", params(RequestPath),
     responses((status = 200, body = RequestPreview)))]
 pub(super) async fn preview(Caller(services, cx): Caller, ApiPath(path): ApiPath<RequestPath>) -> Result<Json<RequestPreview>, ApiError> {
-    Ok(Json(services.get_request(&cx, &RequestId(path.id)).await?.into()))
+    Ok(Json(services.requests().get_request(&cx, &RequestId(path.id)).await?.into()))
 }
 
 /// Approves another person's pending request. The change starts as soon as its time and the policies allow.
@@ -146,8 +146,8 @@ async fn decide(
     action: RequestAction,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     let id = RequestId(path.id);
-    services.decide_request(&cx, &id, action, &body.reason, body.fingerprint.as_deref()).await?;
-    Ok(Json(services.find_request(&cx, &id).await?.into()))
+    services.requests().decide_request(&cx, &id, action, &body.reason, body.fingerprint.as_deref()).await?;
+    Ok(Json(services.requests().find_request(&cx, &id).await?.into()))
 }
 
 /// Builds the 202 response with the started operation or the filed request.
@@ -164,7 +164,7 @@ pub(super) async fn respond_submitted(
 
 /// Builds a 202 response with the request's current state, and its URL in `Location`.
 pub(super) async fn respond_requested(services: &Services, cx: &RequestContext, id: &RequestId) -> Result<Response, ApiError> {
-    let request = ChangeRequest::from(services.find_request(cx, id).await?);
+    let request = ChangeRequest::from(services.requests().find_request(cx, id).await?);
     let location = format!("{}{}/requests/{id}", menagerie_routes::base(), super::ROOT);
     Ok((StatusCode::ACCEPTED, [(header::LOCATION, location)], Json(request)).into_response())
 }

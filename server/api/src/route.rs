@@ -2,7 +2,6 @@
 //!
 //! `utoipa-axum` does the same, but builds the whole document at startup, and strips the prefix from each request.
 
-use std::sync::Arc;
 
 use axum::{
     Router,
@@ -18,7 +17,7 @@ pub(super) struct Endpoint {
     pub methods: Vec<HttpMethod>,
     /// The path below [`ROOT`].
     pub path: String,
-    pub handler: BoxedHandler<Arc<Services>>,
+    pub handler: BoxedHandler<Services>,
     pub document: fn() -> OpenApi,
 }
 
@@ -51,7 +50,7 @@ macro_rules! route {
 pub(super) use route;
 
 /// Routes the endpoints under [`ROOT`].
-pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Arc<Services>> {
+pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Services> {
     let mut router = Router::new();
     for Endpoint { methods, path, handler, .. } in endpoints {
         for method in methods {

@@ -44,7 +44,7 @@ pub(super) async fn get(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(TimelineParams { range, before }): ApiQuery<TimelineParams>,
 ) -> Result<Json<Timeline>, ApiError> {
-    Ok(Json(services.list_timeline(&cx, &name, &TimelineQuery { range, before, ..TimelineQuery::default() }).await?.into()))
+    Ok(Json(services.timeline().list_timeline(&cx, &name, &TimelineQuery { range, before, ..TimelineQuery::default() }).await?.into()))
 }
 
 /// Returns each member's metrics as up to 180 points, each the peak of its interval.
@@ -55,5 +55,5 @@ pub(super) async fn get_series(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(SeriesParams { range, at }): ApiQuery<SeriesParams>,
 ) -> Result<Json<Series>, ApiError> {
-    Ok(Json(services.get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() }).await?.into()))
+    Ok(Json(services.timeline().get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() }).await?.into()))
 }

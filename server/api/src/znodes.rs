@@ -47,7 +47,7 @@ pub(super) async fn get(
     check_allowed("form", &params.form, |form| DisplayMode::ALL.iter().any(|candidate| candidate.key() == form))?;
     let form = params.form.unwrap_or_else(|| DisplayMode::Json.key().to_owned());
     let query = ZnodeQuery { path: params.path, form, ..ZnodeQuery::default() };
-    Ok(Json(services.get_znode(&cx, &name, &query).await?.into()))
+    Ok(Json(services.znodes().get_znode(&cx, &name, &query).await?.into()))
 }
 
 /// The subtrees to compare.
@@ -85,7 +85,7 @@ pub(super) async fn compare(
 ) -> Result<Json<Page<ZnodeDifference>>, ApiError> {
     let after: String = cursor::decode(COMPARE_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
     let query = CompareQuery { path: params.path.clone(), with: params.with.clone(), other: params.other.clone(), after };
-    let page = services.compare_znodes(&cx, &name, &query).await?;
+    let page = services.znodes().compare_znodes(&cx, &name, &query).await?;
     let next = page.next.map(|next| cursor::encode(COMPARE_CURSOR, &params, &next));
     Ok(Json(Page { items: page.rows.into_iter().map(ZnodeDifference::from).collect(), next, total: None }))
 }
@@ -121,7 +121,7 @@ pub(super) async fn find(
 ) -> Result<Json<Page<ZnodeHit>>, ApiError> {
     let after: String = cursor::decode(FIND_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
     let query = FindQuery { path: params.path.clone(), text: params.text.clone(), after };
-    let page = services.find_znodes(&cx, &name, &query).await?;
+    let page = services.znodes().find_znodes(&cx, &name, &query).await?;
     let next = page.next.map(|next| cursor::encode(FIND_CURSOR, &params, &next.to_string()));
     Ok(Json(Page { items: page.hits.into_iter().map(ZnodeHit::from).collect(), next, total: None }))
 }
@@ -156,7 +156,7 @@ pub(super) async fn list_children(
     let offset: u32 = cursor::decode(CHILDREN_CURSOR, &params, params.cursor.as_deref())?.unwrap_or_default();
     let query =
         ZnodeQuery { path: params.path.clone(), prefix: params.prefix.clone(), offset: offset.to_string(), ..ZnodeQuery::default() };
-    let level = services.get_znode(&cx, &name, &query).await?.levels.pop();
+    let level = services.znodes().get_znode(&cx, &name, &query).await?.levels.pop();
     // If children were deleted in the meantime, the cursor may point past the end of the list.
     let Some(ChildrenPage { children, total, .. }) = level.filter(|level| level.offset == offset) else {
         return Ok(Json(Page { items: Vec::new(), next: None, total: None }));

@@ -44,13 +44,13 @@ const SPARE_HEADERS: usize = 10;
 
 /// Adds the middleware to routes. All routes that it wraps share one rate limit.
 pub struct Middleware {
-    services: Arc<Services>,
+    services: Services,
     limits: Arc<RateLimits>,
 }
 
 /// The services and settings that decide whether a request is admitted.
 struct Admission {
-    services: Arc<Services>,
+    services: Services,
     limits: Arc<RateLimits>,
     sessions: SessionManagerLayer<WebSessions>,
     public_origin: String,
@@ -64,7 +64,7 @@ struct GuardedRoute {
 }
 
 impl Middleware {
-    pub fn new(services: Arc<Services>) -> Self {
+    pub fn new(services: Services) -> Self {
         Self { limits: Arc::new(RateLimits::new(&services.config.limits)), services }
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Query strings aren't logged, because they contain user input. Metrics are labelled by route pattern, never by the requested path.
 
-use std::{convert::Infallible, sync::Arc, time::Instant};
+use std::{convert::Infallible, time::Instant};
 
 use axum::{
     body::{Body, HttpBody},
@@ -38,7 +38,7 @@ const NO_ROUTE: &str = "(none)";
 const HEALTH_PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
 /// Assigns a request ID, sets the common response headers, and logs and counts the request, also if its handler panics.
-pub async fn trace_request<S>(services: Arc<Services>, mut request: Request, inner: S) -> Result<Response, Infallible>
+pub async fn trace_request<S>(services: Services, mut request: Request, inner: S) -> Result<Response, Infallible>
 where
     S: Service<Request, Response: IntoResponse, Error = Infallible>,
 {

@@ -29,12 +29,35 @@ use menagerie_model::{
     form_field::{Field, FieldError},
 };
 use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome};
+use secrecy::SecretString;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::Services;
 
-impl Services {
+subject! {
+    /// The use cases of accounts, roles, tokens and credentials.
+    AccessService, access
+}
+
+/// What only this subject may touch.
+pub(crate) struct State {
+    credentials: Credentials,
+}
+
+impl State {
+    pub(crate) fn new(key: Option<&SecretString>) -> Self {
+        Self { credentials: Credentials::new(key) }
+    }
+}
+
+impl AccessService {
+    /// Returns the ensembles' credentials, which a task refreshes.
+    pub fn credentials(&self) -> &Credentials {
+        &self.access.credentials
+    }
+}
+
+impl AccessService {
     /// Returns the account and all that can act as it, because they set its password or may hold one of its active tokens.
     ///
     /// Two accounts count as two people only if these sets are disjoint.

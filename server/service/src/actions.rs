@@ -5,3 +5,8 @@ pub mod plan;
 pub mod pod_template;
 mod security;
 pub mod settings;
+
+subject! {
+    /// The use cases of planning the actions on an ensemble.
+    ActionService, actions
+}

@@ -9,18 +9,48 @@ mod rules;
 
 use std::sync::Arc;
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{config::Config, context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
     alerts::{Alert, Mute, Threshold, receiver::Topic},
 };
 use menagerie_view::alerts::page::{AlertRow, AlertsFrame};
+use secrecy::SecretString;
 use tokio::sync::watch;
 
-use super::Services;
+use self::receiver::ReceiverCache;
 
 pub(crate) use self::change::{not_found, parse_configurable_scope};
+
+subject! {
+    /// The use cases of alerts and their receivers.
+    AlertService, alerts
+}
+
+/// What only this subject may touch.
+pub(crate) struct State {
+    cache: AlertCache,
+    receivers: ReceiverCache,
+}
+
+impl State {
+    pub(crate) fn new(config: &Config, key: Option<&SecretString>) -> Self {
+        Self { cache: AlertCache::default(), receivers: ReceiverCache::new(&config.alerts.receivers, key) }
+    }
+}
+
+impl AlertService {
+    /// Returns the alerts, mutes and thresholds, which a task refreshes.
+    pub fn cache(&self) -> &AlertCache {
+        &self.alerts.cache
+    }
+
+    /// Returns the receivers and their allowed hosts, which a task refreshes.
+    pub fn receivers(&self) -> &ReceiverCache {
+        &self.alerts.receivers
+    }
+}
 
 /// Cached alerts, mutes and thresholds.
 #[derive(Default)]
@@ -39,23 +69,23 @@ impl AlertCache {
     }
 }
 
-impl Services {
+impl AlertService {
     /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
         let times = self.store.alert_setting_times().await?;
-        let is_stale = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.predates_ensemble(scope, *at));
+        let is_stale = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.ensembles().predates_ensemble(scope, *at));
         let mut mutes = self.store.mutes(self.clock.now()).await?;
         mutes.retain(|mute| !is_stale(&mute.scope, &mute.id));
-        self.alerting.mutes.send_replace(Arc::new(mutes));
+        self.alerts.cache.mutes.send_replace(Arc::new(mutes));
         let mut thresholds = self.store.thresholds().await?;
         thresholds.retain(|threshold| !is_stale(&threshold.scope, &threshold.id));
-        self.alerting.thresholds.send_replace(Arc::new(thresholds));
+        self.alerts.cache.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
         alerts.retain(|alert| {
             self.config.alerts.enabled && alert.scope.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some())
         });
         let alerts = Arc::new(alerts);
-        self.alerting.alerts.send_replace(alerts.clone());
+        self.alerts.cache.alerts.send_replace(alerts.clone());
         Ok(alerts)
     }
 
@@ -64,12 +94,12 @@ impl Services {
         let rights = cx.rights();
         let now = self.clock.now();
         let row = |alert: Alert| AlertRow {
-            muted_until: self.alerting.muted_until(&alert, now),
+            muted_until: self.alerts.cache.muted_until(&alert, now),
             can_change: rights.may_within(Verb::Configure, &alert.scope),
             remedies: Vec::new(),
             alert,
         };
-        let alerts = self.alerting.alerts.borrow().clone();
+        let alerts = self.alerts.cache.alerts.borrow().clone();
         let mut rows: Vec<AlertRow> = firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
         rows.sort_by_key(|row| {
             (row.muted_until.is_some(), row.alert.rule.severity(), row.alert.acknowledged_by.is_some(), -row.alert.since.ms())
@@ -87,16 +117,16 @@ impl Services {
         let scopes = visible_scopes(cx, scope);
         let rights = cx.rights();
         let now = self.clock.now();
-        let mutes = self.alerting.mutes.borrow().clone();
+        let mutes = self.alerts.cache.mutes.borrow().clone();
         let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
         active.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.scope))).collect()
     }
 
     /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
     pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
-        let alerts = self.alerting.alerts.borrow().clone();
+        let alerts = self.alerts.cache.alerts.borrow().clone();
         let now = self.clock.now();
-        firing(&alerts, scopes).filter(|alert| self.alerting.muted_until(alert, now).is_none()).count() as u32
+        firing(&alerts, scopes).filter(|alert| self.alerts.cache.muted_until(alert, now).is_none()).count() as u32
     }
 
     /// Counts the unmuted firing alerts that affect one ensemble.
@@ -106,13 +136,13 @@ impl Services {
 
     pub(crate) fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
         let visible = visible_scopes(cx, "");
-        let receivers = self.receivers.current();
+        let receivers = self.alerts.receivers.current();
         let mut covered = receivers.subscribed_to(Topic::Alerts).flat_map(|receiver| receiver.config.scopes());
         AlertsFrame {
             is_enabled: self.config.alerts.enabled,
             has_receivers: covered.any(|scope| overlaps(&visible, scope)),
             can_see_receivers: cx.rights().may_somewhere(Verb::Configure),
-            scopes: self.scopes_for(cx, Verb::Configure),
+            scopes: self.access().scopes_for(cx, Verb::Configure),
             now: self.clock.now(),
         }
     }

@@ -14,7 +14,6 @@ use menagerie_store::{AuditList, ChainState};
 use menagerie_view::audit::{AuditPage, VERIFY_CHAIN};
 use tokio::{sync::Semaphore, time::timeout};
 
-use super::Services;
 
 pub use menagerie_store::invalid_audit_field;
 
@@ -23,7 +22,12 @@ const EXPORT_BATCH_SIZE: usize = 500;
 /// Stays below the one minute that a page has to respond.
 const VERIFY_TIMEOUT: Duration = Duration::from_secs(50);
 
-impl Services {
+subject! {
+    /// The use cases of the audit log.
+    AuditService, audit
+}
+
+impl AuditService {
     /// Lists one page of the events that the caller may read. Events without an ensemble need permission on the whole fleet.
     pub async fn list_audit(&self, cx: &RequestContext, query: &AuditQuery) -> Result<AuditPage> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;

@@ -36,11 +36,37 @@ use menagerie_view::backups::{
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::watch;
 
-use super::{Services, ensemble::ownership::may_see_deleted};
+use super::ensemble::ownership::may_see_deleted;
 
 pub use self::exact::{RestoreMember, Saved, Staged, Upload, read_keys};
 
 const HOUR_MS: i64 = 3_600_000;
+
+subject! {
+    /// The use cases of backups and restores.
+    BackupService, backups
+}
+
+/// What only this subject may touch.
+pub(crate) struct State {
+    /// The latest backups, which a task refreshes.
+    cache: BackupCache,
+    /// `None` if backups are disabled.
+    archive: Option<Arc<dyn Archive>>,
+}
+
+impl State {
+    pub(crate) fn new(archive: Option<Box<dyn Archive>>) -> Self {
+        Self { cache: BackupCache::default(), archive: archive.map(Arc::from) }
+    }
+}
+
+impl BackupService {
+    /// Returns whether a folder or bucket for backups is configured.
+    pub fn is_enabled(&self) -> bool {
+        self.backups.archive.is_some()
+    }
+}
 
 /// A file to send to the caller.
 pub struct Download {
@@ -68,7 +94,7 @@ struct LatestBackups {
     failed: Option<Backup>,
 }
 
-impl Services {
+impl BackupService {
     /// Reloads the cache of latest backups and schedules.
     pub async fn refresh_backups(&self) -> Result<()> {
         self.refresh_schedules().await?;
@@ -91,13 +117,13 @@ impl Services {
                 BackupState::Running => {}
             }
         }
-        self.backups.latest.send_replace(Arc::new(cache));
+        self.backups.cache.latest.send_replace(Arc::new(cache));
         Ok(())
     }
 
     /// Returns the serving ensembles that have no backup for the current period.
     pub fn due_backups(&self) -> Vec<EnsembleName> {
-        let cache = self.backups.latest.borrow().clone();
+        let cache = self.backups.cache.latest.borrow().clone();
         let now = self.clock.now();
         // A retry in the same period would only hit the limit again.
         let hit_limit = |name: &EnsembleName| {
@@ -117,16 +143,16 @@ impl Services {
     /// An ensemble's first period begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
     fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
         let start = at.ms() - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
-        start.max(self.lifetime_start(name).ms())
+        start.max(self.ensembles().lifetime_start(name).ms())
     }
 
     fn is_backup_of_current(&self, name: &EnsembleName, backup: &Backup) -> bool {
-        self.belongs_to_current(name, backup.ensemble_uid.as_deref(), backup.at)
+        self.ensembles().belongs_to_current(name, backup.ensemble_uid.as_deref(), backup.at)
     }
 
     /// Returns the last backup of each ensemble that has one.
     pub fn last_backups(&self) -> Vec<LastBackup> {
-        let cache = self.backups.latest.borrow().clone();
+        let cache = self.backups.cache.latest.borrow().clone();
         let last = |(name, latest): (&EnsembleName, &LatestBackups)| {
             Some(LastBackup { ensemble: name.clone(), is_complete: latest.last.as_ref()?.is_complete(), complete_at: latest.complete_at })
         };
@@ -135,7 +161,7 @@ impl Services {
 
     /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and has no backup.
     pub(super) fn backup_summary(&self, rights: &Rights, name: &EnsembleName) -> Option<BackupSummary> {
-        let LatestBackups { last, failed, .. } = self.backups.latest.borrow().get(name).cloned().unwrap_or_default();
+        let LatestBackups { last, failed, .. } = self.backups.cache.latest.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
         let can_download = rights.may(Verb::Admin, name);
@@ -213,8 +239,9 @@ impl Services {
         self.archive()?.get(&archive_key(name, at)).await.map_err(file::unreadable)
     }
 
-    fn archive(&self) -> Result<&dyn Archive> {
-        self.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::Off))
+    /// Returns the storage for backup files, or an error if backups are disabled.
+    pub fn archive(&self) -> Result<&dyn Archive> {
+        self.backups.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::Off))
     }
 
     fn has_schedule(&self, name: &EnsembleName) -> bool {
@@ -222,7 +249,7 @@ impl Services {
     }
 
     pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
-        self.archive.is_some() && !is_temporary(name) && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
+        self.backups.archive.is_some() && !is_temporary(name) && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
     }
 }
 

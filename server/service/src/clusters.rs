@@ -24,13 +24,18 @@ use menagerie_view::clusters::{ConnectionRow, ConnectionsPage};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
-use crate::{Services, operations::invalid, timeline::time_param::bad_parameter};
+use crate::{operations::invalid, timeline::time_param::bad_parameter};
 
 const MAX_LABEL_LEN: u8 = 63;
 /// The most of an authority that goes into a URL. Proxies allow about 4 kB of response headers.
 const MAX_ECHOED_LEN: usize = 2_500;
 
-impl Services {
+subject! {
+    /// The use cases of the clusters that administrators add.
+    ConnectionService, connections
+}
+
+impl ConnectionService {
     /// Lists the clusters of the configuration file, then the added ones.
     pub async fn get_cluster_connections(&self, cx: &RequestContext) -> Result<ConnectionsPage> {
         authorize(cx)?;
@@ -47,7 +52,7 @@ impl Services {
         });
         Ok(ConnectionsPage {
             rows: configured.chain(added).collect(),
-            can_store_tokens: self.credentials.cipher().is_some(),
+            can_store_tokens: self.access().credentials().cipher().is_some(),
             now: self.clock.now(),
         })
     }
@@ -104,7 +109,7 @@ impl Services {
             return Err(refusal(ConnectionError::InConfigurationFile));
         }
         let connection = validate(input)?;
-        let cipher = self.credentials.cipher().ok_or_else(|| invalid(Field::BearerToken, FieldError::NoEncryptionKey))?;
+        let cipher = self.access().credentials().cipher().ok_or_else(|| invalid(Field::BearerToken, FieldError::NoEncryptionKey))?;
         let stored_token = before.and_then(|before| self.decrypt_cluster_token(before, &connection));
         let token = match added::normalize_token(token.expose_secret()).map_err(refusal)?.or_else(|| stored_token.clone()) {
             Some(token) => token,
@@ -129,7 +134,8 @@ impl Services {
 
     /// Returns the stored token if it may be sent to `target`.
     fn decrypt_cluster_token(&self, stored: &StoredConnection, target: &ClusterConnection) -> Option<SecretString> {
-        let (server, authority, token) = self.credentials.cipher()?.decrypt::<(String, String, String)>(&stored.encrypted_token)?;
+        let (server, authority, token) =
+            self.access().credentials().cipher()?.decrypt::<(String, String, String)>(&stored.encrypted_token)?;
         (server == target.server && authority == target.certificate_authority).then(|| token.into())
     }
 

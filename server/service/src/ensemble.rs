@@ -14,25 +14,38 @@ use std::sync::Arc;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::Result,
 };
-use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, error::AppError, plan::GuardFact};
+use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, plan::GuardFact};
 use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 
-use super::{Services, fleet::objects::hideable_sets};
+use super::fleet::objects::hideable_sets;
 
 /// The number of operations on an ensemble's page.
 const MAX_RECENT_OPERATIONS: u32 = 5;
 
-impl Services {
+subject! {
+    /// The use cases of reading one ensemble.
+    EnsembleService, ensembles
+}
+
+/// What only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    /// The members' recent reports about their clients.
+    client_cache: clients::ClientCache,
+    comparison_slots: agreement::ComparisonSlots,
+}
+
+impl EnsembleService {
     /// Loads an ensemble with its actions. Omits the operations if Postgres is unavailable.
     pub async fn get_ensemble_summary(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsembleSummary> {
         let status = self.get_status(cx, name)?;
         let name = &status.name;
         let operations = self.store.recent_operations(name, MAX_RECENT_OPERATIONS).await.unwrap_or_default();
         let rights = cx.rights();
-        let abilities = self.abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
-        let diagnoses = status.findings.iter().map(|finding| self.diagnose_finding(Some(&rights), &status, finding)).collect();
+        let abilities = self.actions().abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
+        let diagnoses = status.findings.iter().map(|finding| self.actions().diagnose_finding(Some(&rights), &status, finding)).collect();
         Ok(EnsembleSummary { status: (*status).clone(), diagnoses, abilities, operations, now: self.clock.now() })
     }
 
@@ -44,10 +57,10 @@ impl Services {
         let can_read_znodes = rights.may(Verb::ZnodeRead, name);
         let can_read_audit = rights.may(Verb::AuditRead, name);
         let can_hide = !hideable_sets(&status).is_empty() && rights.may(Verb::Configure, name);
-        let backups = self.backup_summary(&rights, name);
+        let backups = self.backups().backup_summary(&rights, name);
         let forbidden = self.clusters.find(&name.cluster).map(|cluster| cluster.forbidden()).unwrap_or_default();
-        let actions = self.recent_actions(&status.name);
-        let accepted = self.accepted_findings(&status.name);
+        let actions = self.opensaola().recent_actions(&status.name);
+        let accepted = self.fleet().accepted_findings(&status.name);
         Ok(EnsemblePage {
             client_access: self.client_access(&status, &rights),
             buttons: buttons::action_buttons(&abilities),
@@ -57,7 +70,7 @@ impl Services {
             can_read_audit,
             can_hide,
             can_share: rights.may(Verb::Configure, name),
-            alerts: self.count_ensemble_alerts(name),
+            alerts: self.alerts().count_ensemble_alerts(name),
             polling: self
                 .state
                 .costs
@@ -82,15 +95,6 @@ impl Services {
         let status = self.status_of(&name)?;
         self.state.poll_requests.mark_viewed(&name);
         Ok(status)
-    }
-
-    /// Returns the latest status, or an error if the ensemble is unknown.
-    pub fn status_of(&self, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
-        self.state
-            .statuses
-            .find(name)
-            .map(|row| row.status)
-            .ok_or_else(|| Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find ensemble `{name}`")))
     }
 }
 

@@ -25,10 +25,27 @@ use menagerie_view::{
     shared::Shared,
 };
 
-use super::Services;
 
 pub use self::cache::ResponseCache;
 pub(super) use self::cache::{CacheKey, Inputs};
+
+subject! {
+    /// The use cases of the fleet as a whole.
+    FleetService, fleet
+}
+
+/// What only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    /// Recently built fleet pages.
+    page_cache: PageCache,
+    /// Recent pages of the REST list.
+    list_cache: ListCache,
+    /// Recently computed counts for the frame of every page.
+    count_cache: viewer::CountCache,
+    /// Users' notes, which a task refreshes.
+    notes: note::Notes,
+}
 
 /// Recently built fleet pages.
 pub type PageCache = ResponseCache<PageKey, Shared<FleetPage>>;
@@ -64,7 +81,7 @@ pub struct FleetChanges {
 /// The ensembles visible to a caller, each with its open operation.
 pub type VisibleEnsembles = BTreeMap<EnsembleName, Option<OperationId>>;
 
-impl Services {
+impl FleetService {
     /// Returns one page of the fleet. With a `language`, the rows have no text in the others.
     pub fn list_fleet(&self, cx: &RequestContext, query: &FleetQuery, language: Option<Language>) -> Result<Shared<FleetPage>> {
         let rights = cx.rights();
@@ -72,7 +89,7 @@ impl Services {
         let inputs = self.fleet_inputs(&scopes);
         let can_change = BulkAction::KINDS.iter().any(|action| rights.may_somewhere(action.descriptor().verb));
         let request = PageKey { query: query.clone(), language, can_create: rights.may_somewhere(Verb::Create), can_change };
-        Ok(self.page_cache.get(CacheKey { scopes, request }, inputs, |CacheKey { scopes, request }, inputs| {
+        Ok(self.fleet.page_cache.get(CacheKey { scopes, request }, inputs, |CacheKey { scopes, request }, inputs| {
             let statuses = self.visible_statuses(scopes);
             let mut page = list::page(&statuses, query, inputs.open.as_deref(), inputs.clusters.clone(), inputs.now);
             for (other, summary) in page.rows.iter_mut().flat_map(|row| Language::ALL.into_iter().zip(&mut row.summary)) {
@@ -86,7 +103,7 @@ impl Services {
 
     /// Returns what [`Self::list_ensembles`] recently returned for `key` and the caller's scopes, if it is still valid.
     pub fn cached_list(&self, cx: &RequestContext, key: &str) -> Option<Bytes> {
-        self.list_cache.find(&CacheKey { scopes: cx.rights().scopes(Verb::View), request: key.to_owned() }, &self.row_inputs())
+        self.fleet.list_cache.find(&CacheKey { scopes: cx.rights().scopes(Verb::View), request: key.to_owned() }, &self.row_inputs())
     }
 
     /// Passes one page of the list and the total number of matches to `respond`, and caches the result. `key` must identify the page.
@@ -98,7 +115,7 @@ impl Services {
         respond: impl FnOnce(Vec<FleetRow>, usize) -> Bytes,
     ) -> Bytes {
         let scopes = cx.rights().scopes(Verb::View);
-        self.list_cache.get(CacheKey { scopes, request: key }, self.row_inputs(), |cache_key, inputs| {
+        self.fleet.list_cache.get(CacheKey { scopes, request: key }, self.row_inputs(), |cache_key, inputs| {
             let sees_all = cache_key.scopes.contains(&Scope::Everything);
             let (rows, matched) = self.state.statuses.with_rows(|rows| {
                 let statuses = rows.map(|row| &row.status).filter(|status| sees_all || covers(&cache_key.scopes, &status.name));

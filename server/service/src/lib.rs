@@ -1,11 +1,36 @@
 //! The use cases behind pages, REST and background tasks. Each one authorises, loads, decides, acts and records, in that order.
 //!
-//! [`Services`] is the entry point, with one module per resource. [`Components`] holds the shared connections and state.
+//! [`Services`] is the entry point. Each subject has a module, a service such as `services.backups()`, and state that only it can touch.
+//! [`Components`] holds the connections and the state that they share.
 //!
 //! This crate must not depend on the HTTP layer, the pages or the background tasks.
 
+/// Declares the service of a subject, and the method of [`Services`] that returns it. A service dereferences to all of them.
+macro_rules! subject {
+    ($(#[$doc:meta])* $Service:ident, $accessor:ident) => {
+        $(#[$doc])*
+        #[derive(Clone, ref_cast::RefCast)]
+        #[repr(transparent)]
+        pub struct $Service($crate::Services);
+
+        impl std::ops::Deref for $Service {
+            type Target = $crate::Services;
+
+            fn deref(&self) -> &$crate::Services {
+                &self.0
+            }
+        }
+
+        impl $crate::Services {
+            pub fn $accessor(&self) -> &$Service {
+                ref_cast::RefCast::ref_cast(self)
+            }
+        }
+    };
+}
+
 pub mod access;
-mod actions;
+pub mod actions;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
@@ -13,12 +38,13 @@ pub mod clusters;
 pub mod ensemble;
 pub mod fleet;
 pub mod idempotency;
+mod lookup;
 pub mod opensaola;
 pub mod operations;
 pub mod requests;
-mod self_service;
+pub mod self_service;
 pub mod stream;
-mod timeline;
+pub mod timeline;
 pub mod znodes;
 
 use std::{borrow::Borrow, ops::Deref, sync::Arc};
@@ -27,33 +53,22 @@ use menagerie_core::{clock::Clock, config::Config, recreation::Recreation};
 use menagerie_integrations::archive::Archive;
 use menagerie_kubernetes::Clusters;
 use menagerie_model::Timestamp;
+/// Open operations by ensemble, or `None` while Postgres is unavailable.
+pub use menagerie_state::OpenOperations;
 use menagerie_state::{FleetState, metrics::Metrics};
 use menagerie_store::Store;
-use menagerie_zookeeper::ZnodeCaches;
+use secrecy::SecretString;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
-use self::{
-    access::account,
-    alerts::receiver,
-    ensemble::{agreement, clients},
-    fleet::{note, viewer},
-};
+use self::access::account::Accounts;
 
-/// Open operations by ensemble, or `None` while Postgres is unavailable.
-pub use menagerie_state::OpenOperations;
-
-/// The actions and queries behind pages, REST and tasks. Dereferences to its [`Components`].
+/// A cheap handle to the services of all subjects. Dereferences to their [`Components`].
 ///
 /// The trait object is there for compile time. Nearly every future holds a `&Services`, and rustc would walk through all the types inside,
 /// several times for each handler, to prove that it is `Send`.
-pub struct Services(Box<dyn Borrow<Components> + Send + Sync>);
-
-impl From<Components> for Services {
-    fn from(components: Components) -> Self {
-        Self(Box::new(components))
-    }
-}
+#[derive(Clone)]
+pub struct Services(Arc<dyn Borrow<Components> + Send + Sync>);
 
 impl Deref for Services {
     type Target = Components;
@@ -63,6 +78,20 @@ impl Deref for Services {
     }
 }
 
+/// What the server sets up before it can build the services.
+pub struct Setup {
+    pub config: Config,
+    pub clock: Clock,
+    pub store: Store,
+    pub accounts: Accounts,
+    pub clusters: Clusters,
+    /// Storage for backup files, or `None` if backups are disabled.
+    pub archive: Option<Box<dyn Archive>>,
+    /// The key for stored passwords and tokens, if one is configured.
+    pub encryption_key: Option<SecretString>,
+    pub stop: CancellationToken,
+}
+
 /// The connections and state that all services share.
 pub struct Components {
     /// The configuration as read at startup.
@@ -70,37 +99,12 @@ pub struct Components {
     pub clock: Clock,
     pub store: Store,
     /// Accounts and their web sessions.
-    pub accounts: Arc<account::Accounts>,
+    pub accounts: Arc<Accounts>,
     /// The configured Kubernetes clusters.
     pub clusters: Clusters,
     /// The in-memory state of every ensemble.
     pub state: Arc<FleetState>,
-    /// Recently built fleet pages.
-    pub page_cache: fleet::PageCache,
-    /// Recent pages of the REST list.
-    pub list_cache: fleet::ListCache,
-    /// Recently computed counts for the frame of every page.
-    pub count_cache: viewer::CountCache,
-    /// The members' recent reports about their clients.
-    pub client_cache: clients::ClientCache,
     pub metrics: Arc<Metrics>,
-    /// Stored copies of OpenSaola actions, which OpenSaola may have garbage-collected since. Refreshed by `menagerie_tasks::opensaola`.
-    pub stored_actions: opensaola::StoredActions,
-    /// Users' notes, refreshed by `menagerie_tasks::fleet`.
-    pub notes: note::Notes,
-    /// Alerts, mutes and thresholds, refreshed by `menagerie_tasks::alerts`.
-    pub alerting: alerts::AlertCache,
-    /// Receivers and their allowed hosts, refreshed by `menagerie_tasks::alerts::events`.
-    pub receivers: receiver::ReceiverCache,
-    /// Ensemble credentials, refreshed by `menagerie_tasks::fleet`.
-    pub credentials: access::Credentials,
-    /// The latest backups, refreshed by `menagerie_tasks::backups`.
-    pub backups: backups::BackupCache,
-    /// Storage for backup files, or `None` if backups are disabled.
-    pub archive: Option<Arc<dyn Archive>>,
-    /// ZooKeeper sessions of users who browse znodes.
-    pub znode_caches: ZnodeCaches,
-    pub comparison_slots: agreement::ComparisonSlots,
     /// Open event streams.
     pub streams: stream::Streams,
     /// Refreshed by `menagerie_tasks::operations`.
@@ -110,14 +114,49 @@ pub struct Components {
     /// The StatefulSets that Menagerie has recreated, for clusters that are added later.
     pub recreations: watch::Sender<Vec<Recreation>>,
     /// Wakes `menagerie_tasks::operations` and the engine when an operation is requested, changes or ends.
-    pub operations_wake: Notify,
+    pub operations_wake: Arc<Notify>,
     /// This replica's start time.
     pub started_at: Timestamp,
     /// Cancelled on shutdown.
     pub stop: CancellationToken,
+    access: access::State,
+    alerts: alerts::State,
+    backups: backups::State,
+    ensemble: ensemble::State,
+    fleet: fleet::State,
+    opensaola: opensaola::State,
+    znodes: znodes::State,
 }
 
 impl Services {
+    pub fn new(setup: Setup) -> Self {
+        let Setup { config, clock, store, accounts, clusters, archive, encryption_key, stop } = setup;
+        let state = Arc::new(FleetState::default());
+        Self(Arc::new(Components {
+            access: access::State::new(encryption_key.as_ref()),
+            alerts: alerts::State::new(&config, encryption_key.as_ref()),
+            backups: backups::State::new(archive),
+            ensemble: ensemble::State::default(),
+            fleet: fleet::State::default(),
+            opensaola: opensaola::State::default(),
+            znodes: znodes::State::default(),
+            accounts: Arc::new(accounts),
+            metrics: Arc::default(),
+            streams: stream::Streams::default(),
+            open_operations: state.operations.clone(),
+            database_error: watch::Sender::default(),
+            recreations: watch::Sender::default(),
+            operations_wake: Arc::default(),
+            started_at: clock.now(),
+            config,
+            clock,
+            store,
+            clusters,
+            state,
+            stop,
+        }))
+    }
+
     /// Signals that an operation was requested, changed or ended.
     pub fn notify_operations_changed(&self) {
         self.operations_wake.notify_waiters();

@@ -34,7 +34,7 @@ use menagerie_model::{
 };
 use menagerie_view::opensaola::PackagesPage;
 
-use super::{Services, operations::invalid};
+use super::operations::invalid;
 
 pub use action::{Confirmation, PackageRequest};
 pub use archive::MAX_UPLOAD_BYTES;
@@ -43,7 +43,25 @@ pub use operator::OperatorRequest;
 pub use update::UpdateConfirmation;
 pub use wait::ChangeOutcome;
 
-impl Services {
+subject! {
+    /// The use cases of OpenSaola's packages and operators.
+    OpenSaolaService, opensaola
+}
+
+/// What only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    stored_actions: StoredActions,
+}
+
+impl OpenSaolaService {
+    /// Returns the stored copies of actions, which OpenSaola may have garbage-collected since. A task refreshes them.
+    pub fn stored_actions(&self) -> &StoredActions {
+        &self.opensaola.stored_actions
+    }
+}
+
+impl OpenSaolaService {
     /// Lists the packages of the clusters that overlap the caller's scopes, with the visible ensembles that use them.
     pub fn list_packages(&self, cx: &RequestContext) -> PackagesPage {
         let rights = cx.rights();

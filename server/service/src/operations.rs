@@ -25,11 +25,16 @@ use menagerie_view::{
     requests::page::Submitted,
 };
 
-use super::{Services, actions::create::requested_name};
+use super::actions::create::requested_name;
 
 pub(super) use self::confirm::{invalid, validate_reason, validate_reason_in};
 
-impl Services {
+subject! {
+    /// The use cases of starting, controlling and listing operations.
+    OperationService, operations
+}
+
+impl OperationService {
     /// Requests the change that was planned with this fingerprint. Without a fingerprint, accepts the current plan.
     pub async fn request(
         &self,
@@ -115,7 +120,7 @@ impl Services {
     ) -> Result<Submitted<OperationId>> {
         let name = requested_name(form);
         let result = async {
-            let plan = self.plan_creation(cx, form).await?;
+            let plan = self.actions().plan_creation(cx, form).await?;
             self.begin_operation(cx, plan, reason, fingerprint).await
         };
         let result = result.await;
@@ -152,14 +157,14 @@ impl Services {
         let operation = self.visible_operation(cx, id).await?;
         let status = self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
         let has_failed = matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
-        let recovery = status.as_ref().filter(|_| has_failed).and_then(|status| self.recovery_action(status));
+        let recovery = status.as_ref().filter(|_| has_failed).and_then(|status| self.actions().recovery_action(status));
         Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
     }
 
     /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
     pub async fn get_operation_in_frame(&self, cx: &RequestContext, id: &OperationId) -> Result<OperationPage> {
         let page = self.get_operation(cx, id).await?;
-        let frame = self.get_ensemble(cx, &page.operation.row.ensemble).await.ok().map(Box::new);
+        let frame = self.ensembles().get_ensemble(cx, &page.operation.row.ensemble).await.ok().map(Box::new);
         Ok(OperationPage { frame, ..page }.at(self.clock.now()))
     }
 

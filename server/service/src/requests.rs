@@ -33,7 +33,7 @@ use menagerie_view::requests::{
     permissions::{Caller, RequestAction},
 };
 
-use crate::{Services, timeline::time_param::bad_parameter};
+use crate::timeline::time_param::bad_parameter;
 
 pub use self::admission::parse_start;
 pub(crate) use self::{admission::Admission, review::to_cause};
@@ -41,7 +41,12 @@ pub(crate) use self::{admission::Admission, review::to_cause};
 const PAGE_SIZE: usize = 50;
 const MAX_INBOX_COUNT: usize = 10_000;
 
-impl Services {
+subject! {
+    /// The use cases of change requests, bulk changes and direct changes.
+    RequestService, requests
+}
+
+impl RequestService {
     /// Loads the page that lists requests.
     pub async fn list_requests(&self, cx: &RequestContext, query: &RequestQuery) -> Result<RequestsPage> {
         let inbox = self.inbox_count(cx).await?;
@@ -117,9 +122,9 @@ impl Services {
     async fn request_caller(&self, cx: &RequestContext, stored: &StoredRequest) -> Result<Caller> {
         let mut caller = unverified_caller(cx, stored);
         if stored.request.state == RequestState::Pending && !caller.is_requester {
-            let mut of_requester = self.controllers(stored.requester.account).await?;
+            let mut of_requester = self.access().controllers(stored.requester.account).await?;
             of_requester.extend(&stored.controllers);
-            let of_caller = self.controllers(cx.account()).await?;
+            let of_caller = self.access().controllers(cx.account()).await?;
             caller.shares_control = of_requester.iter().any(|account| of_caller.contains(account))
                 || self
                     .store
@@ -133,7 +138,7 @@ impl Services {
         match error {
             RequestError::Changed => Error::new(AppError::InvalidState, "could not update a request that has changed"),
             RequestError::TooMany => Error::new(AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT }, "could not file another request"),
-            RequestError::Ceiling(exceeded) => self.ceiling_error(*exceeded).await,
+            RequestError::Ceiling(exceeded) => self.self_service().ceiling_error(*exceeded).await,
             RequestError::Database(error) => error.into(),
         }
     }

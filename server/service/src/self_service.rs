@@ -5,3 +5,8 @@ mod onboarding;
 pub mod policy;
 mod policy_pages;
 mod team;
+
+subject! {
+    /// The use cases of policies, ceilings and teams.
+    PolicyService, self_service
+}

@@ -23,13 +23,10 @@ use menagerie_view::timeline::{
     range::CHART_POINTS,
 };
 
-use super::{
-    Services,
-    timeline::{
+use super::timeline::{
         time_param::parse_time,
         time_window::{page_window, resolve_window},
-    },
-};
+    };
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are sought in up to `MAX_SEARCHED_ENTRIES`.
 const PAGE_SIZE: u32 = 50;
@@ -39,6 +36,11 @@ const MAX_SHOWN_ENTRIES: usize = 200;
 /// The time for which recent metrics may be missing, because they are written after their minute ends.
 const WRITE_DELAY_MS: i64 = 2 * MINUTE;
 
+subject! {
+    /// The use cases of an ensemble's history.
+    TimelineService, timeline
+}
+
 /// The newest entries of a period, with what its recorded states say about them.
 struct History {
     entries: Entries,
@@ -47,12 +49,12 @@ struct History {
     ongoing: Option<Incident>,
 }
 
-impl Services {
+impl TimelineService {
     pub async fn get_timeline_page(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
         self.authorize_timeline(cx, name).await?;
         let window = page_window(&query.time(), self.clock.now())?;
         let range = window.from..window.to;
-        let since = self.timeline_start(&cx.rights(), name);
+        let since = self.ensembles().timeline_start(&cx.rights(), name);
         let (mut history, (series, prometheus_failed)) =
             tokio::try_join!(self.read_history(name, since, &range, MAX_SEARCHED_ENTRIES), self.load_series(name, since, window.series()))?;
         let marked = marked_entries(&history.entries.items, &series);
@@ -109,7 +111,7 @@ impl Services {
         let hour = Series::new(self.clock.now().floor(MINUTE).plus_ms(-HOUR), HOUR, MINUTE);
         let Ok(mut series) = self.store.read_series(name, hour).await else { return Ok(None) };
         series.lines.retain(|line| OVERVIEW_METRICS.contains(&line.metric));
-        Ok(Some(series.without_before(self.timeline_start(&cx.rights(), name))))
+        Ok(Some(series.without_before(self.ensembles().timeline_start(&cx.rights(), name))))
     }
 
     /// Returns the pods of the present members. A deleted ensemble has none.
@@ -119,7 +121,10 @@ impl Services {
 
     /// Returns the members' metrics.
     pub async fn get_series(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
-        Ok(self.load_series(name, self.timeline_start(&cx.rights(), name), self.timeline_window(cx, name, query).await?).await?.0)
+        Ok(self
+            .load_series(name, self.ensembles().timeline_start(&cx.rights(), name), self.timeline_window(cx, name, query).await?)
+            .await?
+            .0)
     }
 
     /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also returns whether that query failed.
@@ -138,7 +143,7 @@ impl Services {
     pub async fn list_timeline(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Entries> {
         let window = self.timeline_window(cx, name, query).await?.span();
         let end = parse_time("before", &query.before)?.map_or(window.end, Timestamp::from);
-        let since = self.timeline_start(&cx.rights(), name);
+        let since = self.ensembles().timeline_start(&cx.rights(), name);
         Ok(self.read_history(name, since, &(window.start..end), PAGE_SIZE).await?.entries)
     }
 

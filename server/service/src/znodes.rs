@@ -47,11 +47,11 @@ use menagerie_view::znodes::{
     page::{SessionOwner, ZnodePage},
 };
 use menagerie_zookeeper::{
+    ZnodeCaches,
     session::Session,
     znodes::{ReadError, StatResult},
 };
 
-use super::Services;
 
 pub use batch::{Batch, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
@@ -72,7 +72,19 @@ const MAX_CONCURRENT_READS: usize = 32;
 /// The limit on a cursor's length times its depth, because a resumed walk holds the path of each ancestor.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
-impl Services {
+subject! {
+    /// The use cases of reading and changing znodes.
+    ZnodeService, znodes
+}
+
+/// What only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    /// The sessions of users who browse znodes, and the names that they have listed.
+    caches: ZnodeCaches,
+}
+
+impl ZnodeService {
     /// Reads a znode, and the tree expanded along its path.
     pub async fn get_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
@@ -91,7 +103,7 @@ impl Services {
     {
         match read().await {
             Err(ZnodeAccessError::Read(ReadError::NoResponse(_))) => {
-                self.znode_caches.sessions.close(name);
+                self.znodes.caches.sessions.close(name);
                 read().await
             }
             result => result,

@@ -52,13 +52,13 @@ pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Ex
     };
     let result = if form.reset.is_empty() {
         let added = async {
-            state.services.check_form_scope(&cx, &form.account.scope)?;
-            state.services.add_account(&cx, &form.account).await
+            state.services.access().check_form_scope(&cx, &form.account.scope)?;
+            state.services.access().add_account(&cx, &form.account).await
         };
         added.await
     } else {
         let id = AccountId(form.reset.clone());
-        state.services.reset_password(&cx, &id).await.map(|secret| (id, Some(secret)))
+        state.services.access().reset_password(&cx, &id).await.map(|secret| (id, Some(secret)))
     };
     match result {
         Ok((_, Some(secret))) => render_with_secret(state, parts, secret).await,
@@ -76,15 +76,15 @@ fn retry_url(form: &AddForm) -> Href {
 pub(crate) async fn bind(Caller(services, cx): Caller, Path(id): Path<String>, Form(form): Form<RoleForm>) -> Response {
     let id = AccountId(id);
     let bound = async {
-        services.check_form_scope(&cx, &form.scope)?;
-        services.add_binding(&cx, &id, &form).await.map(drop)
+        services.access().check_form_scope(&cx, &form.scope)?;
+        services.access().add_binding(&cx, &id, &form).await.map(drop)
     };
     redirect(bound.await, &cx, &routes::bind_form(&id, &form))
 }
 
 /// Removes a role binding.
 pub(crate) async fn unbind(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    match services.unbind_role(&cx, &BindingId(id)).await {
+    match services.access().unbind_role(&cx, &BindingId(id)).await {
         Ok(account) => redirect(Ok(()), &cx, &account_url(&account)),
         Err(error) => redirect(Err(error), &cx, &routes::users(&UsersQuery::default())),
     }
@@ -102,7 +102,7 @@ pub(crate) async fn enable(caller: Caller, id: Path<String>) -> Response {
 
 async fn set_disabled(Caller(services, cx): Caller, Path(id): Path<String>, disabled: bool) -> Response {
     let id = AccountId(id);
-    redirect(services.set_disabled(&cx, &id, disabled).await, &cx, &account_url(&id))
+    redirect(services.access().set_disabled(&cx, &id, disabled).await, &cx, &account_url(&id))
 }
 
 fn account_url(id: &AccountId) -> Href {

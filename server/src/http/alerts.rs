@@ -25,7 +25,7 @@ pub(crate) async fn acknowledge(
     Query(time): Query<TimeQuery>,
     Path(id): Path<String>,
 ) -> Response {
-    redirect(services.acknowledge_alert(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
+    redirect(services.alerts().acknowledge_alert(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
 }
 
 pub(crate) async fn mute(
@@ -35,8 +35,8 @@ pub(crate) async fn mute(
     Form(form): Form<MuteForm>,
 ) -> Response {
     let muted = async {
-        services.check_form_scope(&cx, &form.scope)?;
-        services.mute_alerts(&cx, &form).await.map(drop)
+        services.access().check_form_scope(&cx, &form.scope)?;
+        services.alerts().mute_alerts(&cx, &form).await.map(drop)
     };
     let muted = muted.await;
     let page = if muted.is_ok() { routes::alerts_with(&list) } else { routes::mute_form(&form, &list) };
@@ -49,13 +49,13 @@ pub(crate) async fn unmute(
     Query(time): Query<TimeQuery>,
     Path(id): Path<String>,
 ) -> Response {
-    redirect(services.unmute_alerts(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
+    redirect(services.alerts().unmute_alerts(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
 }
 
 pub(crate) async fn set_threshold(Caller(services, cx): Caller, Form(form): Form<ThresholdForm>) -> Response {
     let result = async {
-        services.check_form_scope(&cx, &form.scope)?;
-        services.set_threshold(&cx, &form).await.map(drop)
+        services.access().check_form_scope(&cx, &form.scope)?;
+        services.alerts().set_threshold(&cx, &form).await.map(drop)
     };
     let result = result.await;
     let next_form = if result.is_ok() { ThresholdForm { scope: form.scope, ..ThresholdForm::default() } } else { form };
@@ -63,12 +63,12 @@ pub(crate) async fn set_threshold(Caller(services, cx): Caller, Form(form): Form
 }
 
 pub(crate) async fn remove_threshold(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    redirect(services.remove_threshold(&cx, &id).await, &cx, &routes::alert_rules(&ThresholdForm::default()))
+    redirect(services.alerts().remove_threshold(&cx, &id).await, &cx, &routes::alert_rules(&ThresholdForm::default()))
 }
 
 /// Sends a test notification. The result appears in the delivery list.
 pub(crate) async fn test_receiver(Caller(services, cx): Caller, Path(name): Path<String>) -> Response {
-    redirect(services.test_receiver(&cx, &name).await.map(drop), &cx, &routes::receivers())
+    redirect(services.alerts().test_receiver(&cx, &name).await.map(drop), &cx, &routes::receivers())
 }
 
 /// Saves a receiver. After an error, the form comes back without the URL and the secret.
@@ -86,21 +86,21 @@ pub(crate) async fn save_receiver(Caller(services, cx): Caller, Form(pairs): For
         replace: field("replace") == "true",
     };
     let secrets = ReceiverSecrets { url: field("url").into(), secret: field("secret").into() };
-    let result = services.save_receiver(&cx, &form, &secrets).await.map(drop);
+    let result = services.alerts().save_receiver(&cx, &form, &secrets).await.map(drop);
     let page = if result.is_ok() { routes::receivers() } else { routes::receiver_form(&form) };
     redirect(result, &cx, &page)
 }
 
 pub(crate) async fn remove_receiver(Caller(services, cx): Caller, Path(name): Path<String>) -> Response {
-    redirect(services.remove_receiver(&cx, &name).await, &cx, &routes::receivers())
+    redirect(services.alerts().remove_receiver(&cx, &name).await, &cx, &routes::receivers())
 }
 
 pub(crate) async fn allow_host(Caller(services, cx): Caller, Form(form): Form<HostForm>) -> Response {
-    let result = services.allow_host(&cx, &form).await.map(drop);
+    let result = services.alerts().allow_host(&cx, &form).await.map(drop);
     let page = if result.is_ok() { routes::receivers() } else { routes::host_form(&form.without_secrets()) };
     redirect(result, &cx, &page)
 }
 
 pub(crate) async fn remove_host(Caller(services, cx): Caller, Path(pattern): Path<String>) -> Response {
-    redirect(services.remove_host(&cx, &pattern).await, &cx, &routes::receivers())
+    redirect(services.alerts().remove_host(&cx, &pattern).await, &cx, &routes::receivers())
 }

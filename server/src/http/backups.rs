@@ -25,17 +25,17 @@ use crate::http::access::redirect;
 
 /// Starts a backup.
 pub(crate) async fn back_up(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
-    redirect(services.back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+    redirect(services.backups().back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
 /// Starts an exact backup.
 pub(crate) async fn back_up_exactly(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
-    redirect(services.back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+    redirect(services.backups().back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
 }
 
 /// Starts a rehearsal.
 pub(crate) async fn rehearse(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<RehearsalForm>) -> Response {
-    return_to_rehearsals(services.rehearse(&cx, &name, &form.namespace).await.map(drop), &cx, &name, &form)
+    return_to_rehearsals(services.backups().rehearse(&cx, &name, &form.namespace).await.map(drop), &cx, &name, &form)
 }
 
 /// Sets or removes the rehearsal schedule.
@@ -44,7 +44,7 @@ pub(crate) async fn save_rehearsal_schedule(
     EnsemblePath(name): EnsemblePath,
     Form(form): Form<RehearsalForm>,
 ) -> Response {
-    return_to_rehearsals(services.save_rehearsal_schedule(&cx, &name, &form).await.map(drop), &cx, &name, &form)
+    return_to_rehearsals(services.backups().save_rehearsal_schedule(&cx, &name, &form).await.map(drop), &cx, &name, &form)
 }
 
 fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &EnsembleName, form: &RehearsalForm) -> Response {
@@ -58,7 +58,7 @@ pub(crate) async fn restore_backup(
     EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<RestoreForm>,
 ) -> Response {
-    let submitted = async { services.restore_backup(&submit_context(&cx, &submit)?, &name, &form).await };
+    let submitted = async { services.backups().restore_backup(&submit_context(&cx, &submit)?, &name, &form).await };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::backups(&name).to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
@@ -72,7 +72,7 @@ pub(crate) async fn restore_backup(
 
 /// Responds with a member's snapshot as a download.
 pub(crate) async fn take_snapshot(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
-    services.take_snapshot(&cx, &name).await.map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
+    services.backups().take_snapshot(&cx, &name).await.map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
 }
 
 /// The schedule form, with the number of stored backups whose removal the user has confirmed.
@@ -90,7 +90,7 @@ pub(crate) async fn save_backup_schedule(
     EnsemblePath(name): EnsemblePath,
     Form(ConfirmSchedule { form, delete_backups }): Form<ConfirmSchedule>,
 ) -> Response {
-    let saved = services.save_backup_schedule(&cx, &name, &form, delete_backups.parse().unwrap_or(0), "").await;
+    let saved = services.backups().save_backup_schedule(&cx, &name, &form, delete_backups.parse().unwrap_or(0), "").await;
     let page = if saved.is_ok() { routes::backups(&name) } else { routes::backups_with(&name, &form) };
     redirect(saved.map(drop), &cx, &page)
 }

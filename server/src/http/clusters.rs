@@ -21,12 +21,15 @@ pub struct SaveForm {
 
 pub(crate) async fn save(Caller(services, cx): Caller, Form(SaveForm { query, token }): Form<SaveForm>) -> Response {
     let ConnectionsQuery { edit, input } = query;
-    let result =
-        if edit.is_empty() { services.add_cluster(&cx, &input, &token).await } else { services.save_cluster(&cx, &input, &token).await };
+    let result = if edit.is_empty() {
+        services.connections().add_cluster(&cx, &input, &token).await
+    } else {
+        services.connections().save_cluster(&cx, &input, &token).await
+    };
     let next = if result.is_ok() { ConnectionsQuery::default() } else { ConnectionsQuery { edit, input: echoed_input(&input) } };
     redirect(result.map(drop), &cx, &routes::clusters(&next))
 }
 
 pub(crate) async fn remove(Caller(services, cx): Caller, Form(form): Form<ConnectionsQuery>) -> Response {
-    redirect(services.remove_cluster(&cx, &form.edit).await, &cx, &routes::clusters(&ConnectionsQuery::default()))
+    redirect(services.connections().remove_cluster(&cx, &form.edit).await, &cx, &routes::clusters(&ConnectionsQuery::default()))
 }

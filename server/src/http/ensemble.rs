@@ -31,7 +31,7 @@ struct LinkQuery {
 /// Renders a status page. The link is the only authentication.
 pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
     let LinkQuery { key } = routes::parse_query(request.uri().query().unwrap_or_default());
-    let page = state.services.get_status_page(&key).await.map_err(|error| problem::log(error, &id));
+    let page = state.services.ensembles().get_status_page(&key).await.map_err(|error| problem::log(error, &id));
     let status = page.as_ref().err().and_then(|error| StatusCode::from_u16(error.status()).ok());
     let mut response = ui::render_static(request, page).await;
     *response.status_mut() = status.unwrap_or_default();
@@ -49,7 +49,7 @@ pub(crate) async fn create_link(
         Ok(parsed) => parsed,
         Err(response) => return response,
     };
-    match state.services.create_status_link(&cx, &name, &form).await {
+    match state.services.ensembles().create_status_link(&cx, &name, &form).await {
         Ok((_, secret)) => render_with_secret(state, parts, secret).await,
         Err(error) => redirect(Err(error), &cx, &routes::status_links(&name, &form)),
     }
@@ -60,5 +60,5 @@ pub(crate) async fn revoke_link(
     Path((cluster, namespace, name, id)): Path<(String, String, String, String)>,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
-    redirect(services.revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
+    redirect(services.ensembles().revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
 }

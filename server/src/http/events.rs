@@ -53,7 +53,7 @@ pub(crate) async fn ensemble(Caller(services, cx): Caller, Path((cluster, namesp
 
 /// Streams changes to the znodes on a page.
 pub(crate) async fn znode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Query(query): Query<ZnodeQuery>) -> Response {
-    let result = services.follow_znode(&cx, &name, query);
+    let result = services.znodes().follow_znode(&cx, &name, query);
     match result {
         Ok(subscription) => {
             let feed = ZnodeFeed::new(services.clone(), cx.clone(), name, subscription);
@@ -71,7 +71,7 @@ pub(crate) async fn operations(Caller(services, cx): Caller, Query(query): Query
 /// Streams one operation. The page keeps its content while Postgres is unavailable.
 pub(crate) async fn operation(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     let id = OperationId(id);
-    match services.get_operation(&cx, &id).await {
+    match services.operations().get_operation(&cx, &id).await {
         Err(error) if error.kind.status() == 404 => problem::problem(&problem::log(error, &cx.request_id)),
         _ => feed::stream(services.clone(), cx.clone(), OperationFeed::new(services, cx, id)),
     }

@@ -73,7 +73,7 @@ pub(crate) async fn restart(
     // An unparsable ID becomes 0, and is refused as an unknown member.
     let member = (!form.member.is_empty()).then(|| form.member.trim().parse().unwrap_or_default());
     let intent = Intent::restart(by, member);
-    let change = async |cx: RequestContext| services.request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await;
+    let change = async |cx: RequestContext| services.operations().request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await;
     let plan_url = || member.map_or_else(|| routes::restart_by(&name, by), |myid| routes::restart_member(&name, myid));
     submit_change(&cx, &submit, change, |kind| plan_url().with_problem(kind, &form.reason)).await
 }
@@ -88,9 +88,9 @@ pub(crate) async fn simple_action(
     let intent = action.intent.clone();
     let change = async |cx: RequestContext| {
         if action.needs_typed_name {
-            services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+            services.operations().request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
         } else {
-            services.request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await
+            services.operations().request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await
         }
     };
     submit_change(&cx, &submit, change, |kind| routes::action(&name, action.kind()).with_problem(kind, &form.reason)).await
@@ -105,7 +105,10 @@ pub(crate) async fn replace(
     // An unparsable ID becomes 0, and is refused as an unknown member.
     let myid = form.member.trim().parse().unwrap_or_default();
     let change = async |cx: RequestContext| {
-        services.request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint)).await
+        services
+            .operations()
+            .request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint))
+            .await
     };
     submit_change(&cx, &submit, change, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason)).await
 }
@@ -127,8 +130,9 @@ pub(crate) async fn expand_volumes(
     WithSubmit(ConfirmExpansion { storage, volume, form }, submit): WithSubmit<ConfirmExpansion>,
 ) -> Response {
     let input = ExpandForm::for_review(volume, &storage);
-    let change =
-        async |cx: RequestContext| services.request_expand_volumes(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
+    let change = async |cx: RequestContext| {
+        services.actions().request_expand_volumes(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await
+    };
     submit_change(&cx, &submit, change, |kind| routes::expand_volumes(&name, &input).with_problem(kind, &form.reason)).await
 }
 
@@ -149,7 +153,7 @@ pub(crate) async fn restore(
 ) -> Response {
     let input = RestorePointForm { review: "yes".into(), ..input };
     let change = async |cx: RequestContext| {
-        services.request_restore(&cx, &name, &input, Some(&form.typed), &form.reason, Some(&form.fingerprint)).await
+        services.actions().request_restore(&cx, &name, &input, Some(&form.typed), &form.reason, Some(&form.fingerprint)).await
     };
     submit_change(&cx, &submit, change, |kind| routes::restore(&name, &input).with_problem(kind, &form.reason)).await
 }
@@ -162,7 +166,7 @@ pub(crate) async fn recover(
 ) -> Response {
     let intent = Intent::Recover { lost: input.members() };
     let change = async |cx: RequestContext| {
-        services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+        services.operations().request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
     };
     submit_change(&cx, &submit, change, |kind| routes::recover(&name, &input).with_problem(kind, &form.reason)).await
 }
@@ -181,7 +185,8 @@ pub(crate) async fn security(
     EnsemblePath(name): EnsemblePath,
     WithSubmit(ConfirmSecurity { input, form }, submit): WithSubmit<ConfirmSecurity>,
 ) -> Response {
-    let change = async |cx: RequestContext| services.request_security(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
+    let change =
+        async |cx: RequestContext| services.actions().request_security(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::security(&name, &input).with_problem(kind, &form.reason)).await
 }
 
@@ -194,7 +199,7 @@ pub(crate) async fn delete(
     let volumes = form.volumes == routes::DELETE_VOLUMES;
     let intent = Intent::Delete { volumes };
     let change = async |cx: RequestContext| {
-        services.request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
+        services.operations().request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
     };
     submit_change(&cx, &submit, change, |kind| routes::delete(&name, volumes).with_problem(kind, &form.reason)).await
 }
@@ -217,12 +222,13 @@ pub(crate) async fn scale(
     WithSubmit(ConfirmScale { typed, observers, form }, submit): WithSubmit<ConfirmScale>,
 ) -> Response {
     let change = async |cx: RequestContext| match (form.to.trim().parse(), parse_observers(&observers)) {
-        (Ok(to), Ok(observers)) if services.scale_needs_typed_name(&name, to) => {
+        (Ok(to), Ok(observers)) if services.operations().scale_needs_typed_name(&name, to) => {
             services
+                .operations()
                 .request_with_confirmation(&cx, &name, Intent::scale(to, observers), &typed, &form.reason, Some(&form.fingerprint))
                 .await
         }
-        _ => services.request_scale(&cx, &name, &form.to, &observers, &form.reason, Some(&form.fingerprint)).await,
+        _ => services.operations().request_scale(&cx, &name, &form.to, &observers, &form.reason, Some(&form.fingerprint)).await,
     };
     submit_change(&cx, &submit, change, |kind| routes::scale_with_observers(&name, &form.to, &observers).with_problem(kind, &form.reason))
         .await
@@ -244,7 +250,8 @@ pub(crate) async fn upgrade(
     WithSubmit(ConfirmUpgrade { version, confirm }, submit): WithSubmit<ConfirmUpgrade>,
 ) -> Response {
     let intent = Intent::Upgrade { version: version.clone(), image: String::new() };
-    let change = async |cx: RequestContext| services.request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
+    let change =
+        async |cx: RequestContext| services.operations().request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason)).await
 }
 
@@ -257,7 +264,7 @@ pub(crate) async fn configure(
     let reason = form_field(&pairs, "reason");
     let fingerprint = plan_fingerprint(&pairs);
     let form = ConfigureForm::from_pairs(pairs);
-    let change = async |cx: RequestContext| services.request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    let change = async |cx: RequestContext| services.actions().request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason)).await
 }
 
@@ -270,7 +277,7 @@ pub(crate) async fn pod_template(
     let reason = form_field(&pairs, "reason");
     let fingerprint = plan_fingerprint(&pairs);
     let form = PodForm::from_pairs(pairs);
-    let change = async |cx: RequestContext| services.request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
+    let change = async |cx: RequestContext| services.actions().request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
     submit_change(&cx, &submit, change, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason)).await
 }
 
@@ -291,15 +298,15 @@ pub(crate) async fn create(
     Caller(services, cx): Caller,
     WithSubmit(ConfirmCreate { form, confirm, first }, submit): WithSubmit<ConfirmCreate>,
 ) -> Response {
-    if first == "yes" && services.needs_create_form(&cx).await {
+    if first == "yes" && services.actions().needs_create_form(&cx).await {
         return Redirect::to(&routes::create(&CreateForm::default()).to_string()).into_response();
     }
     let (form, fingerprint) = if first == "yes" {
-        (services.first_ensemble_form(&cx).unwrap_or_default(), None)
+        (services.actions().first_ensemble_form(&cx).unwrap_or_default(), None)
     } else {
         (form, Some(confirm.fingerprint.as_str()))
     };
-    let change = async |cx: RequestContext| services.request_create(&cx, &form, &confirm.reason, fingerprint).await;
+    let change = async |cx: RequestContext| services.operations().request_create(&cx, &form, &confirm.reason, fingerprint).await;
     submit_change(&cx, &submit, change, |kind| routes::create(&form).with_problem(kind, &confirm.reason)).await
 }
 
@@ -308,8 +315,9 @@ pub(crate) async fn bulk_change(Caller(services, cx): Caller, WithSubmit(pairs, 
     let reason = form_field(&pairs, "reason");
     let fingerprint = plan_fingerprint(&pairs);
     let query = BulkQuery::from_pairs(pairs);
-    let change =
-        async |cx: RequestContext| services.request_bulk(&cx, &query.form, &reason, Some(&fingerprint)).await.map(Submitted::Requested);
+    let change = async |cx: RequestContext| {
+        services.requests().request_bulk(&cx, &query.form, &reason, Some(&fingerprint)).await.map(Submitted::Requested)
+    };
     submit_change(&cx, &submit, change, |kind| routes::bulk(&query).with_problem(kind, &reason)).await
 }
 
@@ -317,7 +325,7 @@ pub(crate) async fn bulk_change(Caller(services, cx): Caller, WithSubmit(pairs, 
 pub(crate) async fn control_operation(Caller(services, cx): Caller, Path((id, control)): Path<(String, String)>) -> Response {
     let Some(control) = ControlRequest::from_key(&control) else { return problem(&AppError::NoPage) };
     let id = OperationId(id);
-    let result = services.control_operation(&cx, &id, control).await;
+    let result = services.operations().control_operation(&cx, &id, control).await;
     redirect_back(result, &cx, &routes::operation(&id), "")
 }
 
@@ -328,8 +336,8 @@ pub(crate) async fn decide_request(
     Form(form): Form<ConfirmForm>,
 ) -> Response {
     let result = match (RequestAction::from_key(&action), ControlRequest::from_key(&action)) {
-        (Some(action), _) => services.decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint)).await,
-        (_, Some(control)) => services.control_bulk(&cx, &id, control).await,
+        (Some(action), _) => services.requests().decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint)).await,
+        (_, Some(control)) => services.requests().control_bulk(&cx, &id, control).await,
         _ => return problem(&AppError::NoPage),
     };
     redirect_back(result, &cx, &routes::request(&id), &form.reason)

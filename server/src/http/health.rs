@@ -13,8 +13,8 @@ pub(crate) async fn healthz() -> &'static str {
 /// Reports ready once the accounts are loaded and every cluster has been read or is known to be unreachable, so that pages are accurate.
 ///
 /// Doesn't check Postgres again, because Menagerie still serves reads without it.
-pub(crate) async fn readyz(State(services): State<Arc<Services>>) -> (StatusCode, &'static str) {
-    let missing = match (services.accounts.is_loaded(), services.knows_every_cluster()) {
+pub(crate) async fn readyz(State(services): State<Services>) -> (StatusCode, &'static str) {
+    let missing = match (services.accounts.is_loaded(), services.fleet().knows_every_cluster()) {
         (true, true) => return (StatusCode::OK, "ok\n"),
         (false, _) => "reading accounts\n",
         (true, false) => "reading clusters\n",

@@ -9,10 +9,10 @@ use menagerie_service::Services;
 use prometheus_client::encoding::prometheus_text::CONTENT_TYPE;
 
 /// Builds a router that serves only `/metrics`.
-pub fn router(services: Arc<Services>) -> Router {
+pub fn router(services: Services) -> Router {
     Router::new().route("/metrics", get(scrape)).with_state(services)
 }
 
-async fn scrape(State(services): State<Arc<Services>>) -> impl IntoResponse {
-    ([(header::CONTENT_TYPE, CONTENT_TYPE), (header::CACHE_CONTROL, "no-store")], services.render_metrics())
+async fn scrape(State(services): State<Services>) -> impl IntoResponse {
+    ([(header::CONTENT_TYPE, CONTENT_TYPE), (header::CACHE_CONTROL, "no-store")], services.fleet().render_metrics())
 }

@@ -51,7 +51,7 @@ pub(crate) async fn publish(
     request: Request,
 ) -> Response {
     let page = routes::publish(&cluster);
-    if let Err(error) = state.services.authorize_publish(&cx, &cluster) {
+    if let Err(error) = state.services.opensaola().authorize_publish(&cx, &cluster) {
         return redirect_with_error(error, &cx, &routes::packages());
     }
     let (parts, upload) = match read_upload(request, &cx).await {
@@ -65,15 +65,15 @@ pub(crate) async fn publish(
         let kind = AppError::Invalid { field: Field::Archive, error: FieldError::Missing };
         return redirect_with_error(Error::new(kind, "could not check a package: no file was sent"), &cx, &page);
     }
-    match state.services.check_package(&cx, &cluster, upload.archive).await {
+    match state.services.opensaola().check_package(&cx, &cluster, upload.archive).await {
         Ok(review) => render_review(state, parts, review).await,
         Err(error) => redirect_with_error(error, &cx, &page),
     }
 }
 
-async fn confirm(services: &Arc<Services>, cx: &RequestContext, cluster: &str, upload: Upload) -> Response {
+async fn confirm(services: &Services, cx: &RequestContext, cluster: &str, upload: Upload) -> Response {
     let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.checked_archive) else { return problem(&AppError::BadRequest) };
-    match services.publish_package(cx, cluster, archive, (&upload.reason, Some(&upload.replaces))).await {
+    match services.opensaola().publish_package(cx, cluster, archive, (&upload.reason, Some(&upload.replaces))).await {
         Ok((check, outcome)) => redirect_to_packages("publish", &check.name, outcome),
         // The package was written, so the package list shows its state.
         Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => redirect_with_error(error, cx, &routes::packages()),
@@ -98,7 +98,7 @@ pub(crate) async fn change(
     let Some(action) = PackageAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let request = PackageRequest { cluster: &cluster, package: &package, action };
     let confirmation = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
-    match services.change_package(&cx, request, confirmation).await {
+    match services.opensaola().change_package(&cx, request, confirmation).await {
         Ok(outcome) => redirect_to_packages(action.key(), &package, outcome),
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoPackage { .. } | AppError::NoCluster { .. }) => {
             redirect_with_error(error, &cx, &routes::packages())
@@ -125,7 +125,7 @@ pub(crate) async fn update(
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
     let confirmation = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
-    let submitted = async { services.update_package(&submit_context(&cx, &submit)?, &name, confirmation).await };
+    let submitted = async { services.opensaola().update_package(&submit_context(&cx, &submit)?, &name, confirmation).await };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::ensemble(&name).to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),

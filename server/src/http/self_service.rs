@@ -38,7 +38,7 @@ pub(crate) async fn edit(State(app): State<AppState>, Extension(cx): Extension<R
         Ok(parsed) => parsed,
         Err(response) => return response,
     };
-    let mut page = match app.services.policy_form_state(&cx, form) {
+    let mut page = match app.services.self_service().policy_form_state(&cx, form) {
         Ok(state) => PolicyEditorPage { state, preview: None },
         Err(error) => return redirect(Err(error), &cx, &policy_list()),
     };
@@ -54,14 +54,14 @@ pub(crate) async fn edit(State(app): State<AppState>, Extension(cx): Extension<R
 async fn submit_policy(services: &Services, cx: &RequestContext, page: &mut PolicyEditorPage) -> Result<Option<Scope>> {
     let state = &mut page.state;
     let step = state.form.step();
-    let Some(policy) = services.validate_policy_form(cx, state).filter(|_| step != FormStep::Edit) else { return Ok(None) };
+    let Some(policy) = services.self_service().validate_policy_form(cx, state).filter(|_| step != FormStep::Edit) else { return Ok(None) };
     if step == FormStep::Save {
-        match services.save_policy(cx, policy.clone(), Some(state.form.revision()), state.form.reason()).await {
+        match services.self_service().save_policy(cx, policy.clone(), Some(state.form.revision()), state.form.reason()).await {
             Err(error) if error.kind == AppError::Changed => {}
             result => return result.map(|stored| Some(stored.policy.scope)),
         }
     }
-    let preview = services.preview_policy(cx, policy).await?;
+    let preview = services.self_service().preview_policy(cx, policy).await?;
     if preview.revision != state.form.revision() {
         state.reject(AppError::Changed);
     }
@@ -74,7 +74,7 @@ pub(crate) async fn delete(Caller(services, cx): Caller, Form(form): Form<Policy
         Ok(scope) => scope,
         Err(error) => return redirect(Err(error.into()), &cx, &policy_list()),
     };
-    let deleted = services.delete_policy(&cx, &scope, Some(form.revision()), form.reason()).await;
+    let deleted = services.self_service().delete_policy(&cx, &scope, Some(form.revision()), form.reason()).await;
     redirect_with_reason(deleted, &cx, &routes::policy(&scope), form.reason())
 }
 
@@ -84,7 +84,7 @@ pub(crate) async fn onboard(State(app): State<AppState>, Extension(cx): Extensio
         Ok(parsed) => parsed,
         Err(response) => return response,
     };
-    let mut page = match app.services.onboarding_page(&cx, form) {
+    let mut page = match app.services.self_service().onboarding_page(&cx, form) {
         Ok(page) => page,
         Err(error) => return redirect(Err(error), &cx, &policy_list()),
     };
@@ -96,11 +96,11 @@ pub(crate) async fn onboard(State(app): State<AppState>, Extension(cx): Extensio
 }
 
 async fn submit_team(services: &Services, cx: &RequestContext, state: &mut FormState) -> Result<OnboardingStage> {
-    let Some(team) = services.validate_team_form(cx, state) else { return Ok(OnboardingStage::Edit) };
+    let Some(team) = services.self_service().validate_team_form(cx, state) else { return Ok(OnboardingStage::Edit) };
     Ok(match state.form.step() {
         FormStep::Edit => OnboardingStage::Edit,
-        FormStep::Review => OnboardingStage::Review(Box::new(services.preview_team(cx, &team).await?)),
-        FormStep::Save => OnboardingStage::Done(Box::new(services.onboard_team(cx, &team, state.form.reason()).await?)),
+        FormStep::Review => OnboardingStage::Review(Box::new(services.self_service().preview_team(cx, &team).await?)),
+        FormStep::Save => OnboardingStage::Done(Box::new(services.self_service().onboard_team(cx, &team, state.form.reason()).await?)),
     })
 }
 

@@ -17,7 +17,7 @@ pub struct AppState(Arc<AppStateInner>);
 /// The contents of [`AppState`].
 pub struct AppStateInner {
     /// The business logic that the handlers call.
-    pub services: Arc<Services>,
+    pub services: Services,
     /// The options that Leptos requires. They are the same for every page.
     pub leptos: LeptosOptions,
     /// The scripts available to pages.
@@ -36,7 +36,7 @@ impl Deref for AppState {
     }
 }
 
-impl FromRef<AppState> for Arc<Services> {
+impl FromRef<AppState> for Services {
     fn from_ref(state: &AppState) -> Self {
         state.services.clone()
     }
@@ -56,7 +56,7 @@ impl FromRef<AppState> for LeptosOptions {
 
 impl AppState {
     /// Creates the state and detects the available scripts.
-    pub fn new(services: Arc<Services>) -> Self {
+    pub fn new(services: Services) -> Self {
         let leptos = LeptosOptions::builder().output_name("menagerie").site_addr(services.config.listen).build();
         let scripts = assets::find_scripts(services.config.site_root.as_deref());
         let reload_port = CargoLeptos::from_environment().and_then(|leptos| leptos.reload_port);

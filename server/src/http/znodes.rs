@@ -77,7 +77,7 @@ pub(crate) async fn change_znode(
         };
         let submit =
             routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
-        state.services.change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation).await
+        state.services.znodes().change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation).await
     };
     match changed.await {
         Ok(submitted) if wants_reply(&parts.headers) => reply_accepted(submitted),
@@ -86,7 +86,7 @@ pub(crate) async fn change_znode(
             let cause = RejectionCause::of(&error, &form.path);
             // A dialog keeps its input, and needs the current values to go on. A write gets them with its conflict.
             let refusal = (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
-            let page = state.services.plan_znode_change(&cx, &name, (action, form), refusal).await.ok();
+            let page = state.services.znodes().plan_znode_change(&cx, &name, (action, form), refusal).await.ok();
             reply_rejected(&parts.headers, &error, cause, page)
         }
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
@@ -114,7 +114,8 @@ pub(crate) async fn copy_compared_znodes(
     let selected: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, relative_path)| relative_path.clone()).collect();
     let page = routes::compare_znodes(&name, &query);
     let reason = field("reason");
-    let submitted = async { services.copy_compared_znodes(&submit_context(&cx, &submit)?, &name, (&query, &selected), &reason).await };
+    let submitted =
+        async { services.znodes().copy_compared_znodes(&submit_context(&cx, &submit)?, &name, (&query, &selected), &reason).await };
     match submitted.await {
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(imported)) => redirect_with_warning(&page, &imported.counters_behind),
@@ -128,7 +129,8 @@ pub(crate) async fn undo_znode_change(
     headers: HeaderMap,
 ) -> Response {
     let name = EnsembleName::new(cluster, namespace, name);
-    let submitted = async { services.undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
+    let submitted =
+        async { services.znodes().undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
     match submitted.await {
         Ok(submitted) if wants_reply(&headers) => reply_accepted(submitted),
         Err(error) if wants_reply(&headers) => reply_rejected(&headers, &problem::log(error, &cx.request_id), RejectionCause::Other, None),

@@ -46,7 +46,7 @@ struct AlertState {
 }
 
 /// Runs the alert loops until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let holder = Uuid::now_v7();
     let state = Mutex::new(AlertState::default());
     let started_at = Instant::now();
@@ -68,7 +68,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
                 debug!("{}", error.chain());
                 let state = state.lock().await;
                 if !state.is_standby {
-                    services.alerting.alerts.send_replace(Arc::new(state.tracker.alerts().cloned().collect()));
+                    services.alerts().cache().alerts.send_replace(Arc::new(state.tracker.alerts().cloned().collect()));
                 }
             }
             sleep(SYNC_INTERVAL).await;
@@ -93,7 +93,7 @@ async fn sync(services: &Services, holder: Uuid, state: &Mutex<AlertState>) -> R
     let mut clusters: Vec<&str> = services.clusters.configured().iter().map(|cluster| cluster.name()).collect();
     clusters.sort_unstable();
     let is_standby = services.store.lease_history(holder, &[format!("alerts/{}", clusters.join("/"))]).await?.is_empty();
-    let stored = services.refresh_alerts().await?;
+    let stored = services.alerts().refresh_alerts().await?;
     let mut state = state.lock().await;
     state.is_standby = is_standby;
     if is_standby {

@@ -5,7 +5,7 @@
 //!
 //! - Only one replica makes each backup. Another takes over one that was abandoned.
 
-use std::{collections::HashMap, sync::Arc, time::Duration};
+use std::{collections::HashMap, time::Duration};
 
 use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_core::span;
@@ -39,8 +39,8 @@ enum Format {
 }
 
 /// Runs backups until cancelled. Does nothing if no archive is configured.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
-    if services.archive.is_some() {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
+    if services.backups().is_enabled() {
         // A task of its own, because planning an operation takes much of a thread's stack.
         let mut rehearsals = JoinSet::new();
         rehearsals.spawn(rehearse(services.clone()));
@@ -52,7 +52,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 
 async fn refresh(services: &Services) {
     loop {
-        if let Err(error) = services.refresh_backups().await {
+        if let Err(error) = services.backups().refresh_backups().await {
             debug!("{}", error.chain());
         }
         sleep(POLL_INTERVAL).await;
@@ -60,7 +60,7 @@ async fn refresh(services: &Services) {
 }
 
 async fn scan_once(services: &Services) {
-    while let Err(error) = services.scan_store_for_new_database().await {
+    while let Err(error) = services.backups().scan_store_for_new_database().await {
         debug!("{}", error.chain());
         sleep(POLL_INTERVAL).await;
     }
@@ -68,26 +68,26 @@ async fn scan_once(services: &Services) {
 
 async fn check_older(services: &Services) {
     loop {
-        let checked = services.check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
+        let checked = services.backups().check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
         sleep(if checked.is_ok() { CHECK_INTERVAL } else { POLL_INTERVAL }).await;
     }
 }
 
-async fn rehearse(services: Arc<Services>) {
+async fn rehearse(services: Services) {
     if services.config.backup.exact.ensembles.is_empty() {
         return;
     }
     loop {
-        if let Err(error) = services.begin_due_rehearsal().await {
+        if let Err(error) = services.backups().begin_due_rehearsal().await {
             debug!("{}", error.chain());
         }
-        if !services.advance_rehearsal().await.inspect_err(|error| debug!("{}", error.chain())).unwrap_or(false) {
+        if !services.backups().advance_rehearsal().await.inspect_err(|error| debug!("{}", error.chain())).unwrap_or(false) {
             sleep(REHEARSAL_POLL_INTERVAL).await;
         }
     }
 }
 
-async fn ship_logs(services: &Arc<Services>) {
+async fn ship_logs(services: &Services) {
     if services.config.backup.exact.ensembles.is_empty() {
         return;
     }
@@ -97,7 +97,7 @@ async fn ship_logs(services: &Arc<Services>) {
         while let Some(finished) = shipments.try_join_next() {
             busy.retain(|id| finished.as_ref().is_ok_and(|finished| finished != id));
         }
-        let claimed = if shipments.len() < PARALLEL_SHIPMENTS { services.claim_due_logs(&busy).await } else { Ok(None) };
+        let claimed = if shipments.len() < PARALLEL_SHIPMENTS { services.backups().claim_due_logs(&busy).await } else { Ok(None) };
         let Some(chain) = claimed.inspect_err(|error| debug!("{}", error.chain())).ok().flatten() else {
             sleep(if shipments.len() < PARALLEL_SHIPMENTS { SHIP_POLL_INTERVAL } else { SHIP_POLL_INTERVAL / 20 }).await;
             continue;
@@ -106,7 +106,7 @@ async fn ship_logs(services: &Arc<Services>) {
         let services = services.clone();
         let span = span::log_shipment(&chain.ensemble);
         let shipment = async move {
-            if let Err(error) = services.ship_logs(&chain).await {
+            if let Err(error) = services.backups().ship_logs(&chain).await {
                 debug!("{}", error.chain());
             }
             chain.id
@@ -128,8 +128,8 @@ async fn run_scheduled(services: &Services, format: Format) {
             _ = ticks.tick() => {
                 let since = |name: EnsembleName| (name.clone(), due.get(&name).copied().unwrap_or_else(Instant::now));
                 let names = match format {
-                    Format::Portable => services.due_backups(),
-                    Format::Exact => services.due_exact_backups(),
+                    Format::Portable => services.backups().due_backups(),
+                    Format::Exact => services.backups().due_exact_backups(),
                 };
                 due = names.into_iter().map(since).collect();
                 // Waiting ensembles keep their place in the queue, so that one that keeps failing can't starve the others.
@@ -156,8 +156,8 @@ fn next_to_start(waiting: &[EnsembleName], running: &[EnsembleName]) -> Option<u
 
 async fn back_up(services: &Services, format: Format, name: EnsembleName) -> EnsembleName {
     let result = match format {
-        Format::Portable => services.back_up_when_due(&name).await,
-        Format::Exact => services.back_up_exactly_when_due(&name).await,
+        Format::Portable => services.backups().back_up_when_due(&name).await,
+        Format::Exact => services.backups().back_up_exactly_when_due(&name).await,
     };
     if let Err(error) = result {
         debug!("{}", error.chain());

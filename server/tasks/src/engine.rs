@@ -59,7 +59,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const MAX_CONCURRENT_OPERATIONS: usize = 32;
 
 /// Runs operations until cancelled, then lets their current checks finish and releases the leases.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
     let mut running = JoinSet::new();
     while !stop.is_cancelled() {
@@ -97,7 +97,7 @@ async fn lease_next(services: &Services, holder: &str) -> Option<Operation> {
 /// Runs a leased operation, concurrently with its heartbeats.
 ///
 /// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
-async fn execute(services: Arc<Services>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
+async fn execute(services: Services, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
     let id = operation.row.id.clone();
     let name = operation.row.ensemble.clone();
     info!(operation.id = %id, ensemble.name = %name, "running {} on `{name}`", operation.row.action.key());

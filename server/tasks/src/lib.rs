@@ -29,14 +29,14 @@ use tokio::sync::mpsc;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// Spawns all background tasks.
-pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &TaskTracker, stop: &CancellationToken) {
+pub fn start(services: &Services, denials: mpsc::Receiver<Denial>, tasks: &TaskTracker, stop: &CancellationToken) {
     for cluster in services.clusters.configured() {
         tasks.spawn(clusters::watch::run(services.clone(), cluster.clone(), stop.clone()));
         tasks.spawn(clusters::candidates::run(services.clone(), cluster.clone(), stop.clone()));
     }
     let certificate_source = services.clone();
     let prober = ensemble::probe::Prober {
-        certificates: Arc::new(move |name| certificate_source.certificates_for_polls(name)),
+        certificates: Arc::new(move |name| certificate_source.znodes().certificates_for_polls(name)),
         state: services.state.clone(),
         connector: ensemble::probe::open::via_clusters(services.clusters.clone()),
         config: services.config.probe.clone(),
@@ -60,7 +60,7 @@ pub fn start(services: &Arc<Services>, denials: mpsc::Receiver<Denial>, tasks: &
 }
 
 /// Migrates the schema, then runs the tasks that need it. A failure to create the first administrator doesn't block operations.
-async fn run_database_tasks(services: Arc<Services>, stop: CancellationToken) {
+async fn run_database_tasks(services: Services, stop: CancellationToken) {
     prepare::migrate_schema(&services, &stop).await;
     ensemble::recreations::load(&services, &stop).await;
     ensemble::committed_config::load_saved(&services).await;

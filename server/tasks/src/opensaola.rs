@@ -2,7 +2,7 @@
 //!
 //! Every pass covers all actions in memory, so those missed during a Postgres outage are saved afterwards if OpenSaola still has them.
 
-use std::{collections::HashMap, sync::Arc, time::Duration};
+use std::{collections::HashMap, time::Duration};
 
 use menagerie_kubernetes::Cluster;
 use menagerie_model::opensaola::ActionRow;
@@ -19,7 +19,7 @@ const PASSES_PER_READ: u32 = 12;
 const MAX_LISTED: u32 = 200;
 
 /// Synchronises the actions until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut saved: HashMap<String, SavedActions> = HashMap::new();
     loop {
         saved.retain(|name, _| services.clusters.find(name).is_some());
@@ -54,7 +54,7 @@ impl SavedActions {
             }
         }
         if self.passes_until_read == 0 {
-            services.stored_actions.set(cluster.name(), services.store.recent_actions(cluster.name(), MAX_LISTED).await?);
+            services.opensaola().stored_actions().set(cluster.name(), services.store.recent_actions(cluster.name(), MAX_LISTED).await?);
             self.passes_until_read = PASSES_PER_READ;
         }
         self.passes_until_read -= 1;

@@ -14,7 +14,7 @@ use tracing::warn;
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Refreshes the cache until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     while !stop.is_cancelled() {
         let (open, database_error) = match services.store.open_operations().await {
             Ok(rows) => (Some(Arc::new(rows.into_iter().map(|row| (row.ensemble.clone(), row)).collect::<HashMap<_, _>>())), None),

@@ -1,6 +1,6 @@
 //! Starts the change requests that are due, and ends those that have expired. Every replica runs this task.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::span;
 use menagerie_service::Services;
@@ -14,15 +14,16 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const CONCURRENCY: usize = 4;
 
 /// Advances due requests until cancelled, then lets those in progress finish.
-pub async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub async fn run(services: Services, stop: CancellationToken) {
     let mut running = JoinSet::new();
     while !stop.is_cancelled() {
         // `open_operations` reports an unavailable Postgres.
-        let due = services.claim_due_requests(CONCURRENCY - running.len()).await.inspect_err(|error| debug!("{}", error.chain()));
+        let due =
+            services.requests().claim_due_requests(CONCURRENCY - running.len()).await.inspect_err(|error| debug!("{}", error.chain()));
         for id in due.unwrap_or_default() {
             let services = services.clone();
             let advance = async move {
-                if let Err(error) = services.advance_request(id).await {
+                if let Err(error) = services.requests().advance_request(id).await {
                     warn!(request = %id, error = %error.chain(), "could not advance a change request");
                 }
             };

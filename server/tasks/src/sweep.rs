@@ -1,7 +1,7 @@
 //! Deletes expired rows from Postgres: sessions, failed sign-in counts that no longer throttle, old OpenSaola actions, and long-deleted
 //! ensembles.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_service::Services;
 use tokio::time::sleep;
@@ -12,7 +12,7 @@ use tracing::debug;
 const INTERVAL: Duration = Duration::from_secs(60);
 
 /// Sweeps until cancelled. Passes are skipped while Postgres is unavailable.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

@@ -7,7 +7,6 @@
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::Arc,
     time::Duration,
 };
 
@@ -46,7 +45,7 @@ const MAX_MINUTES: usize = 60_000;
 const BATCH_SIZE: usize = 50;
 
 /// Records history until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     if !services.config.history.enabled || stop.run_until_cancelled(timeout(WARM_UP, restore_since(&services))).await.is_none() {
         return;
     }

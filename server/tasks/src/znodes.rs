@@ -1,6 +1,6 @@
 //! Measures the znode tree of every healthy ensemble once a day, one at a time, so that its growth is known before a user asks.
 
-use std::{collections::HashSet, sync::Arc, time::Duration};
+use std::{collections::HashSet, time::Duration};
 
 use menagerie_model::Health;
 use menagerie_service::Services;
@@ -14,7 +14,7 @@ const PASS_INTERVAL: Duration = Duration::from_secs(900);
 const ENSEMBLE_DELAY: Duration = Duration::from_secs(2);
 
 /// Measures trees until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     if services.config.znodes.measure_daily {
         stop.run_until_cancelled(measure(&services)).await;
     }
@@ -29,7 +29,7 @@ async fn measure(services: &Services) {
         for name in services.state.names() {
             let is_healthy = services.status_of(&name).is_ok_and(|status| status.health == Health::Healthy);
             if is_healthy && tried.insert((today, name.clone())) {
-                if let Err(error) = services.measure_daily(&name).await {
+                if let Err(error) = services.znodes().measure_daily(&name).await {
                     debug!("{}", error.chain());
                 }
                 sleep(ENSEMBLE_DELAY).await;

@@ -110,11 +110,11 @@ impl Fixture {
     }
 
     async fn backups(&self) -> Vec<ExactBackup> {
-        self.services().get_exact_backups(&admin(), &self.name()).await.unwrap().backups
+        self.services().backups().get_exact_backups(&admin(), &self.name()).await.unwrap().backups
     }
 
     async fn wait_until_shipped(&self, at: Timestamp) {
-        let ranges = async || self.services().get_exact_backups(&admin(), &self.name()).await.unwrap().ranges;
+        let ranges = async || self.services().backups().get_exact_backups(&admin(), &self.name()).await.unwrap().ranges;
         wait_until("the logs are shipped", 90, async || ranges().await.first().is_some_and(|range| range.is_open && range.until >= at))
             .await;
     }
@@ -172,11 +172,13 @@ pub async fn back_up(server: &TestServer, name: &EnsembleName) -> ExactBackup {
     let services = &server.app.services;
     let mut at = None;
     let begins = async || {
-        at = services.back_up_exactly(&admin(), name).await.ok().map(|backup| backup.at);
+        at = services.backups().back_up_exactly(&admin(), name).await.ok().map(|backup| backup.at);
         at.is_some()
     };
     wait_until("a backup begins", 60, begins).await;
-    let load = async || services.get_exact_backups(&admin(), name).await.unwrap().backups.into_iter().find(|backup| Some(backup.at) == at);
+    let load = async || {
+        services.backups().get_exact_backups(&admin(), name).await.unwrap().backups.into_iter().find(|backup| Some(backup.at) == at)
+    };
     wait_until("the backup ends", 120, async || load().await.unwrap().state != BackupState::Running).await;
     let backup = load().await.unwrap();
     assert!(backup.is_done() && backup.matches_digest == Some(true), "{backup:?}");

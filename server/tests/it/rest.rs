@@ -75,7 +75,7 @@ async fn pagination_covers_list_and_rejects_bad_cursor() {
     let second = TestEnsemble::plain(&test_cluster(), 1).await;
     // Other tests add and remove ensembles concurrently, so limit this user to two stable ones.
     let mei = signed_in_user(&server, "mei", "viewer", &format!("test/{}", Members::shared().await.namespace)).await;
-    server.app.services.bind_role(&actor::admin("admin"), &mei.id, "viewer", &format!("test/{}", second.namespace)).await.unwrap();
+    server.app.services.access().bind_role(&actor::admin("admin"), &mei.id, "viewer", &format!("test/{}", second.namespace)).await.unwrap();
     let list = async |query: &str| status_and_json(mei.get(&format!("/api/v1/ensembles{query}")).await).await;
     server.wait_until("both ensembles are serving", async || list("?health=serves").await.1["items"].as_array().unwrap().len() == 2).await;
     let (_, full_list) = list("").await;

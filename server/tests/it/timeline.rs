@@ -48,7 +48,7 @@ async fn timeline_survives_postgres_outage_and_failover() {
     let event_times = async |server: &TestServer, expected: &Event| -> Vec<Timestamp> {
         let mut times = Vec::new();
         let mut query = TimelineQuery::default();
-        while let Ok(page) = server.app.services.list_timeline(&admin(), &name, &query).await {
+        while let Ok(page) = server.app.services.timeline().list_timeline(&admin(), &name, &query).await {
             times.extend(page.items.iter().filter(|(_, event)| event == expected).map(|(at, _)| *at));
             let Some(older) = page.older else { break };
             query.before = older.rfc3339();
@@ -90,7 +90,7 @@ async fn timeline_survives_postgres_outage_and_failover() {
     let at = lost_at().await.unwrap();
     assert!(at < restored_at, "the event must keep its original time");
     let query = TimelineQuery { at: at.rfc3339(), ..TimelineQuery::default() };
-    let moment = second.app.services.get_timeline_page(&admin(), &name, &query).await.unwrap().selected.unwrap();
+    let moment = second.app.services.timeline().get_timeline_page(&admin(), &name, &query).await.unwrap().selected.unwrap();
     assert_eq!((moment.state.unwrap().health, &moment.suspects[0].1), (Health::NoQuorum, &Event::Size { from: 3, to: 1 }));
 
     drop(first);
@@ -127,7 +127,7 @@ async fn external_setting_change_is_recorded_with_both_values() {
     config_maps.patch("zk-config", &PatchParams::default(), &Patch::Merge(json!({"data": {"zoo.cfg": zoo_cfg}}))).await.unwrap();
     ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
     let changes = async || {
-        let entries = server.app.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+        let entries = server.app.services.timeline().list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
         let setting = |(_, event)| match event {
             Event::Member { pod, event: MemberEvent::Setting { key, from, to } } => Some((pod, key, from < to, to)),
             _ => None,

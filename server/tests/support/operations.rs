@@ -45,20 +45,21 @@ pub async fn wait_until_healthy(services: &Services, name: &EnsembleName) {
 /// Plans an intent repeatedly until nothing blocks it, and returns that plan.
 pub async fn wait_for_plan(services: &Services, name: &EnsembleName, intent: &Intent) -> Plan {
     for _ in 0..300 * TIMEOUT_FACTOR {
-        let plan = services.plan(&admin(), name, intent).await.expect("a plan");
+        let plan = services.actions().plan(&admin(), name, intent).await.expect("a plan");
         if plan.blocker().is_none() {
             return plan;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("still blocked: {:?}", services.plan(&admin(), name, intent).await.map(|plan| plan.guards));
+    panic!("still blocked: {:?}", services.actions().plan(&admin(), name, intent).await.map(|plan| plan.guards));
 }
 
 const MAX_CONFIRM_ATTEMPTS: usize = 5;
 
 /// Plans an intent and confirms the plan.
 pub async fn start_operation(services: &Services, name: &EnsembleName, intent: Intent) -> Result<OperationId, AppError> {
-    let confirm = async |plan: Plan| services.request(&admin(), name, intent.clone(), "a test wants it", Some(&plan.fingerprint)).await;
+    let confirm =
+        async |plan: Plan| services.operations().request(&admin(), name, intent.clone(), "a test wants it", Some(&plan.fingerprint)).await;
     confirm_with_retry(async || wait_for_plan(services, name, &intent).await, confirm).await
 }
 
@@ -88,7 +89,7 @@ pub fn fingerprint_json(plan: &Plan) -> String {
 }
 
 pub async fn get_operation(services: &Services, id: &OperationId) -> Operation {
-    services.get_operation(&admin(), id).await.expect("the operation").operation
+    services.operations().get_operation(&admin(), id).await.expect("the operation").operation
 }
 
 /// Waits for the operation to finish, whatever its result.

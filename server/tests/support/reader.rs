@@ -52,7 +52,7 @@ impl Reader {
         change(&mut query);
         // A busy member may not respond in time, so retry as a user would.
         for _ in 0..60 {
-            match self.app.services.get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
+            match self.app.services.znodes().get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
                 Err(AppError::EnsembleUnreachable { .. }) => sleep(Duration::from_millis(500)).await,
                 result => return result,
             }

@@ -20,7 +20,7 @@ pub struct TestUser {
 /// Adds a user with one binding, or none if `role` is empty, and signs them in.
 pub async fn signed_in_user(server: &TestServer, name: &str, role: &str, scope: &str) -> TestUser {
     let form = AccountForm { name: name.into(), kind: "person".into(), role: role.into(), scope: scope.into() };
-    let (id, password) = server.app.services.add_account(&actor::admin("admin"), &form).await.unwrap();
+    let (id, password) = server.app.services.access().add_account(&actor::admin("admin"), &form).await.unwrap();
     let client = client_builder().cookie_store(true).redirect(Policy::none()).build().unwrap();
     let user = TestUser { id, url: server.url.clone(), client };
     let response = user.post("/login", &[("name", name), ("password", &password.unwrap().secret), ("next", "/")]).await;
@@ -53,10 +53,10 @@ pub async fn api_client(server: &TestServer, role: &str, scope: &str) -> ApiClie
 pub async fn grant_editor_role(server: &TestServer) {
     let services = &server.app.services;
     let admin = actor::admin("admin");
-    let users = services.list_users(&admin, &UsersQuery { q: "admin".into(), ..UsersQuery::default() }).await.unwrap();
+    let users = services.access().list_users(&admin, &UsersQuery { q: "admin".into(), ..UsersQuery::default() }).await.unwrap();
     let account = users.rows.iter().find(|row| row.name == "admin").unwrap();
     if !account.bindings.iter().any(|bound| bound.binding.role == Role::Editor) {
-        services.bind_role(&admin, &account.id, "editor", "*").await.unwrap();
+        services.access().bind_role(&admin, &account.id, "editor", "*").await.unwrap();
     }
 }
 

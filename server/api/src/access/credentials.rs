@@ -17,7 +17,7 @@ use crate::{
 /// Lists the ensemble credentials in the scopes that the caller administers. Passwords are never returned.
 #[utoipa::path(get, path = "/credentials", tag = "access", operation_id = "listCredentials", responses((status = 200, body = Page<Credential>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<Credential>>, ApiError> {
-    Ok(single_page(services.list_credentials(&cx)?))
+    Ok(single_page(services.access().list_credentials(&cx)?))
 }
 
 /// Adds a credential for the ensembles currently in its scope.
@@ -30,14 +30,14 @@ pub(crate) async fn add(
 ) -> Result<(StatusCode, Json<Created>), ApiError> {
     let form = CredentialForm { kind: body.kind, name: body.name, scope: body.scope, used_for: body.used_for };
     let secrets = Secrets { password: body.password, certificates: body.certificates };
-    Ok((StatusCode::CREATED, Json(Created { id: services.add_credential(&cx, &form, &secrets).await?.0 })))
+    Ok((StatusCode::CREATED, Json(Created { id: services.access().add_credential(&cx, &form, &secrets).await?.0 })))
 }
 
 /// Removes a credential. ZooKeeper sessions that were opened with it are not reused.
 #[utoipa::path(delete, path = "/credentials/{id}", tag = "access", operation_id = "removeCredential", params(IdPath),
     responses((status = 204, description = "The credential was removed.")))]
 pub(crate) async fn remove(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
-    services.remove_credential(&cx, &CredentialId(path.id)).await?;
+    services.access().remove_credential(&cx, &CredentialId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -49,6 +49,6 @@ pub(crate) async fn confirm(
     ApiPath(path): ApiPath<IdPath>,
     ApiJson(body): ApiJson<ConfirmCredential>,
 ) -> Result<StatusCode, ApiError> {
-    services.confirm_credential(&cx, &CredentialId(path.id), &body.ensemble).await?;
+    services.access().confirm_credential(&cx, &CredentialId(path.id), &body.ensemble).await?;
     Ok(StatusCode::NO_CONTENT)
 }

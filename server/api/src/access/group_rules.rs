@@ -16,7 +16,7 @@ use crate::{
 /// Lists the OIDC group rules in the scopes that the caller administers, sorted by group.
 #[utoipa::path(get, path = "/group-rules", tag = "access", operation_id = "listGroupRules", responses((status = 200, body = Page<GroupRule>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<GroupRule>>, ApiError> {
-    Ok(single_page(services.list_group_rules(&cx).await?))
+    Ok(single_page(services.access().list_group_rules(&cx).await?))
 }
 
 /// Adds a rule that grants a role to a group's members. It has no effect until it is enforced.
@@ -26,7 +26,7 @@ pub(crate) async fn add(
     ApiJson(body): ApiJson<NewGroupRule>,
 ) -> Result<(StatusCode, Json<Created>), ApiError> {
     let form = GroupRuleForm { group: body.group, role: body.role, scope: body.scope };
-    Ok((StatusCode::CREATED, Json(Created { id: services.add_group_rule(&cx, &form).await?.0 })))
+    Ok((StatusCode::CREATED, Json(Created { id: services.access().add_group_rule(&cx, &form).await?.0 })))
 }
 
 /// Enforces a rule. It applies immediately to all members of the group.
@@ -44,7 +44,7 @@ pub(crate) async fn suspend(caller: Caller, path: ApiPath<IdPath>) -> Result<Sta
 }
 
 async fn set_enforced(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>, is_enforced: bool) -> Result<StatusCode, ApiError> {
-    services.set_group_rule_enabled(&cx, &GroupRuleId(path.id), is_enforced).await?;
+    services.access().set_group_rule_enabled(&cx, &GroupRuleId(path.id), is_enforced).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -52,6 +52,6 @@ async fn set_enforced(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPat
 #[utoipa::path(delete, path = "/group-rules/{id}", tag = "access", operation_id = "removeGroupRule", params(IdPath),
     responses((status = 204, description = "The rule was removed.")))]
 pub(crate) async fn remove(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
-    services.remove_group_rule(&cx, &GroupRuleId(path.id)).await?;
+    services.access().remove_group_rule(&cx, &GroupRuleId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

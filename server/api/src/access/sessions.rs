@@ -13,7 +13,7 @@ use crate::{caller::Caller, ensemble::single_page, extract::ApiPath, problem::Ap
 #[utoipa::path(get, path = "/people/{id}/sessions", tag = "access", operation_id = "listSessions", params(IdPath),
     responses((status = 200, body = Page<Session>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Page<Session>>, ApiError> {
-    Ok(single_page(services.list_account_sessions(&cx, &AccountId(path.id)).await?))
+    Ok(single_page(services.access().list_account_sessions(&cx, &AccountId(path.id)).await?))
 }
 
 /// The path parameters that identify a web session.
@@ -32,6 +32,6 @@ pub struct SessionPath {
 #[utoipa::path(delete, path = "/people/{id}/sessions/{key}", tag = "access", operation_id = "endSession", params(SessionPath),
     responses((status = 204, description = "The session has ended.")))]
 pub(crate) async fn end(Caller(services, cx): Caller, ApiPath(path): ApiPath<SessionPath>) -> Result<StatusCode, ApiError> {
-    services.end_session(&cx, &AccountId(path.id), &path.key).await?;
+    services.access().end_session(&cx, &AccountId(path.id), &path.key).await?;
     Ok(StatusCode::NO_CONTENT)
 }

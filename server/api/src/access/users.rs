@@ -42,7 +42,8 @@ pub struct Filters {
 #[utoipa::path(get, path = "/people", tag = "access", operation_id = "listPeople", params(Filters), responses((status = 200, body = Page<Account>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<Account>>, ApiError> {
     let page_number: u32 = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?.unwrap_or(1);
-    let page = services.list_users(&cx, &UsersQuery { q: filters.q.clone(), page: page_number.to_string(), open: String::new() }).await?;
+    let page =
+        services.access().list_users(&cx, &UsersQuery { q: filters.q.clone(), page: page_number.to_string(), open: String::new() }).await?;
     let next = (page.page * PAGE_SIZE < page.matched).then(|| cursor::encode(CURSOR_KIND, &filters, &(page.page + 1)));
     Ok(Json(Page { items: page.rows.into_iter().map(Account::from).collect(), next, total: Some(page.matched.into()) }))
 }
@@ -50,14 +51,14 @@ pub(crate) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQue
 /// Returns an account.
 #[utoipa::path(get, path = "/people/{id}", tag = "access", operation_id = "getPerson", params(IdPath), responses((status = 200, body = Account)))]
 pub(crate) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Account>, ApiError> {
-    Ok(Json(services.get_user(&cx, &AccountId(path.id)).await?.into()))
+    Ok(Json(services.access().get_user(&cx, &AccountId(path.id)).await?.into()))
 }
 
 /// Adds an account. A user's password is returned only in this response.
 #[utoipa::path(post, path = "/people", tag = "access", operation_id = "addPerson", request_body = NewAccount, responses((status = 201, body = Secret)))]
 pub(crate) async fn add(Caller(services, cx): Caller, ApiJson(body): ApiJson<NewAccount>) -> Result<(StatusCode, Json<Secret>), ApiError> {
     let form = AccountForm { name: body.name, kind: body.kind, role: body.role, scope: body.scope };
-    let (id, password) = services.add_account(&cx, &form).await?;
+    let (id, password) = services.access().add_account(&cx, &form).await?;
     Ok((StatusCode::CREATED, Json(Secret { id: id.0, secret: password.map(|password| password.secret) })))
 }
 
@@ -76,7 +77,7 @@ pub(crate) async fn enable(caller: Caller, path: ApiPath<IdPath>) -> Result<Stat
 }
 
 async fn set_disabled(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>, is_disabled: bool) -> Result<StatusCode, ApiError> {
-    services.set_disabled(&cx, &AccountId(path.id), is_disabled).await?;
+    services.access().set_disabled(&cx, &AccountId(path.id), is_disabled).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -86,7 +87,7 @@ pub(crate) async fn reset_password(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<(StatusCode, Json<Secret>), ApiError> {
-    let password = services.reset_password(&cx, &AccountId(path.id.clone())).await?;
+    let password = services.access().reset_password(&cx, &AccountId(path.id.clone())).await?;
     Ok((StatusCode::CREATED, Json(Secret { id: path.id, secret: Some(password.secret) })))
 }
 
@@ -103,7 +104,7 @@ pub(crate) async fn bind(
         validate::duration(duration)?;
     }
     let form = RoleForm { role: body.role, scope: body.scope, duration: body.duration.unwrap_or_default() };
-    Ok((StatusCode::CREATED, Json(services.add_binding(&cx, &AccountId(path.id), &form).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.access().add_binding(&cx, &AccountId(path.id), &form).await?.into())))
 }
 
 /// Requests a temporary role for the caller. An administrator of the scope approves or declines it.
@@ -115,7 +116,7 @@ pub(crate) async fn request_role(
     ApiJson(body): ApiJson<NewRoleRequest>,
 ) -> Result<Response, ApiError> {
     let form = RoleForm { role: body.role, scope: body.scope, duration: body.duration };
-    let id = services.request_role(&cx, &form, &body.reason).await?;
+    let id = services.access().request_role(&cx, &form, &body.reason).await?;
     respond_requested(&services, &cx, &id).await
 }
 
@@ -123,6 +124,6 @@ pub(crate) async fn request_role(
 #[utoipa::path(delete, path = "/bindings/{id}", tag = "access", operation_id = "unbindRole", params(IdPath),
     responses((status = 204, description = "The binding was removed.")))]
 pub(crate) async fn unbind(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
-    services.unbind_role(&cx, &BindingId(path.id)).await?;
+    services.access().unbind_role(&cx, &BindingId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -111,7 +111,7 @@ impl ChangeParams {
 /// Fails if the request has an `If-Match` header that doesn't match the ensemble's `ETag`.
 pub(crate) async fn check_if_match(services: &Services, cx: &RequestContext, name: &EnsembleName, headers: &HeaderMap) -> Result<()> {
     let Some(if_match) = headers.get(header::IF_MATCH) else { return Ok(()) };
-    let status = services.get_status(cx, name)?;
+    let status = services.ensembles().get_status(cx, name)?;
     let is_match =
         if_match.to_str().is_ok_and(|if_match| if_match == "*" || if_match.split(',').any(|candidate| candidate.trim() == etag(&status)));
     if is_match {

@@ -43,7 +43,7 @@ fn unknown_field(name: &str) -> Error {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "getPodTemplate",
     params(EnsemblePath), responses((status = 200, body = PodTemplate)))]
 pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<PodTemplate>, ApiError> {
-    Ok(Json(services.read_pod_template(&cx, &name).await?.into()))
+    Ok(Json(services.actions().read_pod_template(&cx, &name).await?.into()))
 }
 
 /// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
@@ -61,8 +61,8 @@ pub(crate) async fn change(
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan_pod_template(&cx, &name, &form).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_pod_template(&cx, &name, &form).await?)).into_response());
     }
-    let submitted = services.request_pod_template(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    let submitted = services.actions().request_pod_template(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
 }

@@ -19,7 +19,7 @@ use crate::{
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/security", tag = "ensembles", operation_id = "getSecurity",
     params(EnsemblePath), responses((status = 200, body = Security)))]
 pub(crate) async fn get_security(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Security>, ApiError> {
-    Ok(Json(Security::new(&name, services.security_overview(&cx, &name).await?)))
+    Ok(Json(Security::new(&name, services.actions().security_overview(&cx, &name).await?)))
 }
 
 /// Changes TLS, SASL users or passwords, in rounds of restarts that keep the quorum.
@@ -37,8 +37,8 @@ pub(crate) async fn change_security(
     let cx = params.apply(cx)?;
     let form = body.to_form();
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan_security(&cx, &name, &form).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_security(&cx, &name, &form).await?)).into_response());
     }
-    let submitted = services.request_security(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    let submitted = services.actions().request_security(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
 }

@@ -48,7 +48,7 @@ fn unknown_setting(name: &str) -> Error {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/settings", tag = "ensembles", operation_id = "getSettings",
     params(EnsemblePath), responses((status = 200, body = Settings)))]
 pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Settings>, ApiError> {
-    Ok(Json(services.get_settings(&cx, &name).await?.into()))
+    Ok(Json(services.actions().get_settings(&cx, &name).await?.into()))
 }
 
 /// Changes settings and restarts the members one at a time to apply them.
@@ -66,8 +66,8 @@ pub(crate) async fn configure(
     check_if_match(&services, &cx, &name, &headers).await?;
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.plan_configure(&cx, &name, &form).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_configure(&cx, &name, &form).await?)).into_response());
     }
-    let submitted = services.request_configure(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
+    let submitted = services.actions().request_configure(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
     respond_submitted(&services, &cx, submitted).await
 }

@@ -17,14 +17,14 @@ use crate::{
 #[utoipa::path(get, path = "/alert-receivers", tag = "alerts", operation_id = "listReceivers",
     responses((status = 200, body = Page<Receiver>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<Receiver>>, ApiError> {
-    Ok(single_page(services.list_receivers(&cx).await?))
+    Ok(single_page(services.alerts().list_receivers(&cx).await?))
 }
 
 /// Returns the named receiver.
 #[utoipa::path(get, path = "/alert-receivers/{id}", tag = "alerts", operation_id = "getReceiver", params(IdPath),
     responses((status = 200, body = Receiver)))]
 pub(crate) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Receiver>, ApiError> {
-    Ok(Json(services.get_receiver(&cx, &path.id).await?.into()))
+    Ok(Json(services.alerts().get_receiver(&cx, &path.id).await?.into()))
 }
 
 /// Adds or replaces the named receiver. Names are unique across all scopes.
@@ -37,7 +37,7 @@ pub(crate) async fn save(
     ApiJson(body): ApiJson<ReceiverSettings>,
 ) -> Result<Json<Receiver>, ApiError> {
     let (form, secrets) = to_form(path.id, body);
-    Ok(Json(services.save_receiver(&cx, &form, &secrets).await?.into()))
+    Ok(Json(services.alerts().save_receiver(&cx, &form, &secrets).await?.into()))
 }
 
 /// Checks the settings as saving would, and returns what would change. Nothing is written or sent.
@@ -49,7 +49,7 @@ pub(crate) async fn preview(
     ApiJson(body): ApiJson<ReceiverSettings>,
 ) -> Result<Json<ReceiverPreview>, ApiError> {
     let (form, secrets) = to_form(path.id, body);
-    Ok(Json(services.preview_receiver(&cx, &form, &secrets).await?.into()))
+    Ok(Json(services.alerts().preview_receiver(&cx, &form, &secrets).await?.into()))
 }
 
 fn to_form(name: String, body: ReceiverSettings) -> (ReceiverForm, ReceiverSecrets) {
@@ -67,7 +67,7 @@ pub(crate) async fn remove(
     _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<StatusCode, ApiError> {
-    services.remove_receiver(&cx, &path.id).await?;
+    services.alerts().remove_receiver(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -75,21 +75,21 @@ pub(crate) async fn remove(
 #[utoipa::path(post, path = "/alert-receivers/{id}/test", tag = "alerts", operation_id = "testReceiver", params(IdPath),
     responses((status = 200, body = Delivery)))]
 pub(crate) async fn test(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<Json<Delivery>, ApiError> {
-    Ok(Json(services.test_receiver(&cx, &path.id).await?.into()))
+    Ok(Json(services.alerts().test_receiver(&cx, &path.id).await?.into()))
 }
 
 /// Lists the last 50 deliveries, newest first.
 #[utoipa::path(get, path = "/alert-deliveries", tag = "alerts", operation_id = "listDeliveries",
     responses((status = 200, body = Page<Delivery>)))]
 pub(crate) async fn list_deliveries(Caller(services, cx): Caller) -> Result<Json<Page<Delivery>>, ApiError> {
-    Ok(single_page(services.list_deliveries(&cx).await?))
+    Ok(single_page(services.alerts().list_deliveries(&cx).await?))
 }
 
 /// Lists the hosts that receivers may use.
 #[utoipa::path(get, path = "/alert-hosts", tag = "alerts", operation_id = "listAllowedHosts",
     responses((status = 200, body = Page<AllowedHost>)))]
 pub(crate) async fn list_hosts(Caller(services, cx): Caller) -> Result<Json<Page<AllowedHost>>, ApiError> {
-    Ok(single_page(services.list_allowed_hosts(&cx).await?))
+    Ok(single_page(services.alerts().list_allowed_hosts(&cx).await?))
 }
 
 /// Allows a host, or changes whether it is internal. Repeating the request changes nothing.
@@ -100,7 +100,7 @@ pub(crate) async fn allow_host(
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<AllowedHost>,
 ) -> Result<Json<AllowedHost>, ApiError> {
-    Ok(Json(services.allow_host(&cx, &HostForm { host: body.host, internal: body.internal }).await?.into()))
+    Ok(Json(services.alerts().allow_host(&cx, &HostForm { host: body.host, internal: body.internal }).await?.into()))
 }
 
 /// Removes an allowed host, whose ID is its `host`. Deliveries to it fail until it is allowed again.
@@ -111,6 +111,6 @@ pub(crate) async fn remove_host(
     _: ApiQuery<NoParams>,
     ApiPath(path): ApiPath<IdPath>,
 ) -> Result<StatusCode, ApiError> {
-    services.remove_host(&cx, &path.id).await?;
+    services.alerts().remove_host(&cx, &path.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,6 +1,5 @@
 //! Exports the audit log as CSV or JSON Lines. Events are streamed in batches, so memory use doesn't grow with the log.
 
-use std::sync::Arc;
 
 use axum::{
     body::Body,
@@ -59,19 +58,19 @@ const JSON_LINES: Format = Format {
 };
 
 async fn stream_export(
-    services: Arc<Services>,
+    services: Services,
     cx: RequestContext,
     mut query: AuditQuery,
     format: &'static Format,
 ) -> Result<Response, ApiError> {
     // Read the first batch before sending anything, so that a failure can still become an error response.
-    let (events, mut next) = services.export_audit(&cx, &query).await?;
+    let (events, mut next) = services.audit().export_audit(&cx, &query).await?;
     let chunks = async_stream::stream! {
         let format_batch = |events: Vec<_>| events.into_iter().map(|event| (format.format_line)(&AuditEvent::from(event))).collect::<String>();
         yield Ok::<_, Error>(format!("{}{}", format.header_row, format_batch(events)));
         while let Some(before) = next {
             query.before = before.to_string();
-            match services.export_audit(&cx, &query).await {
+            match services.audit().export_audit(&cx, &query).await {
                 Ok((events, next_before)) => {
                     next = next_before;
                     yield Ok(format_batch(events));

@@ -50,7 +50,7 @@ impl From<PastParams> for PastQuery {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups", tag = "znodes", operation_id = "listExactBackups", params(EnsemblePath),
     responses((status = 200, body = Page<ExactBackup>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<ExactBackup>>, ApiError> {
-    Ok(single_page(services.get_exact_backups(&cx, &name).await?.backups))
+    Ok(single_page(services.backups().get_exact_backups(&cx, &name).await?.backups))
 }
 
 /// Starts an exact backup. Poll `listExactBackups` for the result.
@@ -60,7 +60,7 @@ pub(crate) async fn create(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Result<(StatusCode, Json<ExactBackup>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.back_up_exactly(&cx, &name).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.backups().back_up_exactly(&cx, &name).await?.into())))
 }
 
 /// Downloads an exact backup as it is stored: a gzipped tar archive, which may be encrypted.
@@ -73,7 +73,7 @@ pub(crate) async fn get(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ExactBackupParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.download_exact_backup(&cx, &name, &params.at).await?))
+    Ok(attachment(services.backups().download_exact_backup(&cx, &name, &params.at).await?))
 }
 
 /// Lists the periods that shipped transaction logs cover, newest first.
@@ -83,7 +83,7 @@ pub(crate) async fn list_ranges(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Result<Json<Page<RestoreRange>>, ApiError> {
-    Ok(single_page(services.get_exact_backups(&cx, &name).await?.ranges))
+    Ok(single_page(services.backups().get_exact_backups(&cx, &name).await?.ranges))
 }
 
 /// Exports a subtree as it was, in the format of `exportZnodes`. Only for administrators of the ensemble.
@@ -94,7 +94,7 @@ pub(crate) async fn export(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.export_past_znodes(&cx, &name, &params.into()).await?))
+    Ok(attachment(services.backups().export_past_znodes(&cx, &name, &params.into()).await?))
 }
 
 /// Reads a znode as it was, with the writes of any client before then. It reads a whole backup and its logs, so it can take a while.
@@ -105,7 +105,7 @@ pub(crate) async fn get_past_znode(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Json<PastZnode>, ApiError> {
-    Ok(Json(services.get_past_znode(&cx, &name, &params.into()).await?.into()))
+    Ok(Json(services.backups().get_past_znode(&cx, &name, &params.into()).await?.into()))
 }
 
 /// Compares a subtree as it was with the live one. Only for administrators of the ensemble. It reads both, so it can take a while.
@@ -116,5 +116,5 @@ pub(crate) async fn compare(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<PastParams>,
 ) -> Result<Json<PastComparison>, ApiError> {
-    Ok(Json(services.compare_past_znodes(&cx, &name, &params.into()).await?.into()))
+    Ok(Json(services.backups().compare_past_znodes(&cx, &name, &params.into()).await?.into()))
 }

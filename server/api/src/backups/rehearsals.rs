@@ -15,7 +15,7 @@ use crate::{
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsals", tag = "znodes", operation_id = "listRehearsals", params(EnsemblePath),
     responses((status = 200, body = Page<Rehearsal>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Rehearsal>>, ApiError> {
-    Ok(single_page(services.get_rehearsals(&cx, &name).await?.all))
+    Ok(single_page(services.backups().get_rehearsals(&cx, &name).await?.all))
 }
 
 /// Starts a rehearsal. Poll `listRehearsals` for the result. The caller must also administer the temporary ensemble's namespace.
@@ -26,7 +26,7 @@ pub(crate) async fn create(
     EnsemblePath(name): EnsemblePath,
     ApiJson(body): ApiJson<Rehearse>,
 ) -> Result<(StatusCode, Json<Rehearsal>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.rehearse(&cx, &name, &body.namespace).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.backups().rehearse(&cx, &name, &body.namespace).await?.into())))
 }
 
 /// Returns the rehearsal schedule.
@@ -36,7 +36,7 @@ pub(crate) async fn get_schedule(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Result<Json<RehearsalSchedule>, ApiError> {
-    Ok(Json(services.get_rehearsals(&cx, &name).await?.schedule.into()))
+    Ok(Json(services.backups().get_rehearsals(&cx, &name).await?.schedule.into()))
 }
 
 /// Sets the rehearsal schedule. The rehearsals use the caller's permissions.
@@ -48,13 +48,13 @@ pub(crate) async fn set_schedule(
     ApiJson(body): ApiJson<SetRehearsalSchedule>,
 ) -> Result<Json<RehearsalSchedule>, ApiError> {
     let form = RehearsalForm { every_days: body.every_days.to_string(), namespace: body.namespace };
-    Ok(Json(services.save_rehearsal_schedule(&cx, &name, &form).await?.into()))
+    Ok(Json(services.backups().save_rehearsal_schedule(&cx, &name, &form).await?.into()))
 }
 
 /// Removes the rehearsal schedule. A rehearsal that has begun goes on.
 #[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/rehearsal-schedule", tag = "znodes", operation_id = "removeRehearsalSchedule",
     params(EnsemblePath), responses((status = 204, description = "There is no schedule any more.")))]
 pub(crate) async fn remove_schedule(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<StatusCode, ApiError> {
-    services.save_rehearsal_schedule(&cx, &name, &RehearsalForm::default()).await?;
+    services.backups().save_rehearsal_schedule(&cx, &name, &RehearsalForm::default()).await?;
     Ok(StatusCode::NO_CONTENT)
 }

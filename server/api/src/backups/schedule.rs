@@ -44,7 +44,7 @@ pub struct ScheduleParams {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "getBackupSchedule",
     params(EnsemblePath), responses((status = 200, body = BackupSchedule)))]
 pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> ScheduleResponse {
-    let settings = services.get_backup_schedule(&cx, &name).await?;
+    let settings = services.backups().get_backup_schedule(&cx, &name).await?;
     Ok(Json(SchedulePlan { settings, deletes: Vec::new() }.into()))
 }
 
@@ -79,11 +79,11 @@ async fn change(
     params: &ScheduleParams,
 ) -> ScheduleResponse {
     let plan = if params.dry_run && params.allow_missing {
-        services.plan_future_backup_schedule(cx, name, form).await?
+        services.backups().plan_future_backup_schedule(cx, name, form).await?
     } else if params.dry_run {
-        services.plan_backup_schedule(cx, name, form).await?
+        services.backups().plan_backup_schedule(cx, name, form).await?
     } else {
-        services.save_backup_schedule(cx, name, form, params.delete_backups, &params.reason).await?
+        services.backups().save_backup_schedule(cx, name, form, params.delete_backups, &params.reason).await?
     };
     Ok(Json(plan.into()))
 }

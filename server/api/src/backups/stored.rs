@@ -52,7 +52,7 @@ pub struct UploadedParams {
 #[utoipa::path(get, path = "/backup-store/earlier-backups", tag = "znodes", operation_id = "listEarlierBackups",
     responses((status = 200, body = Page<EarlierBackups>)))]
 pub(crate) async fn list_earlier(Caller(services, cx): Caller) -> Result<Json<Page<EarlierBackups>>, ApiError> {
-    Ok(single_page(services.list_earlier_backups(&cx).await?))
+    Ok(single_page(services.backups().list_earlier_backups(&cx).await?))
 }
 
 /// Lets an ensemble use the exact backups of a deleted ensemble of its name. Only for permanent administrators of the cluster.
@@ -63,7 +63,7 @@ pub(crate) async fn assign_earlier(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<AssignParams>,
 ) -> Result<StatusCode, ApiError> {
-    services.assign_earlier_backups(&cx, &name, &params.backup).await?;
+    services.backups().assign_earlier_backups(&cx, &name, &params.backup).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -75,14 +75,14 @@ pub(crate) async fn delete_earlier(
     EnsemblePath(name): EnsemblePath,
     ApiJson(body): ApiJson<DeleteEarlierBackups>,
 ) -> Result<StatusCode, ApiError> {
-    services.delete_earlier_backups(&cx, &name, body.assigned, body.count, &body.reason).await?;
+    services.backups().delete_earlier_backups(&cx, &name, body.assigned, body.count, &body.reason).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Lists the last scan of the store for each scope, newest first.
 #[utoipa::path(get, path = "/backup-store/scans", tag = "znodes", operation_id = "listStoreScans", responses((status = 200, body = Page<StoreScan>)))]
 pub(crate) async fn list_scans(Caller(services, cx): Caller) -> Result<Json<Page<StoreScan>>, ApiError> {
-    Ok(single_page(services.list_store_scans(&cx).await?))
+    Ok(single_page(services.backups().list_store_scans(&cx).await?))
 }
 
 /// Starts to verify and add the exact backups that only the store has. Poll `listStoreScans` for the result.
@@ -92,7 +92,7 @@ pub(crate) async fn scan(
     Caller(services, cx): Caller,
     ApiJson(body): ApiJson<NewStoreScan>,
 ) -> Result<(StatusCode, Json<StoreScan>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.scan_store(&cx, &body.scope).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.backups().scan_store(&cx, &body.scope).await?.into())))
 }
 
 /// Makes an exact backup of a server's `version-2` folders. Poll `listExactBackups` for the result.
@@ -107,9 +107,9 @@ pub(crate) async fn upload(
     ApiQuery(params): ApiQuery<UploadParams>,
     body: Body,
 ) -> Result<(StatusCode, Json<ExactBackup>), ApiError> {
-    let mut upload = services.begin_upload(&cx, &name).await?;
+    let mut upload = services.backups().begin_upload(&cx, &name).await?;
     upload.add_archive(body.into_data_stream().map_err(io::Error::other).boxed()).await?;
-    Ok((StatusCode::CREATED, Json(services.finish_upload(&cx, upload, params.without_logs).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.backups().finish_upload(&cx, upload, params.without_logs).await?.into())))
 }
 
 /// Deletes an uploaded backup.
@@ -120,6 +120,6 @@ pub(crate) async fn delete_uploaded(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<UploadedParams>,
 ) -> Result<StatusCode, ApiError> {
-    services.delete_uploaded_backup(&cx, &name, &params.at).await?;
+    services.backups().delete_uploaded_backup(&cx, &name, &params.at).await?;
     Ok(StatusCode::NO_CONTENT)
 }

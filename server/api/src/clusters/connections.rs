@@ -19,7 +19,7 @@ use crate::{
 #[utoipa::path(get, path = "/cluster-connections", tag = "clusters", operation_id = "listClusterConnections",
     responses((status = 200, body = Page<ClusterConnection>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<ClusterConnection>>, ApiError> {
-    Ok(single_page(services.get_cluster_connections(&cx).await?.rows))
+    Ok(single_page(services.connections().get_cluster_connections(&cx).await?.rows))
 }
 
 /// The path parameter that identifies a cluster.
@@ -44,7 +44,7 @@ pub(crate) async fn save(
 ) -> Result<Json<ClusterConnection>, ApiError> {
     let SaveClusterConnection { server, certificate_authority, namespace, token, .. } = body;
     let input = model::ClusterConnection { name: path.cluster, server, certificate_authority, namespace };
-    Ok(Json(services.save_cluster(&cx, &input, &token).await?.into()))
+    Ok(Json(services.connections().save_cluster(&cx, &input, &token).await?.into()))
 }
 
 /// Stops watching an added cluster and deletes its token. Its ensembles keep running.
@@ -57,7 +57,7 @@ pub(crate) async fn remove(
     ApiPath(path): ApiPath<ConnectionPath>,
     _: ApiQuery<NoParams>,
 ) -> Result<StatusCode, ApiError> {
-    services.remove_cluster(&cx, &path.cluster).await?;
+    services.connections().remove_cluster(&cx, &path.cluster).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

@@ -15,5 +15,5 @@ use crate::{
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/clients", tag = "ensembles", operation_id = "listClients", params(EnsemblePath),
     responses((status = 200, body = Page<Client>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Client>>, ApiError> {
-    Ok(single_page(services.list_clients(&cx, &name).await?.sessions.into_iter().map(Client::from).collect()))
+    Ok(single_page(services.ensembles().list_clients(&cx, &name).await?.sessions.into_iter().map(Client::from).collect()))
 }

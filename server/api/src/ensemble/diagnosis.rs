@@ -15,7 +15,7 @@ use crate::{
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/diagnosis", tag = "ensembles", operation_id = "exportDiagnosis", params(EnsemblePath),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(crate) async fn export(Caller(services, cx): Caller, EnsemblePath(ensemble): EnsemblePath) -> Result<Response, ApiError> {
-    let content = services.report(&cx, &ensemble).await?;
+    let content = services.ensembles().report(&cx, &ensemble).await?;
     let name = content.summary.status.name.clone();
     Ok(attachment(report::file(&name, &menagerie_wire::report_text(content))))
 }

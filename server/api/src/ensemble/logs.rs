@@ -50,7 +50,7 @@ pub(crate) async fn get(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<LogParams>,
 ) -> Result<Json<Logs>, ApiError> {
-    Ok(Json(services.read_logs(&cx, &name, &params.into()).await?.into()))
+    Ok(Json(services.ensembles().read_logs(&cx, &name, &params.into()).await?.into()))
 }
 
 /// Exports all matching log entries as a text file, oldest first, from the last 100,000 lines of each container.
@@ -61,5 +61,5 @@ pub(crate) async fn export(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<LogParams>,
 ) -> Result<Response, ApiError> {
-    Ok(attachment(services.export_logs(&cx, &name, &params.into()).await?))
+    Ok(attachment(services.ensembles().export_logs(&cx, &name, &params.into()).await?))
 }

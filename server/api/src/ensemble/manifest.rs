@@ -36,5 +36,5 @@ pub(crate) async fn get(
     ApiQuery(params): ApiQuery<ManifestParams>,
 ) -> Result<Json<Manifest>, ApiError> {
     let query = ManifestQuery { kind: params.kind, object: params.object };
-    Ok(Json(services.get_manifest(&cx, &name, &query).await?.into()))
+    Ok(Json(services.ensembles().get_manifest(&cx, &name, &query).await?.into()))
 }

@@ -49,7 +49,7 @@ pub struct NewStatusLink {
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(EnsemblePath),
     responses((status = 200, body = Page<StatusLink>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<StatusLink>>, ApiError> {
-    Ok(single_page(services.list_status_links(&cx, &name).await?))
+    Ok(single_page(services.ensembles().list_status_links(&cx, &name).await?))
 }
 
 /// Creates a public link that shows the ensemble's availability, now and over the last 30 days.
@@ -60,7 +60,8 @@ pub(crate) async fn create(
     EnsemblePath(ensemble): EnsemblePath,
     ApiJson(body): ApiJson<NewStatusLink>,
 ) -> Result<(StatusCode, Json<StatusLink>), ApiError> {
-    let (link, url) = services.create_status_link(&cx, &ensemble, &StatusLinkForm { name: body.name, days: body.days.to_string() }).await?;
+    let (link, url) =
+        services.ensembles().create_status_link(&cx, &ensemble, &StatusLinkForm { name: body.name, days: body.days.to_string() }).await?;
     Ok((StatusCode::CREATED, Json(StatusLink { secret: Some(url.secret), ..link.into() })))
 }
 
@@ -71,6 +72,6 @@ pub(crate) async fn revoke(
     Caller(services, cx): Caller,
     ApiPath((cluster, namespace, name, id)): ApiPath<(String, String, String, String)>,
 ) -> Result<StatusCode, ApiError> {
-    services.revoke_status_link(&cx, &EnsembleName::new(cluster, namespace, name), &id).await?;
+    services.ensembles().revoke_status_link(&cx, &EnsembleName::new(cluster, namespace, name), &id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

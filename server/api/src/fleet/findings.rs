@@ -62,7 +62,7 @@ pub struct Reopen {}
 /// Lists the findings of all ensembles by kind, most severe first. Accepted findings are omitted.
 #[utoipa::path(get, path = "/findings", tag = "ensembles", operation_id = "listFindings", responses((status = 200, body = Page<FindingKind>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<FindingKind>> {
-    let page = services.list_findings(&cx);
+    let page = services.fleet().list_findings(&cx);
     single_page(page.groups.into_iter().filter_map(|group| FindingKind::from_group(group, page.now)).collect())
 }
 
@@ -75,7 +75,7 @@ pub(crate) async fn accept(
     ApiJson(body): ApiJson<Accept>,
 ) -> Result<StatusCode, ApiError> {
     let (name, kind) = path.into_parts();
-    services.accept_finding(&cx, &name, &AcceptForm { kind, reason: body.reason, days: body.days.to_string() }).await?;
+    services.fleet().accept_finding(&cx, &name, &AcceptForm { kind, reason: body.reason, days: body.days.to_string() }).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -88,6 +88,6 @@ pub(crate) async fn reopen(
     ApiJson(Reopen {}): ApiJson<Reopen>,
 ) -> Result<StatusCode, ApiError> {
     let (name, kind) = path.into_parts();
-    services.reopen_finding(&cx, &name, &kind).await?;
+    services.fleet().reopen_finding(&cx, &name, &kind).await?;
     Ok(StatusCode::NO_CONTENT)
 }

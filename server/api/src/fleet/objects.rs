@@ -53,7 +53,7 @@ pub struct ChangeObject {
 /// Lists volumes left by deleted ensembles, and unlisted StatefulSets that might run ZooKeeper.
 #[utoipa::path(get, path = "/objects", tag = "clusters", operation_id = "listObjects", responses((status = 200, body = Page<OtherObject>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<OtherObject>> {
-    let page = services.list_objects(&cx).await;
+    let page = services.fleet().list_objects(&cx).await;
     single_page(page.retained.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
 }
 
@@ -75,10 +75,10 @@ pub(crate) async fn change(
     let action = ObjectAction::from_key(&path.deed).ok_or_else(unknown_action)?;
     let name = EnsembleName::new(path.cluster, path.namespace, path.name);
     if params.dry_run {
-        return Ok(Json(ObjectChange::from_plan(services.review_object(&cx, &name, action).await?, false)).into_response());
+        return Ok(Json(ObjectChange::from_plan(services.fleet().review_object(&cx, &name, action).await?, false)).into_response());
     }
-    let plan = services.plan_object(&cx, &name, action)?;
-    match services.change_object(&cx, (&name, action), &body.reason, None).await? {
+    let plan = services.fleet().plan_object(&cx, &name, action)?;
+    match services.fleet().change_object(&cx, (&name, action), &body.reason, None).await? {
         Submitted::Started(_) => Ok(Json(ObjectChange::from_plan(plan, true)).into_response()),
         Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
     }

@@ -54,7 +54,7 @@ pub(crate) async fn get(
     Caller(services, cx): Caller,
     ApiQuery(WhatIfParams { cluster, nodes, zones, pods }): ApiQuery<WhatIfParams>,
 ) -> Json<WhatIf> {
-    let page = services.what_if(&cx, &WhatIfQuery { cluster, nodes, zones, pods });
+    let page = services.fleet().what_if(&cx, &WhatIfQuery { cluster, nodes, zones, pods });
     let to_wire = |affected: what_if::AffectedEnsemble| Affected {
         ensemble: affected.ensemble.to_string(),
         loses: variant_name(&affected.loss),

@@ -55,10 +55,10 @@ pub(crate) async fn create(
 ) -> Result<Response, ApiError> {
     let (form, reason, plan) = body.into_parts(&path.cluster);
     if params.dry_run {
-        return Ok(Json(OperatorChange::from(services.plan_new_operator(&cx, &form).await?)).into_response());
+        return Ok(Json(OperatorChange::from(services.opensaola().plan_new_operator(&cx, &form).await?)).into_response());
     }
     let confirmation = Confirmation { reason: &reason, reviewed_version: plan.as_deref(), typed_name: None };
-    let outcome = services.create_operator(&cx, &form, confirmation).await?;
+    let outcome = services.opensaola().create_operator(&cx, &form, confirmation).await?;
     let response =
         OperatorChange::new(&path.cluster, (&form.namespace, &form.name), OperatorAction::Create, outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
@@ -84,10 +84,10 @@ pub(crate) async fn change(
     let action = OperatorAction::from_key(action).ok_or_else(unknown_action)?;
     let request = OperatorRequest { cluster, namespace, name, action };
     if params.dry_run {
-        return Ok(Json(OperatorChange::from(services.plan_operator(&cx, request).await?)).into_response());
+        return Ok(Json(OperatorChange::from(services.opensaola().plan_operator(&cx, request).await?)).into_response());
     }
     let confirmation = Confirmation { reason: &body.reason, reviewed_version: body.plan.as_deref(), typed_name: None };
-    let outcome = services.change_operator(&cx, request, confirmation).await?;
+    let outcome = services.opensaola().change_operator(&cx, request, confirmation).await?;
     let response = OperatorChange::new(cluster, (namespace, name), action, outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())
 }

@@ -33,13 +33,13 @@ pub(crate) async fn update(
     let cx = params.apply(cx)?;
     let is_withdrawal = body.take_back;
     if params.dry_run {
-        let plan = services.review_package_update(&cx, &name, Some(is_withdrawal)).await?;
+        let plan = services.opensaola().review_package_update(&cx, &name, Some(is_withdrawal)).await?;
         return Ok(Json(PackageUpdate::new(plan, "planned")).into_response());
     }
     // Plan first, because afterwards the plan would describe the next change. Defer any error, so that the update itself records it.
-    let plan = services.plan_package_update(&cx, &name, Some(is_withdrawal));
+    let plan = services.opensaola().plan_package_update(&cx, &name, Some(is_withdrawal));
     let confirmation = UpdateConfirmation { cancel: is_withdrawal, reason: &body.reason, reviewed_version: body.plan.as_deref() };
-    let (status, state) = match services.update_package(&cx, &name, confirmation).await? {
+    let (status, state) = match services.opensaola().update_package(&cx, &name, confirmation).await? {
         Submitted::Started(ChangeOutcome::Done) => (StatusCode::OK, "done"),
         Submitted::Started(ChangeOutcome::Pending) => (StatusCode::ACCEPTED, "waiting"),
         Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,

@@ -81,13 +81,13 @@ pub(crate) async fn publish(
     ApiQuery(params): ApiQuery<PublishParams>,
     request: Request,
 ) -> Result<Response, ApiError> {
-    services.authorize_publish(&cx, &path.cluster)?;
+    services.opensaola().authorize_publish(&cx, &path.cluster)?;
     let archive = read_bytes(request, MAX_UPLOAD_BYTES).await?;
     if params.dry_run {
-        return Ok(Json(PackageCheck::from(services.check_package(&cx, &path.cluster, archive).await?.check)).into_response());
+        return Ok(Json(PackageCheck::from(services.opensaola().check_package(&cx, &path.cluster, archive).await?.check)).into_response());
     }
     let confirmation = (params.reason.as_str(), params.replaces.as_deref());
-    let (check, outcome) = services.publish_package(&cx, &path.cluster, archive, confirmation).await?;
+    let (check, outcome) = services.opensaola().publish_package(&cx, &path.cluster, archive, confirmation).await?;
     let response = PackageChange::new(&path.cluster, &check.name, "publish", outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }
@@ -114,10 +114,10 @@ pub(crate) async fn change(
     let action = PackageAction::from_key(&path.deed).ok_or_else(unknown_action)?;
     let request = opensaola::PackageRequest { cluster: &path.cluster, package: &path.package, action };
     if params.dry_run {
-        return Ok(Json(PackageChange::from(services.plan_package(&cx, request).await?)).into_response());
+        return Ok(Json(PackageChange::from(services.opensaola().plan_package(&cx, request).await?)).into_response());
     }
     let confirmation = Confirmation { reason: &body.reason, reviewed_version: body.plan.as_deref(), typed_name: None };
-    let outcome = services.change_package(&cx, request, confirmation).await?;
+    let outcome = services.opensaola().change_package(&cx, request, confirmation).await?;
     let response = PackageChange::new(&path.cluster, &path.package, action.key(), outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())
 }

@@ -34,9 +34,9 @@ pub(crate) async fn request(
     let form = to_form(&body)?;
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(BulkPlan::from(services.plan_bulk(&cx, &form).await?)).into_response());
+        return Ok(Json(BulkPlan::from(services.requests().plan_bulk(&cx, &form).await?)).into_response());
     }
-    let id = services.request_bulk(&cx, &form, &body.reason, body.plan.as_deref()).await?;
+    let id = services.requests().request_bulk(&cx, &form, &body.reason, body.plan.as_deref()).await?;
     respond_requested(&services, &cx, &id).await
 }
 
@@ -67,8 +67,8 @@ async fn control(
     control: ControlRequest,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     let id = RequestId(path.id);
-    services.control_bulk(&cx, &id, control).await?;
-    Ok(Json(services.find_request(&cx, &id).await?.into()))
+    services.requests().control_bulk(&cx, &id, control).await?;
+    Ok(Json(services.requests().find_request(&cx, &id).await?.into()))
 }
 
 /// Rejects the parameters of another action, which would otherwise be dropped silently.

@@ -63,7 +63,7 @@ pub(crate) async fn list(
     ApiQuery(params): ApiQuery<ListParams>,
 ) -> Result<Json<Page<StoredPolicy>>, ApiError> {
     let after: Option<Scope> = cursor::decode(CURSOR_KIND, &(), params.cursor.as_deref())?;
-    let list = services.list_policies(&cx, after.as_ref(), PAGE_SIZE).await?;
+    let list = services.self_service().list_policies(&cx, after.as_ref(), PAGE_SIZE).await?;
     // A program would take a policy that is left out for one that doesn't exist.
     if let Some(scope) = list.unreadable.into_iter().next() {
         return Err(Error::new(PolicyCheck::refusal(scope, PolicyFact::Unreadable).into_error(), "could not read a listed policy").into());
@@ -75,14 +75,14 @@ pub(crate) async fn list(
 /// Returns the policy of exactly one scope.
 #[utoipa::path(get, path = "/policy", tag = "policies", operation_id = "getPolicy", params(ScopeParams), responses((status = 200, body = StoredPolicy)))]
 pub(crate) async fn get(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<ScopeParams>) -> Result<Json<StoredPolicy>, ApiError> {
-    let stored = services.get_policy(&cx, &parse_scope(&params.scope)?).await?;
+    let stored = services.self_service().get_policy(&cx, &parse_scope(&params.scope)?).await?;
     Ok(Json(stored.ok_or_else(|| Error::new(AppError::NoPolicy, "could not find a policy"))?.into()))
 }
 
 /// Returns what saving a policy would change, without saving it.
 #[utoipa::path(post, path = "/policies/preview", tag = "policies", operation_id = "previewPolicy", request_body = Policy, responses((status = 200, body = PolicyPreview)))]
 pub(crate) async fn preview(Caller(services, cx): Caller, ApiJson(policy): ApiJson<Policy>) -> Result<Json<PolicyPreview>, ApiError> {
-    Ok(Json(services.preview_policy(&cx, policy.parse()?).await?.into()))
+    Ok(Json(services.self_service().preview_policy(&cx, policy.parse()?).await?.into()))
 }
 
 /// Creates or replaces a policy. It takes an administrator of a wider scope. Saving the stored policy again changes nothing.
@@ -97,21 +97,21 @@ pub(crate) async fn save(
         let mismatch = AppError::BadParameter { name: "scope".into(), reason: format!("The body has the scope `{}`.", policy.scope) };
         return Err(Error::new(mismatch, "could not save a policy under another scope").into());
     }
-    Ok(Json(services.save_policy(&cx, policy, body.revision, &body.reason).await?.into()))
+    Ok(Json(services.self_service().save_policy(&cx, policy, body.revision, &body.reason).await?.into()))
 }
 
 /// Deletes a policy. Ensembles, roles and wider policies stay.
 #[utoipa::path(delete, path = "/policy", tag = "policies", operation_id = "deletePolicy", params(DeleteParams),
     responses((status = 204, description = "The policy was deleted.")))]
 pub(crate) async fn delete(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<DeleteParams>) -> Result<StatusCode, ApiError> {
-    services.delete_policy(&cx, &parse_scope(&params.scope)?, params.revision, &params.reason).await?;
+    services.self_service().delete_policy(&cx, &parse_scope(&params.scope)?, params.revision, &params.reason).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Returns what onboarding a team would do, without doing it.
 #[utoipa::path(post, path = "/teams/preview", tag = "policies", operation_id = "previewTeam", request_body = NewTeam, responses((status = 200, body = TeamPreview)))]
 pub(crate) async fn preview_team(Caller(services, cx): Caller, ApiJson(body): ApiJson<NewTeam>) -> Result<Json<TeamPreview>, ApiError> {
-    Ok(Json(services.preview_team(&cx, &body.parse()?).await?.into()))
+    Ok(Json(services.self_service().preview_team(&cx, &body.parse()?).await?.into()))
 }
 
 /// Grants a team's roles and saves its scope's first policy, all or nothing. Rules for groups are enforced at once.
@@ -121,5 +121,5 @@ pub(crate) async fn onboard_team(
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<NewTeam>,
 ) -> Result<(StatusCode, Json<OnboardedTeam>), ApiError> {
-    Ok((StatusCode::CREATED, Json(services.onboard_team(&cx, &body.parse()?, &body.reason).await?.into())))
+    Ok((StatusCode::CREATED, Json(services.self_service().onboard_team(&cx, &body.parse()?, &body.reason).await?.into())))
 }

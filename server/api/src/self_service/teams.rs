@@ -50,7 +50,7 @@ pub(crate) async fn list(
 ) -> Result<Json<Page<TeamUsage>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
     let after: Option<String> = cursor::decode(TEAMS_CURSOR, &filters, filters.cursor.as_deref())?;
-    let mut teams = services.list_teams(&cx, filters.q.as_deref().unwrap_or_default()).await?;
+    let mut teams = services.self_service().list_teams(&cx, filters.q.as_deref().unwrap_or_default()).await?;
     let total = teams.len() as u64;
     teams.retain(|team| after.as_ref().is_none_or(|after| team.scope.to_string() > *after));
     Ok(Json(Page::from_rows(teams, limit, |team| cursor::encode(TEAMS_CURSOR, &filters, &team.scope)).with_total(total)))
@@ -84,7 +84,7 @@ pub(crate) async fn list_ensembles(
     let limit = page_size(filters.limit, 50, 200)?;
     let after: Option<EnsembleName> = cursor::decode(ENSEMBLES_CURSOR, &filters, filters.cursor.as_deref())?;
     let scope = validate::scope(filters.scope.as_deref().unwrap_or("*"))?;
-    let mut rows = services.list_ensemble_usage(&cx, &scope).await?;
+    let mut rows = services.self_service().list_ensemble_usage(&cx, &scope).await?;
     let total = rows.len() as u64;
     rows.retain(|row| after.as_ref().is_none_or(|after| row.ensemble > *after));
     Ok(Json(Page::from_rows(rows, limit, |row| cursor::encode(ENSEMBLES_CURSOR, &filters, &row.ensemble)).with_total(total)))
@@ -107,7 +107,7 @@ pub struct ExportFilter {
 #[utoipa::path(get, path = "/teams/export.csv", tag = "policies", operation_id = "exportTeams", params(ExportFilter),
     responses((status = 200, content_type = "text/csv", body = String)))]
 pub(crate) async fn export_csv(Caller(services, cx): Caller, ApiQuery(filter): ApiQuery<ExportFilter>) -> Result<Response, ApiError> {
-    let rows: String = services.list_teams(&cx, &filter.q.unwrap_or_default()).await?.iter().map(to_csv_row).collect();
+    let rows: String = services.self_service().list_teams(&cx, &filter.q.unwrap_or_default()).await?.iter().map(to_csv_row).collect();
     let headers = [(header::CONTENT_TYPE, "text/csv; charset=utf-8"), (header::CONTENT_DISPOSITION, "attachment; filename=\"teams.csv\"")];
     Ok((headers, format!("{CSV_HEADER}{rows}")).into_response())
 }

@@ -2,7 +2,6 @@
 //!
 //! Each change names the expected version, is recorded before it is applied, and can be undone unless the znodes have been modified since.
 
-use std::sync::Arc;
 
 use axum::{
     Json,
@@ -60,7 +59,7 @@ pub(crate) async fn get_data(
     EnsemblePath(ensemble): EnsemblePath,
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Response, ApiError> {
-    let (path, bytes, version) = services.znode_data(&cx, &ensemble, &params.path).await?;
+    let (path, bytes, version) = services.znodes().znode_data(&cx, &ensemble, &params.path).await?;
     let name: String = path.name().chars().map(|c| if c.is_ascii_alphanumeric() || "-._".contains(c) { c } else { '_' }).collect();
     let name = if name.is_empty() { "root".to_owned() } else { name };
     let headers = [
@@ -79,7 +78,7 @@ pub(crate) async fn list(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Json<Page<ZnodeChangeRow>>, ApiError> {
-    let changes = services.list_znode_changes(&cx, &name, &params.path).await?;
+    let changes = services.znodes().list_znode_changes(&cx, &name, &params.path).await?;
     Ok(single_page(changes.into_iter().map(ZnodeChangeRow::from).collect()))
 }
 
@@ -131,7 +130,7 @@ pub(crate) async fn set_acl(
     let cx = params.apply(cx)?;
     if params.dry_run {
         let form = ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) };
-        let page = services.plan_znode_change(&cx, &name, (ZnodeAction::Acl, form), None).await?;
+        let page = services.znodes().plan_znode_change(&cx, &name, (ZnodeAction::Acl, form), None).await?;
         return match page.subtree_refusal {
             Some(refusal) if body.below.is_some() => Err(Error::new(*refusal, "could not plan the ACL of a subtree").into()),
             _ => Ok(Json(ZnodeChangeResult::from_plan(page)).into_response()),
@@ -228,11 +227,11 @@ pub(crate) async fn undo(
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    respond(&services, &cx, services.undo_znode_change(&cx, &name, body.number).await?).await
+    respond(&services, &cx, services.znodes().undo_znode_change(&cx, &name, body.number).await?).await
 }
 
 async fn copy_or_move(
-    services: &Arc<Services>,
+    services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
     (action, params): (ZnodeAction, ChangeParams),
@@ -252,13 +251,13 @@ async fn copy_or_move(
 }
 
 async fn apply(
-    services: &Arc<Services>,
+    services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
     change: ZnodeChange,
     confirmation: Confirmation<'_>,
 ) -> ChangeResponse {
-    respond(services, cx, services.change_znode(cx, name, &change, confirmation).await?).await
+    respond(services, cx, services.znodes().change_znode(cx, name, &change, confirmation).await?).await
 }
 
 async fn respond(services: &Services, cx: &RequestContext, submitted: Submitted<AppliedChange>) -> ChangeResponse {
@@ -269,7 +268,7 @@ async fn respond(services: &Services, cx: &RequestContext, submitted: Submitted<
 }
 
 async fn plan(services: &Services, cx: &RequestContext, name: &EnsembleName, action: ZnodeAction, form: ZnodeForm) -> ChangeResponse {
-    let page = services.plan_znode_change(cx, name, (action, form), None).await?;
+    let page = services.znodes().plan_znode_change(cx, name, (action, form), None).await?;
     Ok(Json(ZnodeChangeResult::from_plan(page)).into_response())
 }
 

@@ -53,7 +53,7 @@ pub(crate) async fn export(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<ExportParams>,
 ) -> Result<Response, ApiError> {
-    let mut export = services.export_znodes(&cx, &name, &params.path, &params.after).await?;
+    let mut export = services.znodes().export_znodes(&cx, &name, &params.path, &params.after).await?;
     // Read the first batch before sending anything, so that a failure can still become an error response.
     let first = export.next(&services, &cx).await?.unwrap_or_default();
     let chunks = async_stream::stream! {
@@ -100,11 +100,11 @@ pub(crate) async fn import(
     substitute_hidden_digests(&mut records, &parse_substitute_acl(&body.substitute_acl.join("\n"))?)?;
     let options = (body.replace, body.reason.as_str(), params.dry_run);
     let counters = body.counters.into_iter().map(parse_counter).collect::<Result<Vec<_>>>()?;
-    let mut imported = match services.import_znodes(&cx, &name, records, options).await? {
+    let mut imported = match services.znodes().import_znodes(&cx, &name, records, options).await? {
         Submitted::Started(imported) => imported,
         Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
     };
-    match services.import_counters(&cx, &name, counters, &body.reason, params.dry_run).await? {
+    match services.znodes().import_counters(&cx, &name, counters, &body.reason, params.dry_run).await? {
         Submitted::Started(behind) => imported.counters_behind.extend(behind),
         Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
     }

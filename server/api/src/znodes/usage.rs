@@ -30,5 +30,5 @@ pub(crate) async fn get(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(params): ApiQuery<UsageParams>,
 ) -> Result<Json<ZnodeUsage>, ApiError> {
-    Ok(Json(services.znode_usage(&cx, &name, &params.path).await?.into()))
+    Ok(Json(services.znodes().znode_usage(&cx, &name, &params.path).await?.into()))
 }

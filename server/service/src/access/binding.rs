@@ -14,9 +14,9 @@ use menagerie_view::access::temporary::RoleForm;
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{Services, validate};
+use super::{AccessService, validate};
 
-impl Services {
+impl AccessService {
     /// Binds a role to an account permanently.
     pub async fn bind_role(&self, cx: &RequestContext, id: &AccountId, role: &str, scope: &str) -> Result<(BindingId, Binding)> {
         let form = RoleForm { role: role.into(), scope: scope.into(), duration: String::new() };
@@ -46,7 +46,7 @@ impl Services {
 
     /// Deletes and audits expired bindings. They grant nothing even before this runs.
     pub async fn sweep_expired_bindings(&self) -> Result<()> {
-        Ok(self.store.sweep_temporary_bindings(&self.internal_intent(AuditAction::ExpireRole)).await?)
+        Ok(self.store.sweep_temporary_bindings(&self.audit().internal_intent(AuditAction::ExpireRole)).await?)
     }
 
     /// Removes a binding and returns the account that had it.

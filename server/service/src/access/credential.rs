@@ -30,7 +30,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 use uuid::Uuid;
 
-use super::{super::operations::invalid, Services, validate};
+use super::{super::operations::invalid, AccessService, validate};
 
 /// The secret part of a credential form. Only one of the fields is used.
 #[derive(Debug, Default, Deserialize)]
@@ -69,16 +69,16 @@ impl Credentials {
     }
 }
 
-impl Services {
+impl AccessService {
     /// Reloads the credentials. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_credentials(&self) -> Result<()> {
-        self.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
+        self.access.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
         Ok(())
     }
 
     /// Loads the credentials page.
     pub fn get_credentials(&self, cx: &RequestContext) -> Result<CredentialsPage> {
-        let can_store_passwords = self.credentials.cipher.is_some();
+        let can_store_passwords = self.access.credentials.cipher.is_some();
         Ok(CredentialsPage {
             rows: self.list_credentials(cx)?,
             scopes: self.scopes_for(cx, Verb::View),
@@ -91,7 +91,7 @@ impl Services {
     pub fn list_credentials(&self, cx: &RequestContext) -> Result<Vec<CredentialRow>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
-        let cached = self.credentials.all();
+        let cached = self.access.credentials.all();
         let managed = cached.iter().filter(|encrypted| rights.may_within(Verb::Admin, &encrypted.credential.scope));
         let row = |encrypted: &EncryptedCredential| {
             let names = self.ensembles_in(&encrypted.credential.scope).into_iter().map(|(name, _)| name);
@@ -109,7 +109,7 @@ impl Services {
         if is_temporary(name) {
             return Vec::new();
         }
-        let cached = self.credentials.all();
+        let cached = self.access.credentials.all();
         cached.iter().filter(|encrypted| encrypted.credential.scope.covers(name) && self.is_confirmed(encrypted, name)).cloned().collect()
     }
 
@@ -149,7 +149,7 @@ impl Services {
 
     fn find_credential(&self, cx: &RequestContext, id: &CredentialId) -> Result<Credential> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let cached = self.credentials.all();
+        let cached = self.access.credentials.all();
         let found = cached.iter().map(|encrypted| &encrypted.credential).find(|credential| credential.id == *id);
         found.filter(|credential| cx.rights().may_within(Verb::Admin, &credential.scope)).cloned().ok_or_else(not_found)
     }
@@ -190,7 +190,7 @@ impl Services {
         if is_tls {
             Certificates::parse(secret).map_err(|error| invalid(field, FieldError::Pem(error)))?;
         }
-        let cipher = self.credentials.cipher.as_ref().ok_or_else(|| invalid(field, FieldError::NoEncryptionKey))?;
+        let cipher = self.access.credentials.cipher.as_ref().ok_or_else(|| invalid(field, FieldError::NoEncryptionKey))?;
         Ok(cipher.encrypt(&(&credential.scope, &credential.user, secret)))
     }
 }

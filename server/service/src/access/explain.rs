@@ -4,12 +4,12 @@ use menagerie_core::context::RequestContext;
 use menagerie_model::access::{AccountKind, Role, RoleMatch, Scope, Verb};
 use menagerie_view::access::explain::{AccessExplanation, AccessQuery};
 
-use super::Services;
+use super::AccessService;
 
 /// The maximum number of administrators suggested as contacts.
 const MAX_ADMINISTRATORS: usize = 10;
 
-impl Services {
+impl AccessService {
     /// Explains the caller's own access, which needs no permission. An unknown verb defaults to `view`, and an invalid scope to the whole
     /// fleet.
     pub fn explain_access(&self, cx: &RequestContext, query: &AccessQuery) -> AccessExplanation {

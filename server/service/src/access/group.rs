@@ -14,9 +14,9 @@ use menagerie_view::access::oidc::{GroupRuleForm, OidcPage, OidcQuery, Provider}
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use super::{Services, validate};
+use super::{AccessService, validate};
 
-impl Services {
+impl AccessService {
     /// Loads the OIDC page: the provider's status, the group rules and the users who signed in through it.
     pub async fn get_oidc(&self, cx: &RequestContext, query: &OidcQuery) -> Result<OidcPage> {
         cx.authorize_somewhere(Verb::Admin)?;

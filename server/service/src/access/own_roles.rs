@@ -11,10 +11,10 @@ use menagerie_view::{
     requests::permissions::may_request_role,
 };
 
-use super::{Services, validate};
+use super::{AccessService, validate};
 use crate::operations::invalid;
 
-impl Services {
+impl AccessService {
     /// Lists the caller's bindings, and who else can act as the caller.
     pub async fn list_own_roles(&self, cx: &RequestContext) -> Result<RolesPage> {
         let now = self.clock.now();
@@ -44,6 +44,6 @@ impl Services {
         if !may_request_role(&cx.rights(), &binding.scope) {
             return Err(invalid(Field::Scope, FieldError::NotGranted));
         }
-        self.file_role_request(cx, RoleRequest { role: binding.role, scope: binding.scope, duration }, reason).await
+        self.requests().file_role_request(cx, RoleRequest { role: binding.role, scope: binding.scope, duration }, reason).await
     }
 }

@@ -9,12 +9,12 @@ use menagerie_model::{
 };
 use menagerie_view::fleet::search::NameKind;
 
-use super::{super::operations::invalid, Services};
+use super::{super::operations::invalid, AccessService};
 
 /// The length of the browser's autocomplete list. Scopes that are not in it can still be entered.
 const MAX_SUGGESTIONS: usize = 5_000;
 
-impl Services {
+impl AccessService {
     /// Lists the names that the caller may see. Accounts are listed only for administrators, and only while Postgres responds.
     pub async fn list_names(&self, cx: &RequestContext, kind: NameKind) -> Vec<String> {
         let rights = cx.rights();

@@ -14,9 +14,9 @@ use menagerie_view::access::account::{SessionRow, SessionsPage};
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{Services, validate};
+use super::{AccessService, validate};
 
-impl Services {
+impl AccessService {
     /// Lists the caller's web sessions.
     pub async fn list_sessions(&self, cx: &RequestContext) -> Result<SessionsPage> {
         Ok(SessionsPage {

@@ -18,11 +18,11 @@ use menagerie_view::access::{
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{super::operations::invalid, Services, secret, validate};
+use super::{super::operations::invalid, AccessService, secret, validate};
 
 const DAY_MS: i64 = 86_400_000;
 
-impl Services {
+impl AccessService {
     /// Lists the caller's tokens, or all tokens for a global administrator.
     ///
     /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its owner's other tokens.

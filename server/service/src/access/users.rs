@@ -18,9 +18,9 @@ use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{Services, secret, validate};
+use super::{AccessService, secret, validate};
 
-impl Services {
+impl AccessService {
     /// Lists one page of accounts. An administrator of a scope sees every name, but only the bindings within that scope.
     pub async fn list_users(&self, cx: &RequestContext, query: &UsersQuery) -> Result<UsersPage> {
         cx.authorize_somewhere(Verb::Admin)?;

@@ -29,10 +29,12 @@ use menagerie_view::actions::{
     pages::CreatePage,
 };
 
-use super::plan::{dry_run_guard, with_fingerprint};
-use crate::Services;
+use super::{
+    ActionService,
+    plan::{dry_run_guard, with_fingerprint},
+};
 
-impl Services {
+impl ActionService {
     /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first visit shows no errors.
     pub async fn get_create(&self, cx: &RequestContext, form: CreateForm) -> Result<CreatePage> {
         let scopes = cx.authorize_somewhere(Verb::Create)?;
@@ -52,7 +54,7 @@ impl Services {
         // These only narrow the form's choices. The plan enforces them, and reports if they can't be read.
         let policies = match plan {
             Some(_) => Vec::new(),
-            None => self.enclosing_policies(&known_location(&form, &scopes)).await.unwrap_or_default(),
+            None => self.self_service().enclosing_policies(&known_location(&form, &scopes)).await.unwrap_or_default(),
         };
         Ok(CreatePage { errors, plan, permitted_namespaces: permitted_namespaces(&scopes), ..form_page(form, options, &policies) })
     }
@@ -71,7 +73,8 @@ impl Services {
     pub async fn needs_create_form(&self, cx: &RequestContext) -> bool {
         let Ok(form) = self.first_ensemble_form(cx) else { return false };
         let name = requested_name(&form);
-        !cx.rights().may(Verb::Create, &name) || self.covering_policies(&name).await.is_ok_and(|policies| !policies.is_empty())
+        !cx.rights().may(Verb::Create, &name)
+            || self.self_service().covering_policies(&name).await.is_ok_and(|policies| !policies.is_empty())
     }
 
     /// Plans the creation from a complete form. Fails with the first validation error.
@@ -133,7 +136,7 @@ impl Services {
             if form.reuses_volumes() { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
         };
         // If the policies can't be read, the plan says so and can't start.
-        let policies = self.covering_policies(&requested_name(form)).await.unwrap_or_default();
+        let policies = self.self_service().covering_policies(&requested_name(form)).await.unwrap_or_default();
         let result = check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
         let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
         self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
@@ -142,7 +145,7 @@ impl Services {
     /// Returns the reason, if any, why the retained volumes cannot be adopted. Gives `spec` the observers that their server lists have.
     pub(crate) async fn check_retained_volumes(&self, name: &EnsembleName, spec: &mut CreateSpec) -> Option<InvalidField> {
         let mut retained = self.clusters.find(&name.cluster).filter(|_| spec.reuses_volumes)?.retained_volumes_for(name)?;
-        let roles = self.last_roles(&retained).await;
+        let roles = self.fleet().last_roles(&retained).await;
         retained.last_size = roles.map(|(voters, _)| voters);
         let members = retained.members();
         if !retained.is_usable_by(spec.driver) {
@@ -245,7 +248,7 @@ impl Services {
             guards
         };
         // Ceilings take a second query and a sum over their scope, which fit into the wait for Kubernetes.
-        let (guards, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.decide_plan(&plan)));
+        let (guards, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.self_service().decide_plan(&plan)));
         for guard in guards {
             plan.add_guard(guard);
         }

@@ -14,20 +14,19 @@ mod restore;
 mod security;
 mod upgrade;
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
     observed::ObservedEnsemble,
 };
-use menagerie_kubernetes::{Cluster, restart_permissions};
+use menagerie_kubernetes::restart_permissions;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, MyId, OperationId, Permission,
     actions::{ActionKind, intent::Intent, restart::RestartBy},
     ensemble::driver::DriverKind,
     error::AppError,
-    kubernetes::node::Node,
     plan::{self, GuardFact, Plan, PlanVerdict},
     self_service::policy::PolicyDecision,
 };
@@ -40,20 +39,21 @@ use sha2::{Digest, Sha256};
 use tokio::time::timeout;
 
 use self::inputs::PlanInputs;
-use crate::{OpenOperations, Services};
+use super::ActionService;
+use crate::OpenOperations;
 
 pub(super) use dry_run::dry_run_guard;
 
 const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 
-impl Services {
+impl ActionService {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
     pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         self.authorize_intent(cx, name, intent)?;
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
-        self.apply_policies(&mut plan).await?;
+        self.self_service().apply_policies(&mut plan).await?;
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan, inputs).await;
             self.dry_run(&mut plan).await?;
@@ -97,9 +97,9 @@ impl Services {
             Intent::Security(change) => Ok(planner::security::plan(&context, change, &inputs.security)),
             Intent::Start => Ok(planner::start::plan(&context, &inputs.rollback.settings)),
             Intent::Restore { source, at, zxid } => {
-                Ok(planner::restore::plan(&context, source, *at, *zxid, self.archive.is_some(), &inputs.restore))
+                Ok(planner::restore::plan(&context, source, *at, *zxid, self.backups().is_enabled(), &inputs.restore))
             }
-            Intent::Recover { lost } => Ok(planner::restore::plan_recovery(&context, lost, self.archive.is_some(), &inputs.restore)),
+            Intent::Recover { lost } => Ok(planner::restore::plan_recovery(&context, lost, self.backups().is_enabled(), &inputs.restore)),
             Intent::Repair => Ok(planner::repair::plan(&context, &inputs.rollback)),
             Intent::Replace { myid } => Ok(planner::replace::plan(&context, *myid, &inputs.resources)),
             Intent::ExpandVolumes { volume, storage } => {
@@ -147,8 +147,8 @@ impl Services {
             Intent::UndoAdoption => planner::adopt::undo_blocker(context),
             Intent::Security(_) => planner::security::blocker(context),
             Intent::Start => planner::start::blocker(context),
-            Intent::Restore { .. } => planner::restore::blocker(context, self.archive.is_some()),
-            Intent::Recover { .. } => planner::restore::recovery_blocker(context, self.archive.is_some()),
+            Intent::Restore { .. } => planner::restore::blocker(context, self.backups().is_enabled()),
+            Intent::Recover { .. } => planner::restore::recovery_blocker(context, self.backups().is_enabled()),
             Intent::Repair => planner::repair::blocker(context),
             Intent::Replace { myid } => planner::replace::blocker(context, *myid),
             Intent::ExpandVolumes { .. } => planner::expand_volumes::blocker(context, &self.member_claims(context.status)),
@@ -161,41 +161,9 @@ impl Services {
         }
     }
 
-    /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
-    pub fn stateful_set(&self, name: &EnsembleName) -> String {
-        let observed = self.state.observed(name);
-        observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
-    }
-
-    /// Returns the ensemble's open operation, from the cache.
-    pub(crate) fn running_operation(&self, name: &EnsembleName) -> Option<OperationId> {
-        self.open_operations.borrow().as_ref().and_then(|open| open.get(name).map(|row| row.id.clone()))
-    }
-
-    /// Returns a cluster's nodes, if Menagerie can read them.
-    pub(crate) fn nodes(&self, cluster: &str) -> Option<Vec<Node>> {
-        self.clusters.find(cluster)?.nodes()
-    }
-
     /// Returns the engine's configured waiting and observation times.
     pub(crate) fn pace(&self) -> Pace {
         Pace { steady_s: self.config.operation.steady_s, watch_s: self.config.operation.watch_s }
-    }
-
-    /// Returns a cluster, or an error if it is no longer configured.
-    pub(crate) fn cluster(&self, name: &str) -> Result<Arc<Cluster>> {
-        let not_found =
-            || Error::new(AppError::ClusterUnreachable { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
-        self.clusters.find(name).ok_or_else(not_found)
-    }
-
-    /// Returns an ensemble's latest status and objects, or an error if it is unknown.
-    pub(crate) fn ensemble_state(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
-        let status = self.status_of(name)?;
-        let observed = self.state.observed(name);
-        let not_found =
-            || Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find the objects of ensemble `{name}`"));
-        Ok((status, observed.ok_or_else(not_found)?))
     }
 
     /// Returns the Kubernetes permissions that an action needs and that Menagerie is known to lack.

@@ -24,9 +24,9 @@ use menagerie_view::{
     requests::page::Submitted,
 };
 
-use crate::Services;
+use super::ActionService;
 
-impl Services {
+impl ActionService {
     /// Reads the current pod template. The page is empty if Menagerie doesn't change it for this kind of ensemble.
     pub async fn read_pod_template(&self, cx: &RequestContext, name: &EnsembleName) -> Result<PodTemplatePage> {
         cx.authorize(Verb::View, name)?;
@@ -68,10 +68,10 @@ impl Services {
         let result = async {
             cx.authorize(Verb::Configure, name)?;
             let changes = self.pod_template_changes(name, form).await?;
-            self.confirm_plan(cx, name, &Intent::PodTemplate { changes }, reason, fingerprint).await
+            self.operations().confirm_plan(cx, name, &Intent::PodTemplate { changes }, reason, fingerprint).await
         };
         let result = result.await;
-        self.audit_refused_request(cx, ActionKind::PodTemplate, name, reason, result).await
+        self.operations().audit_refused_request(cx, ActionKind::PodTemplate, name, reason, result).await
     }
 
     async fn pod_template_changes(&self, name: &EnsembleName, form: &PodForm) -> Result<Vec<PodChange>> {

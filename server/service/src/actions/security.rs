@@ -26,11 +26,12 @@ use menagerie_view::{
 };
 use serde_json::json;
 
-use crate::{Services, operations::invalid};
+use super::ActionService;
+use crate::operations::invalid;
 
 const ACTION: ActionKind = ActionKind::Security;
 
-impl Services {
+impl ActionService {
     /// Loads the form. For a review, adds its errors or its plan.
     pub async fn get_security(&self, cx: &RequestContext, name: &EnsembleName, form: SecurityForm) -> Result<SecurityPage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
@@ -58,7 +59,7 @@ impl Services {
             let validity = self.cluster(&name.cluster)?.certificate_validity(name, source).await;
             overview.certificate_expires_at = validity.ok().flatten().map(|validity| validity.until);
             if state.all().any(Security::allows_plaintext) && cx.rights().may(Verb::ZnodeRead, name) {
-                overview.plaintext_clients = Some(self.plaintext_clients(cx, name).await?);
+                overview.plaintext_clients = Some(self.ensembles().plaintext_clients(cx, name).await?);
             }
         }
         Ok(overview)
@@ -79,8 +80,8 @@ impl Services {
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
         match parse_form(cx, name, form) {
-            Ok(intent) => self.request(cx, name, intent, reason, fingerprint).await,
-            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+            Ok(intent) => self.operations().request(cx, name, intent, reason, fingerprint).await,
+            Err(error) => self.operations().audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
         }
     }
 
@@ -106,7 +107,7 @@ impl Services {
         let is_in_use = |security: &Security| security.trusted_sources().any(|ca| *ca == CertificateSource::Menagerie);
         let Some(live) = live.filter(|live| live.security.as_ref().is_some_and(is_in_use)) else { return Ok(false) };
         let before = validity.map(|validity| json!({"expiresAt": validity.until.rfc3339()}));
-        let intent = self.internal_intent(AuditAction::RenewCertificate).with_ensemble(name).with_change(before, None);
+        let intent = self.audit().internal_intent(AuditAction::RenewCertificate).with_ensemble(name).with_change(before, None);
         let number = self.store.begin_audit(&intent).await?;
         let result = cluster.renew_certificate(&live).await.map_err(failed);
         let outcome = match &result {

@@ -24,7 +24,7 @@ use menagerie_view::{
     requests::page::Submitted,
 };
 
-use crate::Services;
+use super::ActionService;
 
 /// The settings that a form changes.
 struct Current {
@@ -34,7 +34,7 @@ struct Current {
     values: SettingValues,
 }
 
-impl Services {
+impl ActionService {
     /// Reads the current settings. The page is empty if Menagerie doesn't change them for this kind of ensemble.
     pub async fn get_settings(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ConfigurePage> {
         cx.authorize(Verb::View, name)?;
@@ -77,10 +77,10 @@ impl Services {
         let result = async {
             cx.authorize(Verb::Configure, name)?;
             let intent = self.configure_intent(name, form).await?;
-            self.confirm_plan(cx, name, &intent, reason, fingerprint).await
+            self.operations().confirm_plan(cx, name, &intent, reason, fingerprint).await
         };
         let result = result.await;
-        self.audit_refused_request(cx, ActionKind::Configure, name, reason, result).await
+        self.operations().audit_refused_request(cx, ActionKind::Configure, name, reason, result).await
     }
 
     async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {

@@ -18,15 +18,15 @@ use menagerie_view::alerts::forms::MuteForm;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
+use super::AlertService;
 use crate::{
-    Services,
     access::validate,
     operations::{invalid, validate_reason},
 };
 
 const MUTE_HOURS_RANGE: (u16, u16) = (1, 90 * 24);
 
-impl Services {
+impl AlertService {
     /// Records that the caller is handling an alert. The alert keeps firing.
     pub async fn acknowledge_alert(&self, cx: &RequestContext, id: &str) -> Result<()> {
         let alert = self.list_alerts(cx, "").into_iter().find(|row| row.alert.id == id).ok_or_else(not_found)?.alert;

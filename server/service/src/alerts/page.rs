@@ -14,15 +14,12 @@ use menagerie_view::{
     timeline::range::TimeQuery,
 };
 
-use super::visible_scopes;
-use crate::{
-    Services,
-    timeline::{time_param::bad_parameter, time_window::page_window},
-};
+use super::{AlertService, visible_scopes};
+use crate::timeline::{time_param::bad_parameter, time_window::page_window};
 
 const DEFAULT_FLEET_RANGE: &str = "24h";
 
-impl Services {
+impl AlertService {
     /// Loads the alerts page. The time range selects resolved alerts, and never hides one that is firing.
     pub async fn get_alerts_page(&self, cx: &RequestContext, query: &AlertQuery, mut time: TimeQuery) -> Result<AlertsPage> {
         let is_tab = !query.ensemble.is_empty();
@@ -51,10 +48,10 @@ impl Services {
         let mut firing = list(firing, grouping, &query.page);
         let rights = cx.rights();
         for (row, _) in firing.groups.iter_mut().flat_map(|group| &mut group.rows) {
-            row.alert = self.diagnose_alert(Some(&rights), &row.alert);
+            row.alert = self.actions().diagnose_alert(Some(&rights), &row.alert);
             row.remedies = match &row.alert.diagnosis {
                 Some(diagnosis) => diagnosis.remedies.clone(),
-                None => self.alert_remedies(&rights, &row.alert),
+                None => self.actions().alert_remedies(&rights, &row.alert),
             };
         }
         Ok(AlertsPage {

@@ -10,6 +10,7 @@ mod change;
 mod form;
 mod host;
 
+use super::AlertService;
 pub use cache::{ReceiverCache, ReceiverEntry, Receivers};
 pub use form::ReceiverSecrets;
 use menagerie_core::{context::RequestContext, error::Result};
@@ -24,12 +25,12 @@ use menagerie_store::AlertChange;
 use menagerie_view::alerts::page::{Receiver, ReceiversPage};
 use serde_json::json;
 
-use crate::{Services, alerts::not_found};
+use crate::alerts::not_found;
 
 /// The maximum number of receivers on a page.
 const MAX_LISTED: usize = 100;
 
-impl Services {
+impl AlertService {
     /// Loads the receivers page. If there are too many to list, those that overlap `scope` come first.
     pub async fn get_receivers_page(&self, cx: &RequestContext, scope: &str) -> Result<ReceiversPage> {
         let mut receivers = self.list_receivers(cx).await?;
@@ -44,10 +45,10 @@ impl Services {
         Ok(ReceiversPage {
             receivers,
             more,
-            hosts: self.receivers.current().hosts.to_vec(),
+            hosts: self.alerts.receivers.current().hosts.to_vec(),
             is_admin: rights.may_somewhere(Verb::Admin),
             can_change_hosts: rights.may_everywhere(Verb::Admin),
-            can_store_secrets: self.receivers.cipher.is_some(),
+            can_store_secrets: self.alerts.receivers.cipher.is_some(),
             topics: Topic::ALL.into_iter().filter(|topic| *topic != Topic::Audit || rights.may_somewhere(Verb::AuditRead)).collect(),
             deliveries,
             frame: self.alerts_frame(cx),
@@ -57,7 +58,7 @@ impl Services {
     /// Lists the receivers of the configuration file, then those of the console. Without Postgres, it lists the last known ones.
     pub async fn list_receivers(&self, cx: &RequestContext) -> Result<Vec<Receiver>> {
         cx.authorize_somewhere(Verb::Configure)?;
-        let receivers = self.refresh_receivers().await.unwrap_or_else(|_| self.receivers.current());
+        let receivers = self.refresh_receivers().await.unwrap_or_else(|_| self.alerts.receivers.current());
         let rights = cx.rights();
         Ok(receivers.entries.iter().filter(|entry| is_visible(&rights, entry)).map(|entry| describe(&rights, entry)).collect())
     }

@@ -18,15 +18,16 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::{
+    AlertService,
     change::{audit_json, not_found, parse_configurable_scope, parse_rule},
     overlaps, visible_scopes,
 };
-use crate::{Services, access::validate, operations::invalid};
+use crate::{access::validate, operations::invalid};
 
 /// Bounds for the time that a condition must hold before its rule fires: up to 18 hours.
 const FOR_SECONDS_RANGE: (u16, u16) = (1, 64_800);
 
-impl Services {
+impl AlertService {
     /// Loads the rules page, for `scope` if that is a valid scope.
     pub fn alert_rules(&self, cx: &RequestContext, scope: &str) -> RulesPage {
         let scopes = visible_scopes(cx, scope);
@@ -39,8 +40,8 @@ impl Services {
         let labels = observed.map(|observed| observed.labels.clone()).unwrap_or_default();
         let has_source =
             selected.parts()[0].map_or(!self.config.prometheus.is_empty(), |cluster| self.config.prometheus_for(cluster).is_some());
-        let alerts = self.alerting.alerts.borrow().clone();
-        let overrides = self.alerting.thresholds.borrow().clone();
+        let alerts = self.alerts.cache.alerts.borrow().clone();
+        let overrides = self.alerts.cache.thresholds.borrow().clone();
         let firing: Vec<Rule> = super::firing(&alerts, &scopes).map(|alert| alert.rule).collect();
         let row = |rule: Rule| RuleRow {
             rule,
@@ -57,7 +58,7 @@ impl Services {
     pub fn list_thresholds(&self, cx: &RequestContext, scope: &str) -> Vec<(Threshold, bool)> {
         let scopes = visible_scopes(cx, scope);
         let rights = cx.rights();
-        let all = self.alerting.thresholds.borrow().clone();
+        let all = self.alerts.cache.thresholds.borrow().clone();
         all.iter()
             .filter(|threshold| overlaps(&scopes, &threshold.scope))
             .map(|threshold| (threshold.clone(), rights.may_within(Verb::Configure, &threshold.scope)))

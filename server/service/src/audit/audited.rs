@@ -2,7 +2,7 @@
 //!
 //! Nothing runs without an audit record, and the outcome is recorded even if the client disconnects.
 
-use std::{future::Future, sync::Arc};
+use std::future::Future;
 
 use menagerie_core::{
     context::RequestContext,
@@ -14,6 +14,7 @@ use serde_json::Value;
 use tokio::task::JoinHandle;
 use tracing::{Instrument, error};
 
+use super::AuditService;
 use crate::{Services, access::account::Visitor, opensaola::ChangeOutcome, operations};
 
 /// A pending change, as described in the audit log.
@@ -33,7 +34,7 @@ impl Change<'_> {
     }
 }
 
-impl Services {
+impl AuditService {
     /// Returns the audit entry for something that Menagerie does by itself.
     pub(crate) fn internal_intent(&self, action: AuditAction) -> AuditIntent {
         let Visitor { origin, request_id } = Visitor::internal();
@@ -68,7 +69,7 @@ impl Services {
 
     /// Audits a change, runs it in its own task, and records the outcome.
     pub(crate) async fn run_audited(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         change: &Change<'_>,
         task: impl Future<Output = Result<ChangeOutcome>> + Send + 'static,
@@ -83,7 +84,7 @@ impl Services {
 
     /// Calls [`Self::spawn_and_record`] and waits for the result.
     pub(crate) async fn run_and_record<T: Send + 'static>(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         number: i64,
         task: impl Future<Output = Result<T>> + Send + 'static,
@@ -95,7 +96,7 @@ impl Services {
 
     /// Runs a change in its own task, then writes the outcome to audit record `number`.
     pub(crate) fn spawn_and_record<T: Send + 'static>(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         number: i64,
         task: impl Future<Output = Result<T>> + Send + 'static,

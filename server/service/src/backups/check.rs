@@ -4,10 +4,12 @@ use menagerie_core::error::Result;
 use menagerie_model::{EnsembleName, Timestamp};
 use tracing::warn;
 
-use super::file::{RecordReader, unreadable};
-use crate::Services;
+use super::{
+    BackupService,
+    file::{RecordReader, unreadable},
+};
 
-impl Services {
+impl BackupService {
     /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay unchecked, because their files
     /// can't be read.
     pub async fn check_older_backups(&self, only: Option<&EnsembleName>) -> Result<Vec<Timestamp>> {

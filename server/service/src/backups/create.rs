@@ -2,7 +2,6 @@
 
 use std::{
     io::{self, Write},
-    sync::Arc,
     time::Duration,
 };
 
@@ -22,7 +21,7 @@ use menagerie_store::{AuditIntent, AuditOutcome, BackupClaim};
 use tokio::time::Instant;
 use tracing::{info, warn};
 
-use super::{archive_key, blocked, file::RecordReader, retention, state_after};
+use super::{BackupService, archive_key, blocked, file::RecordReader, retention, state_after};
 use crate::{Services, znodes::Export};
 
 /// The interval between progress reports. After `STALE_AFTER_MS` without one, another replica starts the backup again. A failed backup is
@@ -30,7 +29,7 @@ use crate::{Services, znodes::Export};
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 const STALE_AFTER_MS: i64 = 600_000;
 
-impl Services {
+impl BackupService {
     /// Runs the scheduled backup, unless another replica has claimed it.
     pub async fn back_up_when_due(&self, name: &EnsembleName) -> Result<()> {
         let at = self.clock.now().floor_to_second();
@@ -39,7 +38,7 @@ impl Services {
     }
 
     /// Starts a backup on request, and returns without waiting for it.
-    pub async fn back_up(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName) -> Result<Backup> {
+    pub async fn back_up(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Backup> {
         cx.authorize(Verb::Admin, name)?;
         let uid = self.status_of(name)?.uid.clone();
         if !self.is_backed_up(name) {
@@ -62,7 +61,7 @@ impl Services {
         let number = audited?;
         let services = self.clone();
         let backup = Backup::started(at);
-        self.spawn_and_record(cx, number, async move { services.create_backup(&claim).await }, |(), now| AuditOutcome::done(now));
+        self.audit().spawn_and_record(cx, number, async move { services.create_backup(&claim).await }, |(), now| AuditOutcome::done(now));
         Ok(backup)
     }
 
@@ -182,14 +181,15 @@ impl BackupWriter<'_> {
     /// Reads the stored file as a restore would, and removes it if that fails.
     async fn verify(&mut self) -> Result<()> {
         let Err(error) = self.read_back().await else { return Ok(()) };
-        if let Err(error) = self.services.archive()?.remove(&archive_key(&self.claim.name, self.claim.at)).await {
+        if let Err(error) = self.services.backups().archive()?.remove(&archive_key(&self.claim.name, self.claim.at)).await {
             warn!(ensemble = %self.claim.name, %error, "could not remove an unreadable backup");
         }
         Err(Error::internal("could not read the backup back").with_source(error))
     }
 
     async fn read_back(&mut self) -> io::Result<()> {
-        let mut file = RecordReader::new(self.services.backup_content(&self.claim.name, self.claim.at).await.map_err(io::Error::other)?);
+        let mut file =
+            RecordReader::new(self.services.backups().backup_content(&self.claim.name, self.claim.at).await.map_err(io::Error::other)?);
         let mut znodes = 0;
         while let Some(records) = file.next().await? {
             znodes += records.len() as u64;

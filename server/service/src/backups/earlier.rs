@@ -1,6 +1,5 @@
 //! Lists, assigns and deletes the backups of deleted ensembles. All of that takes an administrator of the cluster.
 
-use std::sync::Arc;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_kubernetes::Cluster;
@@ -17,8 +16,8 @@ use menagerie_store::{AuditIntent, AuditOutcome, BackupGroup};
 use menagerie_view::backups::stored::{EarlierBackups, StoreOverview};
 use serde_json::json;
 
-use super::{archive_key, blocked};
-use crate::{Services, ensemble::ownership::may_see_deleted, operations::validate_reason, timeline::time_param::parse_time};
+use super::{BackupService, archive_key, blocked};
+use crate::{ensemble::ownership::may_see_deleted, operations::validate_reason, timeline::time_param::parse_time};
 
 /// The backups of the deleted ensembles of one name.
 pub(super) struct Earlier {
@@ -44,7 +43,7 @@ pub(super) fn select_assigned(exact: &[ExactBackup]) -> Earlier {
     Earlier { portable: Vec::new(), exact: assigned.cloned().collect() }
 }
 
-impl Services {
+impl BackupService {
     /// Sums up the backups of deleted ensembles by name, for the clusters that the caller administers.
     pub async fn list_earlier_backups(&self, cx: &RequestContext) -> Result<Vec<EarlierBackups>> {
         let rights = cx.rights();
@@ -53,8 +52,8 @@ impl Services {
         }
         let mut all: Vec<EarlierBackups> = Vec::new();
         for BackupGroup { name, ensemble_uid, assigned_uid, count, bytes, newest } in self.store.backup_groups().await? {
-            let is_assigned = assigned_uid.is_some_and(|uid| self.belongs_to_current(&name, Some(&uid), newest));
-            let is_current = is_assigned || self.belongs_to_current(&name, ensemble_uid.as_deref(), newest);
+            let is_assigned = assigned_uid.is_some_and(|uid| self.ensembles().belongs_to_current(&name, Some(&uid), newest));
+            let is_current = is_assigned || self.ensembles().belongs_to_current(&name, ensemble_uid.as_deref(), newest);
             if is_current || !may_see_deleted(&rights, &name) || !self.knows_ensembles_of(&name) {
                 continue;
             }
@@ -76,7 +75,7 @@ impl Services {
     /// Returns `None` unless there is a store, and the caller administers a cluster.
     pub(crate) async fn store_overview(&self, cx: &RequestContext) -> Result<Option<StoreOverview>> {
         let scopes = cx.rights().scopes(Verb::Admin);
-        if self.archive.is_none() || !scopes.iter().any(|scope| matches!(scope, Scope::Everything | Scope::Cluster(_))) {
+        if self.backups.archive.is_none() || !scopes.iter().any(|scope| matches!(scope, Scope::Everything | Scope::Cluster(_))) {
             return Ok(None);
         }
         let scans = if scopes.contains(&Scope::Everything) { Some(self.list_store_scans(cx).await?) } else { None };
@@ -86,7 +85,7 @@ impl Services {
     /// Lets the ensemble's users read, and its administrators restore, the exact backups of one deleted ensemble of its name.
     ///
     /// If there are several, which may have been other teams', `backup` must be the time of a backup of the right one.
-    pub async fn assign_earlier_backups(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName, backup: &str) -> Result<()> {
+    pub async fn assign_earlier_backups(&self, cx: &RequestContext, name: &EnsembleName, backup: &str) -> Result<()> {
         cx.authorize_grant(&Scope::Cluster(name.cluster.clone()))?;
         let uid = self.status_of(name)?.uid.clone();
         let earlier = self.find_earlier(cx, name).await?;
@@ -101,14 +100,14 @@ impl Services {
         let services = self.clone();
         let name = name.clone();
         let assign = async move { Ok(services.store.assign_exact_backups(&name, &uid, &earlier_uid).await?) };
-        self.run_and_record(cx, number, assign, |(), now| AuditOutcome::done(now)).await
+        self.audit().run_and_record(cx, number, assign, |(), now| AuditOutcome::done(now)).await
     }
 
     /// Deletes the backups and shipped logs of the deleted ensembles of a name, if `count` is the number of those backups.
     ///
     /// `are_assigned` chooses those that are assigned to the present ensemble, instead of the others.
     pub async fn delete_earlier_backups(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         are_assigned: bool,
@@ -140,7 +139,8 @@ impl Services {
             self.store.begin_audit(&intent.with_change(Some(json!({ "backups": count, "ownership": ownership.key() })), None)).await?;
         let services = self.clone();
         let name = name.clone();
-        self.run_and_record(cx, number, async move { services.remove_earlier(&name, earlier).await }, |(), now| AuditOutcome::done(now))
+        self.audit()
+            .run_and_record(cx, number, async move { services.remove_earlier(&name, earlier).await }, |(), now| AuditOutcome::done(now))
             .await
     }
 

@@ -52,8 +52,8 @@ use serde_json::{Value, json};
 use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
-use super::{Download, blocked, file::unreadable};
-use crate::{Services, ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
+use super::{BackupService, Download, blocked, file::unreadable};
+use crate::{ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
 
 pub use self::{
     restore::{RestoreMember, Saved},
@@ -102,7 +102,7 @@ pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
     Keys::parse(text.expose_secret()).map_err(|problem| failed().with_source(format!("it {problem}")))
 }
 
-impl Services {
+impl BackupService {
     /// Lists an ensemble's exact backups, and what its logs cover. Cluster administrators also get those of deleted ensembles.
     pub async fn get_exact_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackups> {
         cx.authorize(Verb::View, name)?;
@@ -110,7 +110,8 @@ impl Services {
         let backups = self.visible_exact_backups(&rights, name).await?;
         let is_on = self.has_exact_backups(name) && self.status_of(name).is_ok();
         let lacks_permission = is_on && self.lacks_exec(name);
-        let can_upload = self.archive.is_some() && self.status_of(name).is_ok() && !is_temporary(name) && rights.may(Verb::Admin, name);
+        let can_upload =
+            self.backups.archive.is_some() && self.status_of(name).is_ok() && !is_temporary(name) && rights.may(Verb::Admin, name);
         if backups.is_empty() {
             return Ok(ExactBackups { is_on, lacks_permission, can_upload, ..ExactBackups::default() });
         }
@@ -156,7 +157,7 @@ impl Services {
         let covered = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
         let lasts = covered.map(|status| {
             let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
-            let proven = self.backups.exact.proven.borrow().get(&status.uid).copied();
+            let proven = self.backups.cache.exact.proven.borrow().get(&status.uid).copied();
             LastExactBackup {
                 ensemble: status.name.clone(),
                 at,
@@ -172,8 +173,8 @@ impl Services {
     pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
         if !self.config.backup.exact.ensembles.is_empty() {
             let newest = self.store.newest_exact_backups().await?;
-            self.backups.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
-            self.backups.exact.proven.send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
+            self.backups.cache.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
+            self.backups.cache.exact.proven.send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
         }
         Ok(())
     }
@@ -189,7 +190,7 @@ impl Services {
     }
 
     fn newest_exact_backup(&self, uid: &str) -> Option<(Timestamp, Option<Timestamp>)> {
-        self.backups.exact.newest.borrow().get(uid).copied()
+        self.backups.cache.exact.newest.borrow().get(uid).copied()
     }
 
     fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &str) -> bool {
@@ -197,7 +198,7 @@ impl Services {
     }
 
     pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
-        self.archive.is_some() && !is_temporary(name) && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
+        self.backups.archive.is_some() && !is_temporary(name) && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
     }
 
     fn ships_logs(&self, name: &EnsembleName) -> bool {
@@ -220,7 +221,7 @@ impl Services {
     fn ownership(&self, name: &EnsembleName, backup: &ExactBackup) -> Ownership {
         if self.is_exact_backup_of_current(name, backup) {
             Ownership::Own
-        } else if backup.assigned_uid.as_deref().is_some_and(|uid| self.belongs_to_current(name, Some(uid), backup.at)) {
+        } else if backup.assigned_uid.as_deref().is_some_and(|uid| self.ensembles().belongs_to_current(name, Some(uid), backup.at)) {
             Ownership::Assigned
         } else {
             Ownership::Earlier
@@ -235,7 +236,7 @@ impl Services {
     }
 
     fn is_exact_backup_of_current(&self, name: &EnsembleName, backup: &ExactBackup) -> bool {
-        self.belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
+        self.ensembles().belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
     }
 
     fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
@@ -250,7 +251,7 @@ impl Services {
 
     /// Returns what a blocking task needs to read or write the files.
     fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
-        Ok((self.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?, read_keys(&self.config.backup.exact)?))
+        Ok((self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?, read_keys(&self.config.backup.exact)?))
     }
 }
 

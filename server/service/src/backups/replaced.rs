@@ -10,18 +10,19 @@ use futures::{StreamExt, stream};
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{EnsembleName, OperationId};
 
-use super::file::RecordReader;
+use super::{BackupService, file::RecordReader};
 use crate::{Services, znodes::Export};
 
-impl Services {
+impl BackupService {
     /// Returns whether there is storage for such a file. It isn't encrypted, so storage that only gets encrypted backups doesn't count.
     pub(crate) fn can_export_member(&self, name: &EnsembleName) -> bool {
-        self.archive.is_some() && (self.is_backed_up(name) || !self.config.backup.exact.has_key())
+        self.backups.archive.is_some() && (self.is_backed_up(name) || !self.config.backup.exact.has_key())
     }
 
     /// Exports the member in `pod`, reads the file back, and returns its key. Fails if an ACL hides any znode.
     pub async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
-        let session = self.member_session(name, pod).await.map_err(|error| Error::internal("could not connect").with_source(error))?;
+        let session =
+            self.znodes().member_session(name, pod).await.map_err(|error| Error::internal("could not connect").with_source(error))?;
         let key = format!("{name}/replaced/{pod}-{operation}.jsonl.gz");
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let mut writer = MemberWriter { services: self, export: Export::of_member(name.clone(), session), encoder, znodes: 0, bytes: 0 };

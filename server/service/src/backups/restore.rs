@@ -6,7 +6,7 @@
 
 mod passes;
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use futures::future::join_all;
 use menagerie_core::{
@@ -31,9 +31,9 @@ use menagerie_view::{
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
-use super::{blocked, state_after};
+use super::{BackupService, blocked, state_after};
 use crate::{
-    Services, audit::audited::Change, operations::validate_reason, requests::direct_change::Handling, znodes::parse_substitute_acl,
+    audit::audited::Change, operations::validate_reason, requests::direct_change::Handling, znodes::parse_substitute_acl,
 };
 
 /// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
@@ -48,23 +48,18 @@ pub(crate) struct CheckedRestore {
     attempts: Vec<Restore>,
 }
 
-impl Services {
+impl BackupService {
     /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from the caller.
     pub async fn list_restores(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Restore>> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
-        let since = self.visible_since(&rights, name);
+        let since = self.ensembles().visible_since(&rights, name);
         let is_visible = |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
         Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
     }
 
     /// Starts a restore, or files a request if the target's policies ask for one. Repeating a failed restore resumes it.
-    pub async fn restore_backup(
-        self: &Arc<Self>,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        form: &RestoreForm,
-    ) -> Result<Submitted<Restore>> {
+    pub async fn restore_backup(&self, cx: &RequestContext, name: &EnsembleName, form: &RestoreForm) -> Result<Submitted<Restore>> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, &form.at).await?;
         if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
@@ -79,14 +74,16 @@ impl Services {
             return Err(blocked(BackupBlocker::NeedsAcl));
         }
         let restore = self.check_restore(cx, name, backup, target.clone()).await?;
-        let decision = self.restore_decision(&target).await?;
+        let decision = self.requests().restore_decision(&target).await?;
         let change =
             Change { action: AuditAction::RestoreBackup, reason, ensemble: Some(&target), details: audit_details(name, backup_at) };
-        match self.admit_change(cx, &change, decision.as_ref()).await? {
+        match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
             Handling::Run => self.start_restore(cx, name, restore, substitute, reason).await.map(Submitted::Started),
             Handling::Request => {
                 let effect = Effect::Restore { source: name.clone(), backup_at };
-                self.request_effect(cx, (&target, effect), decision.as_ref(), reason, Some(self.encode_payload(&substitute)?)).await
+                self.requests()
+                    .request_effect(cx, (&target, effect), decision.as_ref(), reason, Some(self.requests().encode_payload(&substitute)?))
+                    .await
             }
         }
     }
@@ -133,7 +130,7 @@ impl Services {
         backup: Backup,
         target: EnsembleName,
     ) -> Result<CheckedRestore> {
-        let is_empty = self.is_empty(cx, &target).await.map_err(|error| {
+        let is_empty = self.znodes().is_empty(cx, &target).await.map_err(|error| {
             blocked(if requires_sign_in(&error) { BackupBlocker::NeedsCredential } else { BackupBlocker::NoTarget }).with_source(error)
         })?;
         let mut earlier = self.store.restores(name).await?;
@@ -151,7 +148,7 @@ impl Services {
 
     /// Starts a restore that the policies have admitted. A freeze that begins later doesn't stop it.
     pub(crate) async fn start_restore(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         CheckedRestore { backup, target, attempts }: CheckedRestore,
@@ -190,7 +187,7 @@ impl Services {
             services.store.save_restore(&name, &Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
             result
         };
-        self.spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
+        self.audit().spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
         Ok(initial)
     }
 
@@ -202,7 +199,7 @@ impl Services {
         let is_resumable = |restore: &&Restore| {
             is_unfinished(restore)
                 && last.contains(&restore.number)
-                && self.belongs_to_current(&restore.into, restore.target_uid.as_deref(), restore.at)
+                && self.ensembles().belongs_to_current(&restore.into, restore.target_uid.as_deref(), restore.at)
         };
         Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
     }
@@ -225,7 +222,7 @@ impl Services {
     }
 
     async fn refuses_sign_in(&self, cx: &RequestContext, name: &EnsembleName) -> bool {
-        matches!(timeout(SIGN_IN_TIMEOUT, self.is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
+        matches!(timeout(SIGN_IN_TIMEOUT, self.znodes().is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
     }
 }
 

@@ -21,13 +21,13 @@ use menagerie_store::AuditIntent;
 use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan, ScheduleSettings};
 use serde_json::{Value, json};
 
-use super::{HOUR_MS, blocked, retention};
-use crate::{Services, access::validate, operations::validate_reason};
+use super::{BackupService, HOUR_MS, blocked, retention};
+use crate::{access::validate, operations::validate_reason};
 
 /// The custom schedules, each with the UID of its ensemble.
 pub(super) type Schedules = HashMap<EnsembleName, (String, BackupSchedule)>;
 
-impl Services {
+impl BackupService {
     /// Fails if the ensemble isn't backed up.
     pub async fn get_backup_schedule(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ScheduleSettings> {
         cx.authorize(Verb::View, name)?;
@@ -106,14 +106,14 @@ impl Services {
 
     pub(super) async fn refresh_schedules(&self) -> Result<()> {
         let stored = self.store.backup_schedules().await?;
-        self.backups.schedules.send_replace(stored.into_iter().map(|(name, uid, schedule)| (name, (uid, schedule))).collect());
+        self.backups.cache.schedules.send_replace(stored.into_iter().map(|(name, uid, schedule)| (name, (uid, schedule))).collect());
         Ok(())
     }
 
     /// Returns the schedules as of the last refresh.
     pub(super) fn cached_schedule(&self, name: &EnsembleName) -> ScheduleSettings {
         let uid = self.state.observed(name).map(|observed| observed.uid.clone()).unwrap_or_default();
-        self.schedule_settings(&uid, self.backups.schedules.borrow().get(name))
+        self.schedule_settings(&uid, self.backups.cache.schedules.borrow().get(name))
     }
 
     fn schedule_settings(&self, uid: &str, stored: Option<&(String, BackupSchedule)>) -> ScheduleSettings {

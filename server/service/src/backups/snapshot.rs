@@ -1,7 +1,7 @@
 //! Streams a member's native snapshot to the caller. It contains every znode regardless of ACLs, so it is audited and limited to
 //! administrators.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_kubernetes::PodPort;
@@ -11,14 +11,13 @@ use menagerie_zookeeper::admin_server::{SnapshotError, snapshot};
 use serde_json::json;
 use tokio::time::timeout;
 
-use super::{Download, blocked};
-use crate::Services;
+use super::{BackupService, Download, blocked};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
-impl Services {
+impl BackupService {
     /// Requests a snapshot from a member, preferring a follower.
-    pub async fn take_snapshot(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName) -> Result<Download> {
+    pub async fn take_snapshot(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
         let target = self.snapshot_target(name).ok_or_else(|| blocked(BackupBlocker::NoSnapshots))?;
@@ -27,20 +26,21 @@ impl Services {
         let services = self.clone();
         let actor = cx.clone();
         let name = name.clone();
-        self.run_and_record(cx, number, async move { services.fetch_snapshot(&actor, &name, &target).await }, |_, now| {
-            AuditOutcome::done(now)
-        })
-        .await
+        self.audit()
+            .run_and_record(cx, number, async move { services.fetch_snapshot(&actor, &name, &target).await }, |_, now| {
+                AuditOutcome::done(now)
+            })
+            .await
     }
 
     /// Returns the AdminServer of a member that supports the `snapshot` command. Before 3.9.4 the command can alter the live tree
     /// (ZOOKEEPER-4872).
     pub(super) fn snapshot_target(&self, name: &EnsembleName) -> Option<PodPort> {
-        let mut members = self.connectable_members(name);
+        let mut members = self.znodes().connectable_members(name);
         members.retain(|member| {
             member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version)).is_some_and(|number| number >= (3, 9, 4))
         });
-        let (target, admin_port) = self.member_ports(name, &members).into_iter().next()?;
+        let (target, admin_port) = self.ensembles().member_ports(name, &members).into_iter().next()?;
         Some(PodPort { port: admin_port?, ..target })
     }
 
@@ -49,7 +49,7 @@ impl Services {
         let cluster = self.clusters.find(&name.cluster).ok_or_else(unavailable)?;
         // The command requires a login even if the root is open to anyone. Try a dummy first, so that no password is sent needlessly.
         let mut logins = vec![("menagerie".to_owned(), "anyone".into())];
-        for (credential, password) in self.digest_logins(&cx.rights(), name).await {
+        for (credential, password) in self.znodes().digest_logins(&cx.rights(), name).await {
             logins.push((credential.user, password));
         }
         for (user, password) in logins {

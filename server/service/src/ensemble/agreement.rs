@@ -25,7 +25,7 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use crate::Services;
+use super::EnsembleService;
 
 const TREE_TIMEOUT: Duration = Duration::from_secs(600);
 const DIGEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -82,7 +82,7 @@ impl Results {
     }
 }
 
-impl Services {
+impl EnsembleService {
     /// Compares the serving members. Fails if there is no leader, or if one of them stops serving meanwhile.
     pub async fn compare_members(&self, name: &EnsembleName) -> Result<()> {
         let (status, begin) = self.poll_baseline(name).await?;
@@ -116,7 +116,7 @@ impl Services {
     /// Like [`Self::compare_members_briefly`], for a request. Gives up if too many others are waiting for one.
     pub(crate) async fn compare_members_for_plan(&self, name: &EnsembleName) {
         if self.find_due_status(name).is_some()
-            && let Ok(_permit) = timeout(BRIEF_TIMEOUT, self.comparison_slots.0.acquire()).await
+            && let Ok(_permit) = timeout(BRIEF_TIMEOUT, self.ensemble.comparison_slots.0.acquire()).await
         {
             self.compare_members_briefly(name).await;
         }
@@ -185,7 +185,7 @@ impl Services {
 
     async fn read_trees(&self, name: &EnsembleName, members: &[&Member], since: Zxid) -> Result<TreeComparison> {
         let failed = || Error::internal("could not compare the members' trees");
-        let opening: Vec<_> = members.iter().map(|member| self.member_session(name, &member.pod)).collect();
+        let opening: Vec<_> = members.iter().map(|member| self.znodes().member_session(name, &member.pod)).collect();
         let sessions = try_join_all(opening).await.map_err(|error| failed().with_source(error))?;
         let result = timeout(TREE_TIMEOUT, compare_trees(&sessions, since)).await.map_err(|error| failed().with_source(error))?;
         result.map_err(|error| failed().with_source(error))

@@ -7,9 +7,9 @@ use menagerie_model::{
 };
 use menagerie_view::ensemble::connect::{Authentication, ClientAccess, OwnTls, member_connect_string};
 
-use crate::Services;
+use super::EnsembleService;
 
-impl Services {
+impl EnsembleService {
     pub(crate) fn client_access(&self, status: &EnsembleStatus, rights: &Rights) -> ClientAccess {
         let name = &status.name;
         let Some(observed) = self.state.observed(name) else { return ClientAccess::default() };
@@ -17,7 +17,7 @@ impl Services {
         let requires_tls = pods().any(|(pod, uid)| self.state.is_tls_only(name, pod, uid));
         let tls_port = pods().find_map(|(pod, uid)| self.state.tls_port(name, pod, uid));
         let port = tls_port.filter(|_| requires_tls).unwrap_or(observed.client_port);
-        let credentials = self.usable_credentials(name).into_iter().filter(|stored| rights.may(stored.credential.verb, name));
+        let credentials = self.access().usable_credentials(name).into_iter().filter(|stored| rights.may(stored.credential.verb, name));
         let methods = credentials.map(|stored| match stored.credential.scheme {
             Scheme::Digest => Authentication::Digest,
             Scheme::Sasl => Authentication::Sasl,

@@ -28,7 +28,7 @@ use menagerie_zookeeper::{
 use tokio::time::{Instant, timeout};
 
 use self::cache::FetchCache;
-use crate::Services;
+use super::EnsembleService;
 
 /// The timeout of each connection and query to a member.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
@@ -61,7 +61,7 @@ const fn accepted_age(is_refresh: bool) -> Duration {
     if is_refresh { MAX_REFRESH_AGE } else { MAX_AGE }
 }
 
-impl Services {
+impl EnsembleService {
     /// Lists the connected clients with their pods, watch counts and ephemeral znodes.
     pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
         let mut clients = self.connected_clients(cx, name, MAX_AGE).await?;
@@ -83,7 +83,7 @@ impl Services {
     async fn connected_clients(&self, cx: &RequestContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let targets = self.member_ports(name, &self.status_of(name)?.members);
-        let snapshot = self.client_cache.sessions.get(name, max_age, self.fetch_clients(name, &targets)).await;
+        let snapshot = self.ensemble.client_cache.sessions.get(name, max_age, self.fetch_clients(name, &targets)).await;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
         let mut sessions = Vec::with_capacity(snapshot.sessions.len());
         for (id, session) in &snapshot.sessions {
@@ -212,7 +212,7 @@ impl Services {
             let responses = join_all(targets.iter().map(|(target, admin_port)| self.fetch_watches(name, target, *admin_port))).await;
             targets.iter().zip(responses).filter_map(|((target, _), watched)| Some((target.pod.clone(), watched?))).collect()
         };
-        let by_pod = self.client_cache.watches.get(name, MAX_AGE, fetch).await;
+        let by_pod = self.ensemble.client_cache.watches.get(name, MAX_AGE, fetch).await;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
         let is_readable = |path: &&String| ZnodePath::parse(path).is_ok_and(|path| readable.iter().any(|root| root.contains(&path)));
         for (pod, watched) in by_pod.iter() {

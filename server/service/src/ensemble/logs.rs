@@ -29,14 +29,15 @@ use self::{
     filter::Filter,
     source::{MAX_TAIL_LINES, Reader, Source},
 };
-use crate::{Services, backups::Download, timeline::time_window::page_window};
+use super::EnsembleService;
+use crate::{backups::Download, timeline::time_window::page_window};
 
 /// The longest that one slow node may delay the other members' logs.
 const READ_TIMEOUT: Duration = Duration::from_secs(20);
 /// The chunk size of a download.
 const CHUNK_BYTES: usize = 64 << 10;
 
-impl Services {
+impl EnsembleService {
     /// Loads the log page. `query.before` is the cursor within the range.
     pub async fn read_logs_in_range(
         &self,
@@ -56,7 +57,7 @@ impl Services {
             bounded.before.clone_from(&query.before);
         }
         let page = self.read_logs(cx, name, &bounded).await?;
-        Ok(LogsInRange { page, members: self.member_pods(name), window })
+        Ok(LogsInRange { page, members: self.timeline().member_pods(name), window })
     }
 
     /// Returns the newest matching entries.

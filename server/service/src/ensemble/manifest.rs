@@ -15,9 +15,9 @@ use menagerie_model::{
 };
 use menagerie_view::ensemble::manifest::{Manifest, ManifestQuery};
 
-use crate::Services;
+use super::EnsembleService;
 
-impl Services {
+impl EnsembleService {
     /// Returns one object as YAML, with secrets masked.
     pub async fn get_manifest(&self, cx: &RequestContext, name: &EnsembleName, query: &ManifestQuery) -> Result<Manifest> {
         cx.authorize(Verb::View, name)?;

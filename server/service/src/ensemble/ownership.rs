@@ -6,12 +6,12 @@ use menagerie_model::{
 };
 use menagerie_store::Incarnation;
 
-use crate::Services;
+use super::EnsembleService;
 
 /// How far the API server's clock may be ahead. The operation that creates an ensemble also begins just before its object.
 const CLOCK_SKEW_MS: i64 = 5_000;
 
-impl Services {
+impl EnsembleService {
     /// Returns the time before which rows belong to an earlier ensemble, or 0 if there is no ensemble now.
     pub(crate) fn lifetime_start(&self, name: &EnsembleName) -> Timestamp {
         let created_at = self.state.observed(name).and_then(|observed| observed.started_at());

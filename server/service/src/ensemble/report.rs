@@ -5,14 +5,15 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Member, error::AppError, kubernetes::object::ObjectRef};
 use menagerie_view::ensemble::{logs::LogQuery, manifest::ManifestQuery, report::Report};
 
-use crate::{Services, backups::Download};
+use super::EnsembleService;
+use crate::backups::Download;
 
 /// Each has at most a page of entries. Members that don't serve come first.
 const MAX_LOGS: usize = 9;
 const MAX_OBJECTS: usize = 40;
 const MAX_CONCURRENT_READS: usize = 4;
 
-impl Services {
+impl EnsembleService {
     /// Reads each part through the service that shows it, and so with its permission and its masks. A part that fails says why.
     pub async fn report(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Report> {
         let summary = self.get_ensemble_summary(cx, name).await?;

@@ -18,12 +18,10 @@ use menagerie_view::{
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::{
-    Services,
-    access::{secret, validate},
-};
+use super::EnsembleService;
+use crate::access::{secret, validate};
 
-impl Services {
+impl EnsembleService {
     pub async fn list_status_links(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<StatusLink>> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name).ok().map(|status| status.uid.clone());

@@ -4,9 +4,9 @@
 
 use menagerie_state::metrics::Snapshot;
 
-use crate::Services;
+use super::FleetService;
 
-impl Services {
+impl FleetService {
     /// Renders all metrics in the Prometheus exposition format.
     pub fn render_metrics(&self) -> String {
         let statuses = self.state.statuses.statuses();
@@ -17,8 +17,8 @@ impl Services {
                 statuses,
                 clusters,
                 open_operations,
-                last_backups: self.last_backups(),
-                last_exact_backups: self.last_exact_backups(),
+                last_backups: self.backups().last_backups(),
+                last_exact_backups: self.backups().last_exact_backups(),
                 unreadable_rows: self.store.unreadable.counts(),
             },
             self.clock.now(),

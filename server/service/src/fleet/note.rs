@@ -11,7 +11,7 @@ use menagerie_model::ensemble::finding::acceptance::Acceptance;
 use menagerie_store::StoredView;
 use tokio::sync::watch;
 
-use crate::Services;
+use super::FleetService;
 
 /// Cached accepted findings and saved views.
 #[derive(Default)]
@@ -20,15 +20,15 @@ pub struct Notes {
     views: watch::Sender<Arc<Vec<StoredView>>>,
 }
 
-impl Services {
+impl FleetService {
     /// Reloads the cache. This replica's changes apply immediately, another replica's at the next periodic refresh.
     pub async fn refresh_notes(&self) -> Result<()> {
         let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
-        let current = accepted.filter(|(accepted, written_at)| *written_at >= self.lifetime_start(&accepted.ensemble));
+        let current = accepted.filter(|(accepted, written_at)| *written_at >= self.ensembles().lifetime_start(&accepted.ensemble));
         let accepted = current.map(|(accepted, _)| accepted).collect();
         let views = self.store.saved_views().await?;
-        self.notes.accepted.send_replace(Arc::new(accepted));
-        self.notes.views.send_replace(Arc::new(views));
+        self.fleet.notes.accepted.send_replace(Arc::new(accepted));
+        self.fleet.notes.views.send_replace(Arc::new(views));
         Ok(())
     }
 }

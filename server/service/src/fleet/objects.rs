@@ -26,8 +26,8 @@ use menagerie_view::{
 };
 use serde_json::json;
 
+use super::FleetService;
 use crate::{
-    Services,
     audit::audited::Change,
     opensaola::ChangeOutcome,
     operations::invalid,
@@ -36,10 +36,10 @@ use crate::{
 
 const DELETE_SECRET: Permission = Permission::new("delete", "", "secrets");
 
-impl Services {
+impl FleetService {
     /// Adds the backups of deleted ensembles to [`Self::list_objects`], unless Postgres fails.
     pub async fn get_objects_page(&self, cx: &RequestContext) -> ObjectsPage {
-        let store = self.store_overview(cx).await.unwrap_or_else(|error| {
+        let store = self.backups().store_overview(cx).await.unwrap_or_else(|error| {
             tracing::warn!(request.id = cx.request_id, error = error.chain(), "could not list the backups of deleted ensembles");
             None
         });
@@ -108,7 +108,7 @@ impl Services {
     /// Returns the plan of an action together with what the policies say about it.
     pub async fn review_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
         let plan = self.plan_object(cx, name, action)?;
-        Ok(ObjectPlan { policy: self.object_decision_for(cx, name, action).await?, ..plan })
+        Ok(ObjectPlan { policy: self.requests().object_decision_for(cx, name, action).await?, ..plan })
     }
 
     pub(crate) fn affected_objects(&self, name: &EnsembleName, action: ObjectAction) -> Vec<String> {
@@ -126,18 +126,18 @@ impl Services {
 
     /// Runs the action, or files a request for it. To delete data, a confirmation must match the ensemble's name.
     pub async fn change_object(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         (name, action): (&EnsembleName, ObjectAction),
         reason: &str,
         confirmation: Option<&str>,
     ) -> Result<Submitted<ChangeOutcome>> {
         let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({}) };
-        let plan = self.audit_refused_change(cx, &change, self.validate_object_change(cx, name, action, confirmation)).await?;
-        let decision = self.object_decision_for(cx, name, action).await?;
-        let effect = match (action, self.admit_change(cx, &change, decision.as_ref()).await?) {
+        let plan = self.audit().audit_refused_change(cx, &change, self.validate_object_change(cx, name, action, confirmation)).await?;
+        let decision = self.requests().object_decision_for(cx, name, action).await?;
+        let effect = match (action, self.requests().admit_change(cx, &change, decision.as_ref()).await?) {
             (ObjectAction::Remove, handling) => {
-                let claims = self.audit_refused_change(cx, &change, self.identify_claims(name, plan.objects).await).await?;
+                let claims = self.audit().audit_refused_change(cx, &change, self.identify_claims(name, plan.objects).await).await?;
                 if handling == Handling::Run {
                     return self.remove_volumes(cx, name, claims, reason).await.map(Submitted::Started);
                 }
@@ -147,7 +147,7 @@ impl Services {
             (ObjectAction::Hide, Handling::Request) => Effect::Hide { stateful_sets: plan.objects },
             (ObjectAction::Show, Handling::Request) => return Err(not_schedulable("showing a StatefulSet")),
         };
-        self.request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
+        self.requests().request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
     }
 
     /// Looks up the UIDs of volume claims. Omits those that are gone.
@@ -162,7 +162,7 @@ impl Services {
     }
 
     pub(crate) async fn remove_volumes(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         claims: Vec<Claim>,
@@ -170,12 +170,12 @@ impl Services {
     ) -> Result<ChangeOutcome> {
         let objects: Vec<&str> = claims.iter().map(|claim| claim.name.as_str()).collect();
         let change = Change { action: AuditAction::RemoveVolumes, reason, ensemble: Some(name), details: json!({"objects": objects}) };
-        self.run_audited(cx, &change, delete_claims(self.cluster(&name.cluster)?, name.clone(), claims)).await
+        self.audit().run_audited(cx, &change, delete_claims(self.cluster(&name.cluster)?, name.clone(), claims)).await
     }
 
     /// Shows or hides StatefulSets.
     pub(crate) async fn label_sets(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         (name, action): (&EnsembleName, ObjectAction),
         sets: Vec<String>,
@@ -183,7 +183,7 @@ impl Services {
     ) -> Result<ChangeOutcome> {
         let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({"objects": sets}) };
         let cluster = self.cluster(&name.cluster)?;
-        self.run_audited(cx, &change, set_labels(cluster, name.clone(), sets, action == ObjectAction::Show)).await
+        self.audit().run_audited(cx, &change, set_labels(cluster, name.clone(), sets, action == ObjectAction::Show)).await
     }
 
     fn validate_object_change(

@@ -11,14 +11,14 @@ use menagerie_view::{
 };
 
 use self::index::SearchContext;
-use crate::Services;
+use super::FleetService;
 
 /// For each kind that comes from Postgres.
 const MAX_STORED_RESULTS: usize = 5;
 /// No name is longer than this.
 const MAX_QUERY_LEN: usize = 200;
 
-impl Services {
+impl FleetService {
     /// Returns the matches, best first. An empty query gives the pages that the caller may open.
     pub async fn search(&self, cx: &RequestContext, query: &str, origin: &SearchOrigin) -> Vec<SearchHit> {
         let query: String = query.trim().chars().take(MAX_QUERY_LEN).collect();
@@ -42,8 +42,8 @@ impl Services {
         let running = open.iter().flat_map(|open| open.values()).filter(|row| ensembles.contains(&&row.ensemble));
         let running: Vec<SearchHit> = running.map(|row| SearchHit::Operation { row: row.clone() }).collect();
         hits.extend(running);
-        if self.archive.is_some()
-            && let Ok(earlier) = self.list_earlier_backups(cx).await
+        if self.backups().is_enabled()
+            && let Ok(earlier) = self.backups().list_earlier_backups(cx).await
         {
             let text = query.to_lowercase();
             let names = earlier.into_iter().filter(|earlier| !earlier.is_recreated).map(|earlier| earlier.name);
@@ -51,7 +51,7 @@ impl Services {
             hits.extend(found.take(MAX_STORED_RESULTS).map(|ensemble| SearchHit::Subpage { ensemble, page: Subpage::Backups }));
         }
         if rights.may_somewhere(Verb::Admin)
-            && let Ok(page) = self.list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() }).await
+            && let Ok(page) = self.access().list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() }).await
         {
             hits.extend(page.rows.into_iter().take(MAX_STORED_RESULTS).map(|row| SearchHit::User { name: row.name }));
         }

@@ -6,8 +6,7 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, access::Scope, clusters::ClusterState, operations::OperationRow};
 use menagerie_view::access::viewer::Viewer;
 
-use super::{CacheKey, Inputs, ResponseCache, covers};
-use crate::Services;
+use super::{CacheKey, FleetService, Inputs, ResponseCache, covers};
 
 /// Recently computed [`Counts`].
 pub type CountCache = ResponseCache<(), Arc<Counts>>;
@@ -21,7 +20,7 @@ pub struct Counts {
     clusters: Vec<ClusterState>,
 }
 
-impl Services {
+impl FleetService {
     /// Loads the data for the page frame.
     pub fn get_viewer(&self, cx: &RequestContext) -> Result<Viewer> {
         let rights = cx.rights();
@@ -30,6 +29,7 @@ impl Services {
         let can_record = inputs.open.is_some();
         let is_admin = rights.may_everywhere(Verb::Admin);
         let counts = self
+            .fleet
             .count_cache
             .get(CacheKey { scopes, request: () }, inputs, |key, inputs| Arc::new(self.compute_counts(&key.scopes, inputs)));
         Ok(Viewer {
@@ -58,7 +58,7 @@ impl Services {
         Counts {
             ensembles: statuses.len() as u32,
             open_operations: inputs.open.as_deref().map(count_visible),
-            alerts: self.count_alerts(scopes),
+            alerts: self.alerts().count_alerts(scopes),
             cordoned: self.cordoned_nodes(&statuses),
             clusters: crate::fleet::list::with_ensemble_counts(inputs.clusters.clone(), &statuses),
         }

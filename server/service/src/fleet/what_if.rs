@@ -12,9 +12,9 @@ use menagerie_model::{
 };
 use menagerie_view::fleet::what_if::{WhatIfPage, WhatIfQuery};
 
-use crate::Services;
+use super::FleetService;
 
-impl Services {
+impl FleetService {
     /// Runs the simulation on the in-memory state.
     pub fn what_if(&self, cx: &RequestContext, query: &WhatIfQuery) -> WhatIfPage {
         let describe = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));

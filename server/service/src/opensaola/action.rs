@@ -16,8 +16,8 @@ use menagerie_model::{
 };
 use serde_json::json;
 
-use super::{ChangeOutcome, map_write_error, wait};
-use crate::{Services, audit::audited::Change, operations::invalid};
+use super::{ChangeOutcome, OpenSaolaService, map_write_error, wait};
+use crate::{audit::audited::Change, operations::invalid};
 
 /// A package and the action to run on it.
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +37,7 @@ pub struct Confirmation<'a> {
     pub typed_name: Option<&'a str>,
 }
 
-impl Services {
+impl OpenSaolaService {
     /// Plans an action without writing anything.
     pub async fn plan_package(&self, cx: &RequestContext, request: PackageRequest<'_>) -> Result<PackagePlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
@@ -46,7 +46,7 @@ impl Services {
 
     /// Runs and audits a confirmed action.
     pub async fn change_package(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         request: PackageRequest<'_>,
         confirmation: Confirmation<'_>,
@@ -55,9 +55,9 @@ impl Services {
         let details = json!({"cluster": request.cluster, "package": request.package});
         let change = Change { action, reason: confirmation.reason, ensemble: None, details };
         let validated = self.validate_package_change(cx, request, confirmation).await;
-        let (cluster, plan, live) = self.audit_refused_change(cx, &change, validated).await?;
+        let (cluster, plan, live) = self.audit().audit_refused_change(cx, &change, validated).await?;
         let details = json!({"cluster": plan.cluster, "package": plan.package, "enables": plan.fallback(), "replaces": plan.replaces});
-        self.run_audited(cx, &Change { details, ..change }, async move { execute(&cluster, &plan, &live).await }).await
+        self.audit().run_audited(cx, &Change { details, ..change }, async move { execute(&cluster, &plan, &live).await }).await
     }
 
     /// Plans the action, and checks that the plan is unblocked and matches the confirmation.

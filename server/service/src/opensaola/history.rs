@@ -9,7 +9,7 @@ use menagerie_kubernetes::Cluster;
 use menagerie_model::{EnsembleName, opensaola::ActionRow};
 use parking_lot::RwLock;
 
-use crate::Services;
+use super::OpenSaolaService;
 
 /// The number of actions on an ensemble's page.
 const MAX_RECENT_ACTIONS: usize = 5;
@@ -38,10 +38,10 @@ impl StoredActions {
     }
 }
 
-impl Services {
+impl OpenSaolaService {
     /// Returns a cluster's actions that pass `filter`, newest first.
     pub(super) fn opensaola_actions(&self, cluster: &Cluster, filter: impl Fn(&ActionRow) -> bool) -> Vec<ActionRow> {
-        self.stored_actions.merge(cluster.name(), cluster.actions(), cluster.are_actions_synced(), filter)
+        self.opensaola.stored_actions.merge(cluster.name(), cluster.actions(), cluster.are_actions_synced(), filter)
     }
 
     /// Returns the latest OpenSaola actions on an ensemble, newest first.

@@ -26,8 +26,8 @@ use menagerie_view::opensaola::operator::{
 };
 use serde_json::json;
 
-use super::{ChangeOutcome, Confirmation};
-use crate::{Services, audit::audited::Change, operations::invalid};
+use super::{ChangeOutcome, Confirmation, OpenSaolaService};
+use crate::{audit::audited::Change, operations::invalid};
 
 /// An operator and the action to run on it.
 #[derive(Clone, Copy, Debug)]
@@ -38,7 +38,7 @@ pub struct OperatorRequest<'a> {
     pub action: OperatorAction,
 }
 
-impl Services {
+impl OpenSaolaService {
     /// Loads the form for a new operator. With `review=yes`, adds its errors or its plan.
     pub async fn get_operator(&self, cx: &RequestContext, form: OperatorForm) -> Result<OperatorPage> {
         let cluster = self.opensaola_cluster(cx, &form.cluster)?;
@@ -60,19 +60,14 @@ impl Services {
     }
 
     /// Creates an operator. Here the confirmation's reviewed version is the name of the package that the user saw.
-    pub async fn create_operator(
-        self: &Arc<Self>,
-        cx: &RequestContext,
-        form: &OperatorForm,
-        confirmation: Confirmation<'_>,
-    ) -> Result<ChangeOutcome> {
+    pub async fn create_operator(&self, cx: &RequestContext, form: &OperatorForm, confirmation: Confirmation<'_>) -> Result<ChangeOutcome> {
         let details = json!({"cluster": form.cluster, "operator": qualified_name(&form.namespace, &form.name)});
         let change = Change { action: AuditAction::CreateOperator, reason: confirmation.reason, ensemble: None, details };
         let (cluster, spec, plan) =
-            self.audit_refused_change(cx, &change, self.validate_new_operator(cx, form, confirmation).await).await?;
+            self.audit().audit_refused_change(cx, &change, self.validate_new_operator(cx, form, confirmation).await).await?;
         let details = json!({"cluster": plan.cluster, "operator": qualified_name(&spec.namespace, &spec.name), "package": plan.to, "baseline": plan.baseline,
             "repository": spec.repository, "project": spec.project, "watches": spec.watch});
-        self.run_audited(cx, &Change { details, ..change }, async move { execute::create(&cluster, &spec).await }).await
+        self.audit().run_audited(cx, &Change { details, ..change }, async move { execute::create(&cluster, &spec).await }).await
     }
 
     /// Plans a change to an operator without writing anything.
@@ -83,7 +78,7 @@ impl Services {
 
     /// Runs and audits a confirmed change.
     pub async fn change_operator(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         request: OperatorRequest<'_>,
         confirmation: Confirmation<'_>,
@@ -91,10 +86,10 @@ impl Services {
         let details = json!({"cluster": request.cluster, "operator": qualified_name(request.namespace, request.name)});
         let change = Change { action: audit_action(request.action), reason: confirmation.reason, ensemble: None, details };
         let (cluster, plan, live) =
-            self.audit_refused_change(cx, &change, self.validate_operator_change(cx, request, confirmation).await).await?;
+            self.audit().audit_refused_change(cx, &change, self.validate_operator_change(cx, request, confirmation).await).await?;
         let overridden: Vec<&str> = plan.overrides.iter().map(|field| field.path.as_str()).collect();
         let details = json!({"cluster": plan.cluster, "operator": qualified_name(&plan.namespace, &plan.name), "from": plan.from, "to": plan.to, "own": overridden});
-        self.run_audited(cx, &Change { details, ..change }, async move { execute::change(&cluster, &plan, &live).await }).await
+        self.audit().run_audited(cx, &Change { details, ..change }, async move { execute::change(&cluster, &plan, &live).await }).await
     }
 
     async fn validate_new_operator(

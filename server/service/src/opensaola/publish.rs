@@ -17,13 +17,13 @@ use menagerie_view::opensaola::{CheckedUpload, PublishPage};
 use serde_json::json;
 
 use super::{
-    ChangeOutcome, MAX_UPLOAD_BYTES, action,
+    ChangeOutcome, MAX_UPLOAD_BYTES, OpenSaolaService, action,
     check::{self, CheckedPackage},
     map_write_error, wait,
 };
-use crate::{Services, audit::audited::Change};
+use crate::audit::audited::Change;
 
-impl Services {
+impl OpenSaolaService {
     /// Loads the publish page.
     pub fn get_publish(&self, cx: &RequestContext, cluster: &str) -> Result<PublishPage> {
         let cluster = self.opensaola_cluster(cx, cluster)?;
@@ -46,7 +46,7 @@ impl Services {
 
     /// Publishes an archive. `expected` names the package that the user agreed to replace, and `None` accepts whichever is enabled.
     pub async fn publish_package(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         cluster: &str,
         archive: Vec<u8>,
@@ -56,7 +56,7 @@ impl Services {
         let name = validated.as_ref().map_or("", |(_, checked)| checked.check.name.as_str());
         let details = json!({"cluster": cluster, "package": name});
         let change = Change { action: AuditAction::PublishPackage, reason, ensemble: None, details };
-        let (cluster, CheckedPackage { check, archive, .. }) = self.audit_refused_change(cx, &change, validated).await?;
+        let (cluster, CheckedPackage { check, archive, .. }) = self.audit().audit_refused_change(cx, &change, validated).await?;
         let replaces = check.replaces.as_ref().map(|replaced| &replaced.name);
         let details =
             json!({"cluster": cluster.name(), "package": check.name, "bytes": check.packed, "sha256": check.sha256, "replaces": replaces});
@@ -68,7 +68,7 @@ impl Services {
             cluster.create_package(&package, archive).await.map_err(|error| map_create_error(&cluster, &package.name, error))?;
             wait::until_installed(&cluster, &package.name).await
         };
-        let outcome = self.run_audited(cx, &Change { details, ..change }, task).await?;
+        let outcome = self.audit().run_audited(cx, &Change { details, ..change }, task).await?;
         Ok((check, outcome))
     }
 

@@ -11,9 +11,8 @@ use menagerie_model::{EnsembleName, Verb, audit::AuditAction, error::AppError, o
 use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
-use super::{ChangeOutcome, map_write_error, wait};
+use super::{ChangeOutcome, OpenSaolaService, map_write_error, wait};
 use crate::{
-    Services,
     audit::audited::Change,
     requests::direct_change::{Handling, not_schedulable},
 };
@@ -28,7 +27,7 @@ pub struct UpdateConfirmation<'a> {
     pub reviewed_version: Option<&'a str>,
 }
 
-impl Services {
+impl OpenSaolaService {
     /// Plans a package update or, by default if one is stuck, its cancellation.
     pub fn plan_package_update(&self, cx: &RequestContext, name: &EnsembleName, cancel: Option<bool>) -> Result<PackageUpdate> {
         cx.authorize(Verb::Upgrade, name)?;
@@ -38,7 +37,7 @@ impl Services {
     /// Returns the plan together with what the policies say about it.
     pub async fn review_package_update(&self, cx: &RequestContext, name: &EnsembleName, cancel: Option<bool>) -> Result<PackageUpdate> {
         let update = self.plan_package_update(cx, name, cancel)?;
-        let policy = if cancel.unwrap_or(update.is_pending()) { None } else { self.package_decision(name).await? };
+        let policy = if cancel.unwrap_or(update.is_pending()) { None } else { self.requests().package_decision(name).await? };
         Ok(PackageUpdate { policy, ..update })
     }
 
@@ -73,28 +72,28 @@ impl Services {
 
     /// Starts or cancels a package update, or files a request for it. Cancelling is a recovery, so no policy restricts it.
     pub async fn update_package(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         confirmation: UpdateConfirmation<'_>,
     ) -> Result<Submitted<ChangeOutcome>> {
         let action = audit_action(confirmation.cancel);
         let change = Change { action, reason: confirmation.reason, ensemble: Some(name), details: json!({}) };
-        let update = self.audit_refused_change(cx, &change, self.validate_package_update(cx, name, confirmation)).await?;
+        let update = self.audit().audit_refused_change(cx, &change, self.validate_package_update(cx, name, confirmation)).await?;
         let UpdateConfirmation { cancel, reason, .. } = confirmation;
-        let decision = if cancel { None } else { self.package_decision(name).await? };
-        match self.admit_change(cx, &change, decision.as_ref()).await? {
+        let decision = if cancel { None } else { self.requests().package_decision(name).await? };
+        match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
             Handling::Run => self.apply_package_update(cx, update, cancel, reason).await.map(Submitted::Started),
             Handling::Request if cancel => Err(not_schedulable("withdrawing an update")),
             Handling::Request => {
                 let effect = Effect::UpdatePackage { from: update.from, to: update.to };
-                self.request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
+                self.requests().request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
             }
         }
     }
 
     pub(crate) async fn apply_package_update(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         update: PackageUpdate,
         cancel: bool,
@@ -103,7 +102,7 @@ impl Services {
         let name = update.ensemble.clone();
         let details = json!({"from": update.from, "to": update.to, "asked": update.pending_version});
         let change = Change { action: audit_action(cancel), reason, ensemble: Some(&name), details };
-        self.run_audited(cx, &change, execute(self.cluster(&name.cluster)?, update, cancel)).await
+        self.audit().run_audited(cx, &change, execute(self.cluster(&name.cluster)?, update, cancel)).await
     }
 
     fn validate_package_update(

@@ -17,11 +17,12 @@ use menagerie_store::{AuditedNotice, BeginError, BeginOptions, NewOperation};
 use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
-use crate::{Services, requests::Admission};
+use super::OperationService;
+use crate::requests::Admission;
 
 const MAX_REASON_LEN: u16 = 500;
 
-impl Services {
+impl OperationService {
     pub(crate) async fn confirm_plan(
         &self,
         cx: &RequestContext,
@@ -30,7 +31,7 @@ impl Services {
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
-        let planned = self.plan(cx, name, intent).await;
+        let planned = self.actions().plan(cx, name, intent).await;
         // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong URL.
         let map_not_found = |error: Error| match error.kind {
             AppError::NoEnsemble { .. } if fingerprint.is_some_and(|expected| !expected.is_empty()) => outdated(name),
@@ -71,12 +72,12 @@ impl Services {
             return Err(outdated(&name));
         }
         let reason = validate_reason(reason)?;
-        let events = match self.admit(cx, plan.policy.as_ref())? {
-            Admission::Request => return self.file_operation(cx, &plan, reason).await.map(Submitted::Requested),
-            Admission::Emergency => vec![self.emergency_event(cx, &name, plan.intent.action().descriptor().audit_action)],
+        let events = match self.requests().admit(cx, plan.policy.as_ref())? {
+            Admission::Request => return self.requests().file_operation(cx, &plan, reason).await.map(Submitted::Requested),
+            Admission::Emergency => vec![self.requests().emergency_event(cx, &name, plan.intent.action().descriptor().audit_action)],
             Admission::Now => Vec::new(),
         };
-        let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: None, events };
+        let options = BeginOptions { claim: self.self_service().capacity_claim(&plan).await?, request: None, events };
         self.record_operation(cx, plan, reason, &options).await.map(Submitted::Started)
     }
 
@@ -108,6 +109,7 @@ impl Services {
             && *source != name
         {
             let audit = self
+                .backups()
                 .backup_read_intent(
                     cx,
                     source,
@@ -119,7 +121,7 @@ impl Services {
         let id = match self.store.begin_operation_with(&new, &intent, &options).await {
             Ok(id) => id,
             Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
-            Err(BeginError::Ceiling(exceeded)) => return Err(self.ceiling_error(*exceeded).await),
+            Err(BeginError::Ceiling(exceeded)) => return Err(self.self_service().ceiling_error(*exceeded).await),
             Err(BeginError::RequestChanged) => return Err(outdated(&name)),
             Err(BeginError::Database(error)) => return Err(error.into()),
         };

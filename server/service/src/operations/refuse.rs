@@ -7,9 +7,9 @@ use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 use tracing::error;
 
-use crate::Services;
+use super::OperationService;
 
-impl Services {
+impl OperationService {
     /// Audits `result` if it is a refusal, and returns it. An accepted request was audited with its operation.
     pub(crate) async fn audit_refused_request(
         &self,

@@ -13,8 +13,8 @@ use menagerie_model::{
     timestamp::DAY,
 };
 
+use super::RequestService;
 use crate::{
-    Services,
     operations::{invalid, validate_reason_in},
     timeline::time_param::{bad_parameter, parse_time},
 };
@@ -28,7 +28,7 @@ pub(crate) enum Admission {
     Request,
 }
 
-impl Services {
+impl RequestService {
     /// Applies the policies' decision to the caller's options.
     pub(crate) fn admit(&self, cx: &RequestContext, decision: Option<&PolicyDecision>) -> Result<Admission> {
         validate(&cx.submit, self.clock.now())?;

@@ -23,15 +23,18 @@ use menagerie_view::requests::bulk::{
 use serde_json::json;
 use tracing::error;
 
-use super::file::{ensure_schedulable, schedule};
-use crate::{Services, operations::invalid};
+use super::{
+    RequestService,
+    file::{ensure_schedulable, schedule},
+};
+use crate::operations::invalid;
 
 pub(super) use self::plan::warnings_fingerprint;
 
 /// How often a control is tried again if the bulk change advanced meanwhile.
 const MAX_CONTROL_ATTEMPTS: usize = 20;
 
-impl Services {
+impl RequestService {
     /// Files the bulk change that was reviewed with this fingerprint. Refusals are audited too.
     pub async fn request_bulk(&self, cx: &RequestContext, form: &BulkForm, reason: &str, fingerprint: Option<&str>) -> Result<RequestId> {
         let spec = authorize_form(cx, form)?;
@@ -117,7 +120,7 @@ impl Services {
         }
         let canary = plan.plans().next();
         if let (Some(at), Some(canary)) = (cx.submit.start.time(), canary) {
-            ensure_schedulable(self.policy_timing(&canary.ensemble, &[plan.action.into()], canary.estimate_s(), at).await?)?;
+            ensure_schedulable(self.self_service().policy_timing(&canary.ensemble, &[plan.action.into()], canary.estimate_s(), at).await?)?;
         }
         let mut stored = self.pending_request(cx, Subject::Bulk(plan.to_change()), reason).await?;
         if !decision.as_ref().is_some_and(PolicyDecision::needs_approval) {

@@ -16,13 +16,13 @@ use menagerie_view::requests::permissions::RequestAction;
 use tracing::error;
 
 use super::{
-    event,
+    RequestService, event,
     file::{ensure_schedulable, principal, schedule},
     review::{self, Review},
 };
-use crate::{Services, operations::validate_reason};
+use crate::operations::validate_reason;
 
-impl Services {
+impl RequestService {
     /// Acts on an open request. Refusals are audited too.
     ///
     /// An approval accepts the warnings that the requester saw. If there are more now, it needs the `fingerprint` of the request's page.
@@ -127,7 +127,7 @@ impl Services {
         let Some(decision) = review.decision.as_ref().filter(|_| request.emergency.is_none()) else { return Ok(()) };
         let start = request.start.time().map(|at| at.max(self.clock.now()));
         ensure_schedulable(match (start, &review.plan, &request.subject) {
-            (Some(at), Some(plan), _) => self.plan_timing(plan, at).await?,
+            (Some(at), Some(plan), _) => self.self_service().plan_timing(plan, at).await?,
             (Some(at), _, Subject::Direct(change)) => self.direct_timing(change, at).await?,
             _ if decision.timing() == Timing::NoOpening => Timing::NoOpening,
             _ => Timing::Open,

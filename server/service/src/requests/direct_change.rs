@@ -9,7 +9,6 @@
 
 mod payload;
 
-use std::sync::Arc;
 
 use menagerie_core::{
     context::RequestContext,
@@ -31,7 +30,8 @@ use menagerie_view::{
 };
 use uuid::Uuid;
 
-use crate::{Services, audit::audited::Change, opensaola::ChangeOutcome, requests::Admission};
+use super::RequestService;
+use crate::{audit::audited::Change, opensaola::ChangeOutcome, requests::Admission};
 
 /// The time that an operator is assumed to take for each member after a package update, which has no plan to estimate it.
 const MEMBER_RESTART_S: u32 = 60;
@@ -44,7 +44,7 @@ pub(crate) enum Handling {
     Request,
 }
 
-impl Services {
+impl RequestService {
     /// Decides whether a change runs now. Audits a refusal or an emergency override.
     pub(crate) async fn admit_change(
         &self,
@@ -61,7 +61,7 @@ impl Services {
                 Ok(Handling::Run)
             }
             Err(error) if error.kind == AppError::CannotRecord => Err(error),
-            Err(refusal) => self.audit_refused_change(cx, change, Err(refusal)).await,
+            Err(refusal) => self.audit().audit_refused_change(cx, change, Err(refusal)).await,
         }
     }
 
@@ -101,7 +101,7 @@ impl Services {
     pub(crate) async fn direct_timing(&self, change: &DirectChange, at: Timestamp) -> Result<Timing> {
         let name = &change.ensemble;
         let estimate_s = if matches!(change.effect, Effect::UpdatePackage { .. }) { self.package_estimate_s(name)? } else { 0 };
-        self.policy_timing(name, &ProposedChange::from_effect(&change.effect).actions, estimate_s, at).await
+        self.self_service().policy_timing(name, &ProposedChange::from_effect(&change.effect).actions, estimate_s, at).await
     }
 
     /// Decides on writes that need these verbs.
@@ -111,17 +111,17 @@ impl Services {
             (false, true) => &[PolicyAction::ZnodeDelete],
             (_, false) => &[PolicyAction::ZnodeWrite],
         };
-        self.policy_decision(name, actions, None).await
+        self.self_service().policy_decision(name, actions, None).await
     }
 
     pub(crate) async fn restore_decision(&self, target: &EnsembleName) -> Result<Option<PolicyDecision>> {
-        self.policy_decision(target, &[PolicyAction::Restore], None).await
+        self.self_service().policy_decision(target, &[PolicyAction::Restore], None).await
     }
 
     /// Decides on an object. Hiding counts as deleting, because it ends the ensemble's alerts and backups, and frees its share of ceilings.
     async fn object_decision(&self, name: &EnsembleName, action: ObjectAction) -> Result<Option<PolicyDecision>> {
         match action {
-            ObjectAction::Remove | ObjectAction::Hide => self.policy_decision(name, &[PolicyAction::Delete], None).await,
+            ObjectAction::Remove | ObjectAction::Hide => self.self_service().policy_decision(name, &[PolicyAction::Delete], None).await,
             ObjectAction::Show => Ok(None),
         }
     }
@@ -143,8 +143,8 @@ impl Services {
     }
 
     async fn hiding_refusals(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<PolicyCheck>> {
-        let mut policies = self.covering_policies(name).await?;
-        policies.retain(|policy| policy.ceilings != Ceilings::default() && !self.may_change_policy(cx, &policy.scope));
+        let mut policies = self.self_service().covering_policies(name).await?;
+        policies.retain(|policy| policy.ceilings != Ceilings::default() && !self.self_service().may_change_policy(cx, &policy.scope));
         Ok(policies.iter().map(|policy| policy.check(CheckResult::Refuses, PolicyFact::HidesUsage)).collect())
     }
 
@@ -153,7 +153,7 @@ impl Services {
         let version = self.status_of(name)?.version.clone().unwrap_or_default();
         let mut change = ProposedChange::new(&[PolicyAction::Upgrade], Some(&version));
         change.estimate_s = self.package_estimate_s(name)?;
-        self.decide_change(name, &change).await
+        self.self_service().decide_change(name, &change).await
     }
 
     fn package_estimate_s(&self, name: &EnsembleName) -> Result<u32> {
@@ -168,9 +168,9 @@ impl Services {
         self.check_target(change).await?;
         let preview = DirectPreview::new(change.clone());
         match &change.effect {
-            Effect::Znodes(znodes) => self.preview_writes(cx, znodes, &self.load_payload(id).await?, preview).await,
+            Effect::Znodes(znodes) => self.znodes().preview_writes(cx, znodes, &self.load_payload(id).await?, preview).await,
             Effect::Restore { source, backup_at } => {
-                self.preview_restore(cx, source, *backup_at, self.load_payload(id).await?, preview).await
+                self.backups().preview_restore(cx, source, *backup_at, self.load_payload(id).await?, preview).await
             }
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => Ok(preview),
         }
@@ -181,8 +181,8 @@ impl Services {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
         match &change.effect {
-            Effect::Znodes(znodes) => self.check_writes(cx, name, znodes, &self.load_payload(id).await?).await,
-            Effect::Restore { source, backup_at } => self.check_requested_restore(cx, source, *backup_at, name).await.map(drop),
+            Effect::Znodes(znodes) => self.znodes().check_writes(cx, name, znodes, &self.load_payload(id).await?).await,
+            Effect::Restore { source, backup_at } => self.backups().check_requested_restore(cx, source, *backup_at, name).await.map(drop),
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => match self.running_operation(name) {
                 Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not change `{name}`"))),
                 None if matches!(change.effect, Effect::UpdatePackage { .. }) => ensure_voters_serve(&*self.status_of(name)?),
@@ -194,27 +194,25 @@ impl Services {
     /// Makes a requested change as its requester. The caller has checked the policies and marked the request as started.
     ///
     /// A restore continues in the background.
-    pub(crate) async fn run_direct_change(
-        self: &Arc<Self>,
-        cx: &RequestContext,
-        id: Uuid,
-        change: &DirectChange,
-        reason: &str,
-    ) -> Result<()> {
+    pub(crate) async fn run_direct_change(&self, cx: &RequestContext, id: Uuid, change: &DirectChange, reason: &str) -> Result<()> {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
         match &change.effect {
-            Effect::Znodes(znodes) => self.run_writes(cx, name, znodes, self.take_payload(id).await?, reason).await,
+            Effect::Znodes(znodes) => self.znodes().run_writes(cx, name, znodes, self.take_payload(id).await?, reason).await,
             Effect::Restore { source, backup_at } => {
-                let restore = self.check_requested_restore(cx, source, *backup_at, name).await?;
-                self.start_restore(cx, source, restore, self.take_payload(id).await?, reason).await.map(drop)
+                let restore = self.backups().check_requested_restore(cx, source, *backup_at, name).await?;
+                self.backups().start_restore(cx, source, restore, self.take_payload(id).await?, reason).await.map(drop)
             }
-            Effect::RemoveVolumes { claims } => self.remove_volumes(cx, name, claims.clone(), reason).await.map(drop),
+            Effect::RemoveVolumes { claims } => self.fleet().remove_volumes(cx, name, claims.clone(), reason).await.map(drop),
             Effect::Hide { stateful_sets } => {
-                self.label_sets(cx, (name, ObjectAction::Hide), stateful_sets.clone(), reason).await.map(drop)
+                self.fleet().label_sets(cx, (name, ObjectAction::Hide), stateful_sets.clone(), reason).await.map(drop)
             }
             Effect::UpdatePackage { from, to } => {
-                match self.apply_package_update(cx, self.requested_package_update(name, from, to)?, false, reason).await? {
+                match self
+                    .opensaola()
+                    .apply_package_update(cx, self.opensaola().requested_package_update(name, from, to)?, false, reason)
+                    .await?
+                {
                     ChangeOutcome::Done => Ok(()),
                     ChangeOutcome::Pending => {
                         let message = "timed out: the update was written, and may still be applied".into();
@@ -255,10 +253,10 @@ impl Services {
         let is_unchanged = match &change.effect {
             Effect::Znodes(_) | Effect::Restore { .. } => true,
             Effect::RemoveVolumes { claims } => {
-                *claims == self.identify_claims(name, self.affected_objects(name, ObjectAction::Remove)).await?
+                *claims == self.fleet().identify_claims(name, self.fleet().affected_objects(name, ObjectAction::Remove)).await?
             }
-            Effect::Hide { stateful_sets } => *stateful_sets == self.affected_objects(name, ObjectAction::Hide),
-            Effect::UpdatePackage { from, to } => return self.requested_package_update(name, from, to).map(drop),
+            Effect::Hide { stateful_sets } => *stateful_sets == self.fleet().affected_objects(name, ObjectAction::Hide),
+            Effect::UpdatePackage { from, to } => return self.opensaola().requested_package_update(name, from, to).map(drop),
         };
         if is_unchanged { Ok(()) } else { Err(error(AppError::PlanOutdated)) }
     }

@@ -11,9 +11,10 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, AuditedNotice};
 use serde_json::json;
 
-use crate::{Services, access::account::Visitor};
+use super::RequestService;
+use crate::access::account::Visitor;
 
-impl Services {
+impl RequestService {
     /// Audits and announces the emergency of a direct change that is about to run.
     pub(crate) async fn record_emergency(&self, cx: &RequestContext, name: &EnsembleName, action: AuditAction) -> Result<()> {
         Ok(self.store.record_audited_notices(&[self.emergency_event(cx, name, action)]).await?)

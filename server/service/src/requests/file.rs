@@ -19,13 +19,13 @@ use menagerie_model::{
 use menagerie_store::{NewRequest, Principal, RequestEffect, StoredRequest};
 use uuid::Uuid;
 
-use super::{admission::ensure_open, event};
-use crate::{Services, operations::validate_reason};
+use super::{RequestService, admission::ensure_open, event};
+use crate::operations::validate_reason;
 
-impl Services {
+impl RequestService {
     pub(crate) async fn file_operation(&self, cx: &RequestContext, plan: &Plan, reason: &str) -> Result<RequestId> {
         if let Some(at) = cx.submit.start.time() {
-            ensure_schedulable(self.plan_timing(plan, at).await?)?;
+            ensure_schedulable(self.self_service().plan_timing(plan, at).await?)?;
         }
         let mut stored = self.pending_request(cx, Subject::from_plan(plan), reason).await?;
         let mut effect = None;
@@ -62,7 +62,7 @@ impl Services {
     }
 
     pub(super) async fn reservation_for(&self, plan: &Plan) -> Result<Option<RequestEffect>> {
-        Ok(self.capacity_claim(plan).await?.map(|claim| RequestEffect::Reserve(Box::new(claim))))
+        Ok(self.self_service().capacity_claim(plan).await?.map(|claim| RequestEffect::Reserve(Box::new(claim))))
     }
 
     pub(super) async fn pending_request(&self, cx: &RequestContext, subject: Subject, reason: &str) -> Result<StoredRequest> {
@@ -88,7 +88,7 @@ impl Services {
             operation: None,
             ended_at: None,
         };
-        let controllers = self.controllers(cx.account()).await?;
+        let controllers = self.access().controllers(cx.account()).await?;
         Ok(StoredRequest { id, revision: 0, request, requester: principal(cx)?, controllers, approver: None, due_at: Some(expires_at) })
     }
 

@@ -10,17 +10,16 @@ use menagerie_model::{
 };
 use menagerie_store::StoredRequest;
 
-use super::{admission::ensure_open, review::to_cause};
-use crate::Services;
+use super::{RequestService, admission::ensure_open, review::to_cause};
 
 /// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk change could keep one for later.
 const EMERGENCY_MS: i64 = DAY;
 
-impl Services {
+impl RequestService {
     /// Checks that the approver, if there is one, could still approve a change to `scope`.
     pub(super) async fn ensure_approver_rights(&self, stored: &StoredRequest, scope: &Scope) -> Result<(), Cause> {
         let Some(approver) = stored.approver else { return Ok(()) };
-        let approver = self.context_for(approver.account, approver.token).await.map_err(to_cause)?;
+        let approver = self.access().context_for(approver.account, approver.token).await.map_err(to_cause)?;
         let may_approve = approver.is_some_and(|cx| cx.rights().may_within(stored.request.subject.approve_verb(), scope));
         if may_approve { Ok(()) } else { Err(Cause::ApproverLostRights) }
     }

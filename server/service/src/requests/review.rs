@@ -23,7 +23,8 @@ use sha2::{Digest, Sha256};
 use tracing::warn;
 use uuid::Uuid;
 
-use crate::{Services, actions::create::check_not_reserved};
+use super::RequestService;
+use crate::actions::create::check_not_reserved;
 
 /// A requested change as things stand now.
 pub(super) struct Review {
@@ -34,10 +35,10 @@ pub(super) struct Review {
     pub decision: Option<PolicyDecision>,
 }
 
-impl Services {
+impl RequestService {
     pub(super) async fn review_request(&self, stored: &StoredRequest) -> Result<Review, Cause> {
         let subject = &stored.request.subject;
-        let requester = self.context_for(stored.requester.account, stored.requester.token).await.map_err(to_cause)?;
+        let requester = self.access().context_for(stored.requester.account, stored.requester.token).await.map_err(to_cause)?;
         let requester = requester.filter(|cx| subject.missing_verb(&cx.rights()).is_none()).ok_or(Cause::RequesterLostRights)?;
         // A replica that hasn't listed the cluster yet would take the ensemble for deleted.
         if let Some(name) = subject.ensemble() {
@@ -49,7 +50,7 @@ impl Services {
         match subject {
             Subject::Operation { ensemble, intent, .. } => {
                 // Whether a role must be permanent depends on the ensemble, so this waits until the cluster is listed.
-                if !self.is_intent_permitted(&requester, ensemble, intent) {
+                if !self.actions().is_intent_permitted(&requester, ensemble, intent) {
                     return Err(Cause::RequesterLostRights);
                 }
                 let plan = Box::pin(self.plan_again(&requester, ensemble, intent)).await.map_err(to_cause)?;
@@ -95,9 +96,11 @@ impl Services {
     pub(super) async fn plan_again(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         match intent {
             Intent::Create(spec) => self.plan_creation_again(cx, name, spec).await,
-            Intent::Configure { changes, later } => self.plan_configure(cx, name, &ConfigureForm::from_changes(changes, *later)).await,
-            Intent::PodTemplate { changes } => self.plan_pod_template(cx, name, &PodForm::from_changes(changes)).await,
-            intent => self.plan(cx, name, intent).await,
+            Intent::Configure { changes, later } => {
+                self.actions().plan_configure(cx, name, &ConfigureForm::from_changes(changes, *later)).await
+            }
+            Intent::PodTemplate { changes } => self.actions().plan_pod_template(cx, name, &PodForm::from_changes(changes)).await,
+            intent => self.actions().plan(cx, name, intent).await,
         }
     }
 
@@ -111,10 +114,10 @@ impl Services {
         if offer.image != spec.image {
             return Err(refused(AppError::PlanOutdated));
         }
-        if let Some(InvalidField { field, error }) = self.check_retained_volumes(name, &mut spec.clone()).await {
+        if let Some(InvalidField { field, error }) = self.actions().check_retained_volumes(name, &mut spec.clone()).await {
             return Err(refused(AppError::Invalid { field, error }));
         }
-        self.plan_create(cx, name.clone(), spec.clone()).await
+        self.actions().plan_create(cx, name.clone(), spec.clone()).await
     }
 }
 

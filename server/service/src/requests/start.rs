@@ -1,6 +1,6 @@
 //! Starts due requests, and ends those that can no longer start.
 
-use std::{convert::Infallible, sync::Arc, time::Duration};
+use std::{convert::Infallible, time::Duration};
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -19,11 +19,10 @@ use tracing::warn;
 use uuid::Uuid;
 
 use super::{
-    event,
+    RequestService, event,
     preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
     review::{Review, to_cause},
 };
-use crate::Services;
 
 /// How long other replicas leave a claimed request alone.
 const CLAIM_MS: i64 = 15_000;
@@ -34,7 +33,7 @@ const HEARTBEAT_TIMEOUT_MS: i64 = 2 * MINUTE;
 const RECENT_DECISION_MS: i64 = MINUTE;
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(15);
 
-impl Services {
+impl RequestService {
     /// Claims up to `limit` due requests for [`Self::advance_request`].
     pub async fn claim_due_requests(&self, limit: usize) -> Result<Vec<Uuid>> {
         let now = self.clock.now();
@@ -42,7 +41,7 @@ impl Services {
     }
 
     /// Starts, ends or defers a request. Safe to call at any time, and on several replicas at once.
-    pub async fn advance_request(self: &Arc<Self>, id: Uuid) -> Result<()> {
+    pub async fn advance_request(&self, id: Uuid) -> Result<()> {
         let Some(mut stored) = self.store.find_request(id).await?.filter(|stored| !stored.request.is_final()) else { return Ok(()) };
         let now = self.clock.now();
         let request = &stored.request;
@@ -84,7 +83,7 @@ impl Services {
     }
 
     /// If another replica or a person was faster, the start fails, and the writes here find another revision and do nothing.
-    async fn start_or_defer(self: &Arc<Self>, mut stored: StoredRequest) -> Result<()> {
+    async fn start_or_defer(&self, mut stored: StoredRequest) -> Result<()> {
         let started = match self.review_for_start(&stored).await {
             Ok(review) => self.start_request(stored.clone(), review).await.map_err(to_cause),
             Err(cause) => Err(cause),
@@ -130,14 +129,14 @@ impl Services {
         matches!(plan.intent, Intent::Delete { .. } | Intent::Stop | Intent::Restore { .. }) && !is_counted && !is_stopped && !is_attended
     }
 
-    async fn start_request(self: &Arc<Self>, mut stored: StoredRequest, review: Review) -> Result<()> {
+    async fn start_request(&self, mut stored: StoredRequest, review: Review) -> Result<()> {
         let now = self.clock.now();
         stored.end(RequestState::Started, None, now);
         let events = vec![event::by_server(&stored.request, NoticeKind::Started, now)];
         if let Some(plan) = review.plan {
             let reason = stored.request.reason.clone();
-            let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: Some(stored), events };
-            self.record_operation(&review.requester, plan, &reason, &options).await?;
+            let options = BeginOptions { claim: self.self_service().capacity_claim(&plan).await?, request: Some(stored), events };
+            self.operations().record_operation(&review.requester, plan, &reason, &options).await?;
         } else if let Subject::Direct(change) = stored.request.subject.clone() {
             // The start is committed first, so a crash can cut the change short but never repeat it.
             stored.due_at = Some(now.plus_ms(HEARTBEAT_TIMEOUT_MS));
@@ -149,7 +148,7 @@ impl Services {
         Ok(())
     }
 
-    async fn run_started_change(self: &Arc<Self>, cx: &RequestContext, mut stored: StoredRequest, change: &DirectChange) -> Result<()> {
+    async fn run_started_change(&self, cx: &RequestContext, mut stored: StoredRequest, change: &DirectChange) -> Result<()> {
         let result = tokio::select! {
             result = Box::pin(self.run_direct_change(cx, stored.id, change, &stored.request.reason)) => result,
             never = self.send_heartbeats(&stored) => match never {},

@@ -16,9 +16,9 @@ use menagerie_model::{
     },
 };
 
-use crate::Services;
+use super::PolicyService;
 
-impl Services {
+impl PolicyService {
     /// Checks a plan against the ceilings of the policies that cover it.
     pub(crate) async fn ceiling_checks(&self, plan: &Plan, policies: &[Policy]) -> Result<Vec<CeilingCheck>> {
         let Some(claim) = self.grown_allocation(plan).and_then(|target| self.claim_under(plan, target, policies)) else {

@@ -22,8 +22,8 @@ use secrecy::SecretString;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
+use super::PolicyService;
 use crate::{
-    Services,
     access::secret,
     operations::{invalid, validate_reason},
 };
@@ -42,7 +42,7 @@ struct Account {
     name: String,
 }
 
-impl Services {
+impl PolicyService {
     /// Returns what [`Self::onboard_team`] would do, or fails as it would.
     pub async fn preview_team(&self, cx: &RequestContext, team: &NewTeam) -> Result<TeamPreview> {
         let policy = self.prepare_policy(cx, team.policy.clone())?;

@@ -24,11 +24,12 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, PolicyDeletion, PolicyEntry, UnreadablePolicy};
 use menagerie_view::self_service::{policy_check::policy_errors, policy_form::page::PolicyList};
 
-use crate::{Services, operations::invalid};
+use super::PolicyService;
+use crate::operations::invalid;
 
 const MAX_PAGE_SIZE: u32 = 500;
 
-impl Services {
+impl PolicyService {
     /// Lists up to 500 policies, starting after the scope `after`.
     pub async fn list_policies(&self, cx: &RequestContext, after: Option<&Scope>, limit: u32) -> Result<PolicyList> {
         let limit = limit.clamp(1, MAX_PAGE_SIZE);

@@ -11,11 +11,11 @@ use menagerie_view::self_service::{
     policy_form::{FormState, PoliciesPage, PolicyEditorPage, PolicyForm, PolicyPage, parse_scope},
 };
 
-use crate::Services;
+use super::PolicyService;
 
 const PAGE_SIZE: u32 = 50;
 
-impl Services {
+impl PolicyService {
     /// Lists the policies after the scope `after`, or from the start if that is no scope.
     pub async fn policies_page(&self, cx: &RequestContext, after: &str) -> Result<PoliciesPage> {
         let list = self.list_policies(cx, parse_scope(after).ok().as_ref(), PAGE_SIZE).await?;
@@ -56,7 +56,7 @@ impl Services {
     /// Prepares a form for display. It needs no database, so input survives an outage.
     pub fn policy_form_state(&self, cx: &RequestContext, form: PolicyForm) -> Result<FormState> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let mut scopes = self.scopes_for(cx, Verb::Admin);
+        let mut scopes = self.access().scopes_for(cx, Verb::Admin);
         scopes.retain(|scope| parse_scope(scope).is_ok_and(|scope| self.may_change_policy(cx, &scope)));
         Ok(FormState { form, errors: Vec::new(), problem: None, scopes })
     }
@@ -80,7 +80,7 @@ impl Services {
         state.errors.extend(scope.clone().err());
         // A policy that a program saved for a future cluster stays editable.
         if state.form.is_new()
-            && let Err(error) = self.check_form_scope(cx, state.form.scope())
+            && let Err(error) = self.access().check_form_scope(cx, state.form.scope())
         {
             state.reject(error.kind);
         }

@@ -17,12 +17,12 @@ use menagerie_view::{
     self_service::team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState},
 };
 
-use crate::Services;
+use super::PolicyService;
 
 /// How many policies are read at a time.
 const BATCH_SIZE: u32 = 500;
 
-impl Services {
+impl PolicyService {
     /// Lists the teams whose name or scope contains `search`, sorted by scope.
     pub async fn list_teams(&self, cx: &RequestContext, search: &str) -> Result<Vec<Team>> {
         let rights = cx.rights();
@@ -58,13 +58,13 @@ impl Services {
         let Some(scope) = query.scope.parse().ok().filter(is_visible) else { return Ok(None) };
         let Some(stored) = self.get_policy(cx, &scope).await? else { return Ok(None) };
         let open = RequestQuery { view: RequestView::Open.key().into(), scope: scope.to_string(), ..RequestQuery::default() };
-        let receivers = self.receivers.current();
+        let receivers = self.alerts().receivers().current();
         let has_request_receiver =
             receivers.subscribed_to(Topic::Requests).flat_map(|entry| entry.config.scopes()).any(|own| own.contains(&scope));
         Ok(Some(TeamPage {
             team: to_team(self.scope_usage(&scope).await?, stored.policy),
             ensembles: Paged::new(self.list_ensemble_usage(cx, &scope).await?, &query.page),
-            requests: self.list_requests(cx, &open).await?,
+            requests: self.requests().list_requests(cx, &open).await?,
             can_create: rights.may_within(Verb::Create, &scope),
             has_request_receiver,
             can_add_receiver: rights.may_within(Verb::Configure, &scope),

@@ -4,10 +4,9 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
 use tokio::time::timeout;
 
-use super::{DATABASE_TIMEOUT, parse_path};
-use crate::Services;
+use super::{DATABASE_TIMEOUT, ZnodeService, parse_path};
 
-impl Services {
+impl ZnodeService {
     /// Sets a bookmark, or removes it.
     pub async fn bookmark_znode(&self, cx: &RequestContext, name: &EnsembleName, path: &str, is_set: bool) -> Result<()> {
         let path = parse_path(path)?;

@@ -21,7 +21,6 @@ mod preview;
 mod submit;
 mod undo;
 
-use std::sync::Arc;
 
 use menagerie_core::{
     context::RequestContext,
@@ -52,8 +51,8 @@ use menagerie_zookeeper::{
 use serde_json::Value;
 
 use self::inverse::Inverse;
-use super::{ZnodeAccessError, counters};
-use crate::{Services, operations::validate_reason};
+use super::{ZnodeAccessError, ZnodeService, counters};
+use crate::operations::validate_reason;
 
 pub use prepare::{is_client_znode, is_forbidden};
 
@@ -88,10 +87,10 @@ pub struct AppliedChange {
     pub counters_behind: Vec<ZnodePath>,
 }
 
-impl Services {
+impl ZnodeService {
     /// Authorises, checks and applies a change, or files a request for it.
     pub async fn change_znode(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         change: &ZnodeChange,
@@ -156,7 +155,7 @@ impl Services {
     ///
     /// Only for writes that the policies have admitted, such as the batches of a restore. All others go through [`Self::submit_writes`].
     pub(super) async fn write_audited(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         session: Session,
@@ -218,7 +217,7 @@ impl Services {
             let cleared = clears.map(|planned| prepare::clear::without_skipped(planned, &path, &writes, &skipped));
             Ok(AppliedChange { number, next_path: path_to_show(&writes, &path), path, no_undo, cleared, counters_behind })
         };
-        self.run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await
+        self.audit().run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await
     }
 
     /// Returns the undo. Fails if a write is too large for the ensemble, or a promised undo can't be stored.

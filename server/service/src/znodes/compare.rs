@@ -1,6 +1,6 @@
 //! Compares two znode trees. Both are walked in the same order, so each is read once and neither is held in memory.
 
-use std::{cmp::Ordering, sync::Arc, time::Duration};
+use std::{cmp::Ordering, time::Duration};
 
 use menagerie_core::{
     context::RequestContext,
@@ -23,10 +23,9 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    ImportSummary, Record, ZnodeAccessError, acl_bytes, change::blocked, is_client_znode, mask_digests, names_user, parse_cursor,
-    parse_path,
+    ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, mask_digests, names_user,
+    parse_cursor, parse_path,
 };
-use crate::Services;
 
 /// The limits for one page of a comparison: time spent and differences found.
 pub(super) const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
@@ -44,7 +43,7 @@ struct TreeCursor {
     next: Option<(String, Step)>,
 }
 
-impl Services {
+impl ZnodeService {
     /// Returns the next page of a comparison. Ignores ephemeral znodes and ACLs.
     pub async fn compare_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &CompareQuery) -> Result<ComparePage> {
         let (path, target_name, target_path) = parse_query(name, query)?;
@@ -88,7 +87,7 @@ impl Services {
 
     /// Copies the selected znodes from the source tree to the target tree, overwriting existing data.
     pub async fn copy_compared_znodes(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         (query, selected): (&CompareQuery, &[String]),

@@ -1,6 +1,6 @@
 //! Compares an exported file with the current znodes, and imports selected znodes from it.
 
-use std::{collections::HashSet, sync::Arc};
+use std::collections::HashSet;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
@@ -12,12 +12,11 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    ImportSummary, Record, ZnodeAccessError,
+    ImportSummary, Record, ZnodeAccessError, ZnodeService,
     compare::{MAX_ROWS, PAGE_TIME_LIMIT, cmp_walk_order, is_compared},
 };
-use crate::Services;
 
-impl Services {
+impl ZnodeService {
     /// Returns the first differences between a file and the ensemble, and whether that list is complete.
     ///
     /// Paths are absolute, and the file is the source side. The compared tree is rooted at the file's first znode.
@@ -37,7 +36,7 @@ impl Services {
 
     /// Writes the file's data to the selected znodes. Creates missing parents and leaves existing ones unchanged.
     pub async fn import_selected(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         (mut records, selected): (Vec<Record>, &HashSet<ZnodePath>),

@@ -8,8 +8,7 @@ use menagerie_zookeeper::{
     znodes::{Counter, WalkEntry, Write},
 };
 
-use super::ZnodeAccessError;
-use crate::Services;
+use super::{ZnodeAccessError, ZnodeService};
 
 /// The maximum number of counter increments (steps) per request, across all parents. Each step costs two ZooKeeper operations.
 pub const MAX_STEPS: u32 = 200_000;
@@ -54,7 +53,7 @@ pub(crate) async fn missing_after(session: &Session, counters: &[Counter], write
     Ok(missing.map(|(counter, steps)| steps.saturating_sub(children.get(&counter.parent).copied().unwrap_or(0))).collect())
 }
 
-impl Services {
+impl ZnodeService {
     /// Advances counters within the step budget, and returns the parents that are still behind.
     ///
     /// A lost connection is not an error, because the znodes are already written. All unverified counters are then reported as behind.

@@ -19,8 +19,7 @@ use menagerie_zookeeper::{
     znodes::{MAX_CHILD_LIST_BYTES, ReadError, StatResult},
 };
 
-use super::{DEEP_PATH_LEVELS, ZnodeAccessError, child_table, first_readable, levels, parse_path};
-use crate::Services;
+use super::{DEEP_PATH_LEVELS, ZnodeAccessError, ZnodeService, child_table, first_readable, levels, parse_path};
 
 const WINDOW_ROWS: usize = CHILDREN_PAGE_SIZE as usize;
 /// The rows of a window that precede the requested one. Most follow it, because a page asks for the first that it shows.
@@ -28,7 +27,7 @@ const ROWS_BEFORE: usize = 60;
 /// The limit for the names in one window. Only names of more than 5 kB reach it.
 const MAX_WINDOW_BYTES: usize = 1 << 20;
 
-impl Services {
+impl ZnodeService {
     /// Reads the selected znode. One that is missing or hidden by its ACL is no error, so that the page keeps its tree.
     ///
     /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first of them.
@@ -147,7 +146,7 @@ impl Services {
         let (bookmarks, changes, ephemeral_owner, queue) = tokio::join!(
             self.bookmarks(cx, name),
             self.try_list_znode_changes(cx, name, &page.path),
-            self.find_ephemeral_owner(cx, name, &page.stat, is_refresh),
+            self.ensembles().find_ephemeral_owner(cx, name, &page.stat, is_refresh),
             self.queue(cx, name, &page, children, is_refresh)
         );
         ZnodePage { actions, changes, ephemeral_owner, queue, bookmarks, ..page }
@@ -210,7 +209,7 @@ impl Services {
         if stat.num_children == 0 {
             return Ok(Some(Arc::default()));
         }
-        let recent = if is_exact { None } else { self.znode_caches.names.recent_stat(name, session, path, stat).await };
+        let recent = if is_exact { None } else { self.znodes.caches.names.recent_stat(name, session, path, stat).await };
         match levels::list(self, name, session, path, recent.as_ref().unwrap_or(stat), MAX_CHILD_LIST_BYTES).await {
             Err(ReadError::NoNode) => Ok(Some(Arc::default())),
             names => names,

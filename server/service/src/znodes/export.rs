@@ -12,7 +12,7 @@ use menagerie_zookeeper::{session::Session, znodes::Walk};
 use tokio::time::sleep;
 
 use super::{
-    ZnodeAccessError,
+    ZnodeAccessError, ZnodeService,
     batch::{Batch, Record, read_batch},
     names_user, parse_cursor, parse_path,
     route::{BACKUP_ROLES, global_rights},
@@ -34,7 +34,7 @@ pub struct Export {
     has_ended: bool,
 }
 
-impl Services {
+impl ZnodeService {
     /// Starts an export at `from`, or resumes one after the path `after`.
     pub async fn export_znodes(&self, cx: &RequestContext, name: &EnsembleName, from: &str, after: &str) -> Result<Export> {
         let root = parse_path(from)?;
@@ -96,14 +96,14 @@ impl Export {
     async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Batch, ZnodeAccessError> {
         let session = match &self.member {
             Some(session) => session.clone(),
-            None => services.session_for(rights, &self.name, &self.root).await?,
+            None => services.znodes().session_for(rights, &self.name, &self.root).await?,
         };
         let mut walk = match self.walk.take() {
             Some(walk) => walk,
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,
         };
         let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
-        let shared_users = services.users_of_wider_credentials(rights, &self.name);
+        let shared_users = services.znodes().users_of_wider_credentials(rights, &self.name);
         let is_hidden = |entry: &Acl| !may_write || names_user(entry, &shared_users);
         let batch = read_batch(&session, &mut walk, &is_hidden).await?;
         self.walk = (!batch.is_truncated).then_some(walk);

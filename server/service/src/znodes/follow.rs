@@ -15,8 +15,7 @@ use menagerie_zookeeper::{
     znodes::{ReadError, Watches},
 };
 
-use super::{ZnodeAccessError, first_readable, levels, parse_path};
-use crate::Services;
+use super::{ZnodeAccessError, ZnodeService, first_readable, levels, parse_path};
 
 /// The maximum number of watched rows per page. Rows nearest to the selected znode come first.
 const MAX_WATCHED_ROWS: usize = 600;
@@ -29,7 +28,7 @@ pub struct ZnodeSubscription {
     watches: Option<Watches>,
 }
 
-impl Services {
+impl ZnodeService {
     /// Subscribes to the znodes on a page.
     pub fn follow_znode(&self, cx: &RequestContext, name: &EnsembleName, query: ZnodeQuery) -> Result<ZnodeSubscription> {
         let requested = parse_path(&query.path)?;

@@ -1,9 +1,6 @@
 //! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
 
-use std::{
-    collections::{BTreeSet, HashMap},
-    sync::Arc,
-};
+use std::collections::{BTreeSet, HashMap};
 
 use menagerie_core::{
     context::RequestContext,
@@ -35,12 +32,12 @@ use menagerie_zookeeper::{
 use serde_json::json;
 
 use super::{
-    ZnodeAccessError, acl_bytes,
+    ZnodeAccessError, ZnodeService, acl_bytes,
     batch::Record,
     change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
     counters, join_limited,
 };
-use crate::{Services, operations::validate_reason};
+use crate::operations::validate_reason;
 
 /// The maximum size of a file imported through the web UI.
 pub const MAX_IMPORT_FILE_BYTES: usize = 2_000_000;
@@ -64,7 +61,7 @@ pub struct ImportSummary {
     pub counters_behind: Vec<ZnodePath>,
 }
 
-impl Services {
+impl ZnodeService {
     /// Returns the import page. Requires permission to write znodes.
     pub fn open_import(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ImportPage> {
         cx.authorize(Verb::ZnodeWrite, name)?;
@@ -75,7 +72,7 @@ impl Services {
     /// Returns what the policies say about an import.
     pub async fn import_decision(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<PolicyDecision>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
-        self.znode_decision(name, &[Verb::ZnodeWrite]).await
+        self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await
     }
 
     /// Returns whether the ensemble has no znodes created by clients.
@@ -91,7 +88,7 @@ impl Services {
 
     /// Creates missing znodes. Overwrites those with different data only if `replace` is set. A dry run never files a request.
     pub async fn import_znodes(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         records: Vec<Record>,
@@ -108,7 +105,7 @@ impl Services {
     }
 
     async fn import(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         records: Vec<Record>,
@@ -194,7 +191,7 @@ impl Services {
 
     /// Advances the counters of znodes that earlier imports created. Their children must already exist, or the counters end up too high.
     pub async fn import_counters(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         mut counters: Vec<Counter>,

@@ -86,7 +86,7 @@ pub(super) async fn list(
     if stat.num_children > MAX_LISTED_CHILDREN {
         return Ok(None);
     }
-    match services.znode_caches.names.get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES)).await {
+    match services.znodes.caches.names.get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES)).await {
         Err(ReadError::NoAuth) => Ok(None),
         listed => listed,
     }

@@ -10,7 +10,7 @@ use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_view::znodes::page::{Queue, QueueEntry, QueueKind, ZnodePage};
 use menagerie_zookeeper::{name_list::NameList, znodes::StatResult};
 
-use crate::Services;
+use super::ZnodeService;
 
 /// The text before the sequence number in: Curator's locks (also used by its LeaderSelector), Curator's LeaderLatch, kazoo's locks and
 /// elections, and Solr's elections.
@@ -19,7 +19,7 @@ const RECIPES: [(&str, QueueKind); 4] =
 const SEQUENCE_DIGITS: usize = 10;
 const MAX_SHOWN_ENTRIES: usize = 10;
 
-impl Services {
+impl ZnodeService {
     /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither. `children` may be some seconds
     /// old, so they only decide whether to look.
     pub(super) async fn queue(
@@ -42,7 +42,7 @@ impl Services {
             let StatResult::Stat(stat) = result else { continue };
             entries.push(QueueEntry { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
         }
-        self.resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
+        self.ensembles().resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
         Some(Queue { kind, entries, total: names.len() as u64 })
     }
 }

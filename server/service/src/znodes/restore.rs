@@ -41,7 +41,7 @@ const RESTORE_USER: &str = "menagerie-restore";
 const MAX_RESTORE_STEPS: u32 = 10 * MAX_STEPS;
 
 pub struct RestoreTarget<'a> {
-    services: &'a Arc<Services>,
+    services: &'a Services,
     cx: &'a RequestContext,
     name: &'a EnsembleName,
     reason: &'a str,
@@ -54,7 +54,7 @@ pub struct RestoreTarget<'a> {
 
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials used for backups.
-    pub async fn open(services: &'a Arc<Services>, cx: &'a RequestContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
+    pub async fn open(services: &'a Services, cx: &'a RequestContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
         let mut target = Self {
             services,
             cx,
@@ -92,6 +92,7 @@ impl<'a> RestoreTarget<'a> {
     /// Fails if the record exceeds the ensemble's `jute.maxbuffer`.
     pub async fn check_size(&self, record: Record) -> Result<()> {
         self.services
+            .znodes()
             .check_sizes(self.name, &self.session().await?, &[to_create_write(record)])
             .await
             .map_err(|error| self.map_error(error))
@@ -142,7 +143,7 @@ impl<'a> RestoreTarget<'a> {
         // Limit the steps per parent, so that progress is reported often.
         let granted = self.steps_left.min(MAX_STEPS);
         let mut left = granted;
-        let behind = self.services.advance_counters(self.name, &self.session().await?, &[counter], &mut left).await;
+        let behind = self.services.znodes().advance_counters(self.name, &self.session().await?, &[counter], &mut left).await;
         self.steps_left -= granted - left;
         Ok(behind.is_empty())
     }
@@ -183,7 +184,7 @@ impl<'a> RestoreTarget<'a> {
             needs_undo: false,
             clears: None,
         };
-        self.services.write_audited(self.cx, self.name, session, writes, audit).await.map(drop)
+        self.services.znodes().write_audited(self.cx, self.name, session, writes, audit).await.map(drop)
     }
 
     /// Returns the session, checking the admin permission on every call.
@@ -191,6 +192,7 @@ impl<'a> RestoreTarget<'a> {
         self.cx.authorize(Verb::Admin, self.name)?;
         self.services.status_of(self.name)?;
         self.services
+            .znodes()
             .session_with_login(&global_rights(BACKUP_ROLES), self.name, &ZnodePath::root(), self.login.as_ref())
             .await
             .map_err(|error| self.map_error(error))

@@ -25,7 +25,7 @@ use tokio::time::timeout;
 use tracing::warn;
 
 use self::tls::TlsPolicy;
-use crate::Services;
+use super::ZnodeService;
 
 /// Leaves most of the time for opening a session to the session itself.
 const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
@@ -41,7 +41,7 @@ pub(super) fn global_rights(roles: &[Role]) -> Rights {
     Rights::new(roles.iter().map(|role| Binding { role: *role, scope: Scope::Everything }).collect())
 }
 
-impl Services {
+impl ZnodeService {
     /// Returns the session through which the user reads and writes znodes at and below `path`.
     pub(super) async fn session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session, SessionError> {
         self.session_for(&cx.rights(), name, path).await
@@ -60,13 +60,13 @@ impl Services {
         path: &ZnodePath,
         extra: Option<&Login>,
     ) -> Result<Session, SessionError> {
-        let usable = self.usable_credentials(name);
-        self.session_with(&self.znode_caches.sessions, name, self.select_credentials(&usable, rights, name, path), extra, None).await
+        let usable = self.access().usable_credentials(name);
+        self.session_with(&self.znodes.caches.sessions, name, self.select_credentials(&usable, rights, name, path), extra, None).await
     }
 
     /// Opens a session of its own with one member. It reads as much as Menagerie can, so what it reads must reach no user unchecked.
     pub(crate) async fn member_session(&self, name: &EnsembleName, pod: &str) -> Result<Session, SessionError> {
-        let usable = self.usable_credentials(name);
+        let usable = self.access().usable_credentials(name);
         let stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
         let super_user = self.super_password(name).await.map(|password| {
             let id = CredentialId(SUPER_USER.into());
@@ -111,7 +111,7 @@ impl Services {
         name: &EnsembleName,
         original: &Session,
     ) -> Result<Session, SessionError> {
-        let usable = self.usable_credentials(name);
+        let usable = self.access().usable_credentials(name);
         self.session_with(
             sessions,
             name,
@@ -159,7 +159,7 @@ impl Services {
     ///
     /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak password can be guessed from its hash.
     pub(super) fn users_of_wider_credentials(&self, rights: &Rights, name: &EnsembleName) -> Vec<String> {
-        let credentials = self.usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
+        let credentials = self.access().usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
         let is_wider = |credential: &Credential| {
             credential.scheme == Scheme::Digest
                 && !matches!(credential.scope, Scope::Ensemble(_))
@@ -170,7 +170,7 @@ impl Services {
 
     /// Returns the caller's credentials that an AdminServer accepts.
     pub(crate) async fn digest_logins(&self, rights: &Rights, name: &EnsembleName) -> Vec<(Credential, SecretString)> {
-        let usable = self.usable_credentials(name);
+        let usable = self.access().usable_credentials(name);
         let applies = |credential: &Credential| {
             credential.applies_to(rights, name, &ZnodePath::root()) && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
         };
@@ -187,7 +187,7 @@ impl Services {
             let password = match credential.scheme {
                 Scheme::Super if self.is_platform_user(name, credential) => continue,
                 Scheme::Super => self.super_password(name).await,
-                Scheme::Digest | Scheme::Sasl | Scheme::Tls => self.credentials.password(encrypted),
+                Scheme::Digest | Scheme::Sasl | Scheme::Tls => self.access().credentials().password(encrypted),
             };
             match password {
                 Some(password) => logins.push((credential.clone(), password)),
@@ -210,7 +210,7 @@ impl Services {
 
     /// Returns `None` if a member refuses the login. That would cost the session, and with it the znodes that anyone may read.
     async fn login_of_middleware(&self, name: &EnsembleName, credential: &Credential, hosts: &Hosts) -> Option<Login> {
-        let live = self.platform_login(&*self.clusters.find(&name.cluster)?, name).await.ok()?;
+        let live = self.actions().platform_login(&*self.clusters.find(&name.cluster)?, name).await.ok()?;
         let result = timeout(LOGIN_CHECK_TIMEOUT, login::first_accepts_sasl(hosts, &live.user, &live.password)).await;
         (result != Ok(Some(false))).then(|| (Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() }, live.password))
     }

@@ -14,8 +14,7 @@ use menagerie_zookeeper::{
 use regex::bytes::{Regex, RegexBuilder};
 use tokio::time::Instant;
 
-use super::{ZnodeAccessError, parse_cursor, parse_path};
-use crate::Services;
+use super::{ZnodeAccessError, ZnodeService, parse_cursor, parse_path};
 
 const PAGE_TIME_LIMIT: Duration = Duration::from_secs(1);
 const MAX_HITS_PER_PAGE: usize = 100;
@@ -26,7 +25,7 @@ const MAX_QUERY_CHARS: usize = 500;
 /// The number of characters shown on each side of a match.
 const CONTEXT_CHARS: usize = 40;
 
-impl Services {
+impl ZnodeService {
     /// Returns the next page of results for the web UI.
     ///
     /// Only the first page includes the total number of znodes, because ZooKeeper scans every path to count them.

@@ -8,10 +8,9 @@ use menagerie_zookeeper::{
     znodes::Write,
 };
 
-use super::ZnodeAccessError;
-use crate::Services;
+use super::{ZnodeAccessError, ZnodeService};
 
-impl Services {
+impl ZnodeService {
     /// Refuses a write that is too large, and learns how large the session's transactions may be.
     pub(super) async fn check_sizes(&self, name: &EnsembleName, session: &Session, writes: &[Write]) -> Result<(), ZnodeAccessError> {
         if let Some(largest) = writes.iter().max_by_key(|write| write.bytes())

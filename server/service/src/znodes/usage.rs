@@ -13,15 +13,14 @@ use menagerie_view::znodes::usage::UsagePage;
 use menagerie_zookeeper::session::Session;
 use tokio::time::timeout;
 
-use super::{DATABASE_TIMEOUT, ZnodeAccessError, first_readable, parse_path, route::global_rights};
-use crate::Services;
+use super::{DATABASE_TIMEOUT, ZnodeAccessError, ZnodeService, first_readable, parse_path, route::global_rights};
 
 /// The number of levels along the largest branch that are measured daily.
 const DAILY_LEVELS: usize = 3;
 /// The sets of roles that may have different credentials.
 const READER_ROLES: [&[Role]; 4] = [&[Role::Viewer], &[Role::Editor], &[Role::Admin], &[Role::Admin, Role::Editor]];
 
-impl Services {
+impl ZnodeService {
     /// Measures a tree now. Omits the comparison with an earlier measurement if Postgres is unavailable.
     pub async fn znode_usage(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<UsagePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
@@ -32,7 +31,7 @@ impl Services {
         let session = self.require_session(cx, name, &path).await?;
         let (current, detail) = self.measure(&session, name, &path).await?;
         let earlier = timeout(DATABASE_TIMEOUT, self.store.earlier_usage(name, &usage_key(&session, &path), current.at)).await;
-        let earlier = earlier.ok().and_then(|read| read.ok()?).filter(|earlier| earlier.at >= self.lifetime_start(name));
+        let earlier = earlier.ok().and_then(|read| read.ok()?).filter(|earlier| earlier.at >= self.ensembles().lifetime_start(name));
         let can_go_up = path.parent().is_some_and(|parent| cx.rights().may_at(Verb::ZnodeRead, name, &parent));
         Ok(UsagePage { ensemble: name.clone(), now: current, detail, earlier, can_go_up })
     }

@@ -21,8 +21,8 @@ pub struct AddForm {
 
 pub(crate) async fn add(Caller(services, cx): Caller, Form(form): Form<AddForm>) -> Response {
     let added = async {
-        services.check_form_scope(&cx, &form.credential.scope)?;
-        services.add_credential(&cx, &form.credential, &form.secrets).await
+        services.access().check_form_scope(&cx, &form.credential.scope)?;
+        services.access().add_credential(&cx, &form.credential, &form.secrets).await
     };
     match added.await {
         Ok(_) => redirect(Ok(()), &cx, &routes::credentials(&CredentialForm::default())),
@@ -31,7 +31,7 @@ pub(crate) async fn add(Caller(services, cx): Caller, Form(form): Form<AddForm>)
 }
 
 pub(crate) async fn remove(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    redirect(services.remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
+    redirect(services.access().remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
 }
 
 /// The ensemble that a credential is confirmed for.
@@ -44,7 +44,7 @@ pub struct Confirmation {
 /// Confirms a credential for a new ensemble.
 pub(crate) async fn confirm(Caller(services, cx): Caller, Path(id): Path<String>, Form(form): Form<Confirmation>) -> Response {
     redirect(
-        services.confirm_credential(&cx, &CredentialId(id), &form.ensemble).await,
+        services.access().confirm_credential(&cx, &CredentialId(id), &form.ensemble).await,
         &cx,
         &routes::credentials(&CredentialForm::default()),
     )

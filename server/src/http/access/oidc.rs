@@ -112,8 +112,8 @@ fn redirect_to_login(error: Error, visitor: &Visitor, next: &str) -> Response {
 pub(crate) async fn add_rule(Caller(services, cx): Caller, Form(form): Form<GroupRuleForm>) -> Response {
     let page = routes::oidc(&Default::default());
     let added = async {
-        services.check_form_scope(&cx, &form.scope)?;
-        services.add_group_rule(&cx, &form).await
+        services.access().check_form_scope(&cx, &form.scope)?;
+        services.access().add_group_rule(&cx, &form).await
     };
     match added.await {
         Ok(_) => redirect(Ok(()), &cx, &page),
@@ -125,9 +125,9 @@ pub(crate) async fn add_rule(Caller(services, cx): Caller, Form(form): Form<Grou
 pub(crate) async fn change_rule(Caller(services, cx): Caller, Path((id, change)): Path<(String, String)>) -> Response {
     let id = GroupRuleId(id);
     let result = match change.as_str() {
-        "enforce" => services.set_group_rule_enabled(&cx, &id, true).await,
-        "suspend" => services.set_group_rule_enabled(&cx, &id, false).await,
-        "remove" => services.remove_group_rule(&cx, &id).await,
+        "enforce" => services.access().set_group_rule_enabled(&cx, &id, true).await,
+        "suspend" => services.access().set_group_rule_enabled(&cx, &id, false).await,
+        "remove" => services.access().remove_group_rule(&cx, &id).await,
         _ => Err(Error::new(menagerie_model::error::AppError::NoPage, "could not change a group rule: unknown action")),
     };
     redirect(result, &cx, &routes::oidc(&Default::default()))

@@ -19,7 +19,7 @@ use super::{AppState, account_url, read_form, redirect, redirect_with_reason, re
 pub(crate) async fn end_session(Caller(services, cx): Caller, Path((account, key)): Path<(String, String)>) -> Response {
     let account = AccountId(account);
     let return_url = if account.0 == cx.account().to_string() { routes::sessions() } else { account_url(&account) };
-    redirect(services.end_session(&cx, &account, &key).await, &cx, &return_url)
+    redirect(services.access().end_session(&cx, &account, &key).await, &cx, &return_url)
 }
 
 /// The form that changes the user's own password.
@@ -32,7 +32,7 @@ pub struct PasswordForm {
 
 /// Changes the user's password. This ends all their sessions, so they land on the sign-in page.
 pub(crate) async fn change_password(Caller(services, cx): Caller, Form(form): Form<PasswordForm>) -> Response {
-    redirect(services.change_password(&cx, form.old, form.new).await, &cx, &routes::sessions())
+    redirect(services.access().change_password(&cx, form.old, form.new).await, &cx, &routes::sessions())
 }
 
 /// Creates an API token.
@@ -41,14 +41,14 @@ pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): E
         Ok(parsed) => parsed,
         Err(response) => return response,
     };
-    match state.services.create_token(&cx, &form).await {
+    match state.services.access().create_token(&cx, &form).await {
         Ok((_, secret)) => render_with_secret(state, parts, secret).await,
         Err(error) => redirect(Err(error), &cx, &routes::token_form(&form)),
     }
 }
 
 pub(crate) async fn revoke_token(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    redirect(services.revoke_token(&cx, &TokenId(id)).await, &cx, &routes::tokens())
+    redirect(services.access().revoke_token(&cx, &TokenId(id)).await, &cx, &routes::tokens())
 }
 
 /// The form that requests a role.
@@ -63,8 +63,8 @@ pub struct RoleRequestForm {
 /// Requests a role, and redirects to the request.
 pub(crate) async fn request_role(Caller(services, cx): Caller, Form(form): Form<RoleRequestForm>) -> Response {
     let requested = async {
-        services.check_form_scope(&cx, &form.role.scope)?;
-        services.request_role(&cx, &form.role, &form.reason).await
+        services.access().check_form_scope(&cx, &form.role.scope)?;
+        services.access().request_role(&cx, &form.role, &form.reason).await
     };
     match requested.await {
         Ok(id) => redirect(Ok(()), &cx, &routes::request(&id)),

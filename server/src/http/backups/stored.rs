@@ -44,7 +44,7 @@ pub struct BackupForm {
 }
 
 pub(crate) async fn scan(Caller(services, cx): Caller, Form(form): Form<ScanForm>) -> Response {
-    redirect(services.scan_store(&cx, &form.scope).await.map(drop), &cx, &routes::objects())
+    redirect(services.backups().scan_store(&cx, &form.scope).await.map(drop), &cx, &routes::objects())
 }
 
 pub(crate) async fn assign_earlier(
@@ -52,7 +52,7 @@ pub(crate) async fn assign_earlier(
     EnsemblePath(name): EnsemblePath,
     Form(form): Form<BackupForm>,
 ) -> Response {
-    redirect(services.assign_earlier_backups(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
+    redirect(services.backups().assign_earlier_backups(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
 }
 
 pub(crate) async fn delete_earlier(
@@ -61,7 +61,8 @@ pub(crate) async fn delete_earlier(
     Form(form): Form<DeleteEarlierForm>,
 ) -> Response {
     let are_assigned = !form.assigned.is_empty();
-    let result = services.delete_earlier_backups(&cx, &name, are_assigned, form.count.trim().parse().unwrap_or(0), &form.reason).await;
+    let result =
+        services.backups().delete_earlier_backups(&cx, &name, are_assigned, form.count.trim().parse().unwrap_or(0), &form.reason).await;
     // Without backups, a deleted ensemble has no page.
     let page = if result.is_ok() && services.status_of(&name).is_err() { routes::objects() } else { routes::backups(&name) };
     redirect_with_reason(result, &cx, &page, &form.reason)
@@ -71,8 +72,8 @@ pub(crate) async fn upload(Caller(services, cx): Caller, EnsemblePath(name): Ens
     redirect(receive_upload(&services, &cx, &name, request).await, &cx, &routes::backups(&name))
 }
 
-async fn receive_upload(services: &Arc<Services>, cx: &RequestContext, name: &EnsembleName, request: Request) -> Result<()> {
-    let mut upload = services.begin_upload(cx, name).await?;
+async fn receive_upload(services: &Services, cx: &RequestContext, name: &EnsembleName, request: Request) -> Result<()> {
+    let mut upload = services.backups().begin_upload(cx, name).await?;
     // The parser holds whatever precedes a field's content, so only that content counts as consumed.
     let buffered = Arc::new(AtomicUsize::new(0));
     let request = request.map(|body| limit_buffered(body, buffered.clone()));
@@ -89,7 +90,7 @@ async fn receive_upload(services: &Arc<Services>, cx: &RequestContext, name: &En
         });
         upload.add_file(&path, content.map_err(io::Error::other).boxed()).await?;
     }
-    services.finish_upload(cx, upload, accepts_no_logs).await.map(drop)
+    services.backups().finish_upload(cx, upload, accepts_no_logs).await.map(drop)
 }
 
 /// Adds the size of each chunk to `buffered`, and fails once that is too much.
@@ -106,5 +107,5 @@ pub(crate) async fn delete_uploaded(
     EnsemblePath(name): EnsemblePath,
     Form(form): Form<BackupForm>,
 ) -> Response {
-    redirect(services.delete_uploaded_backup(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
+    redirect(services.backups().delete_uploaded_backup(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
 }

@@ -50,7 +50,7 @@ pub(super) trait Feed: Send + 'static {
 /// Serves a feed as a throttled event stream, adding viewer updates and heartbeats.
 ///
 /// The stream wakes when statuses, operations or permissions change. It ends when the user is no longer authenticated.
-pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut feed: F) -> Response {
+pub(super) fn stream<F: Feed>(services: Services, cx: RequestContext, mut feed: F) -> Response {
     let permit = match services.acquire_stream_permit(&cx) {
         Ok(permit) => permit,
         Err(error) => return problem::problem(&problem::log(error, &cx.request_id)),
@@ -109,7 +109,7 @@ pub(super) fn stream<F: Feed>(services: Arc<Services>, cx: RequestContext, mut f
 
 /// Returns the counts and clusters shown around the page, if they changed since they were last sent.
 fn viewer_update<P>(services: &Services, cx: &RequestContext, sent: &mut Option<Viewer>) -> Option<LiveUpdate<P>> {
-    let viewer = services.get_viewer(cx).ok()?;
+    let viewer = services.fleet().get_viewer(cx).ok()?;
     (sent.as_ref() != Some(&viewer)).then(|| {
         *sent = Some(viewer.clone());
         LiveUpdate::Viewer(Box::new(viewer))
@@ -131,14 +131,14 @@ impl Feed for LayoutFeed {
 
 /// The feed of an ensemble page. Each update is the complete page.
 pub(super) struct EnsembleFeed {
-    services: Arc<Services>,
+    services: Services,
     cx: RequestContext,
     name: EnsembleName,
     sent: Option<EnsemblePage>,
 }
 
 impl EnsembleFeed {
-    pub(super) fn new(services: Arc<Services>, cx: RequestContext, name: EnsembleName) -> Self {
+    pub(super) fn new(services: Services, cx: RequestContext, name: EnsembleName) -> Self {
         Self { services, cx, name, sent: None }
     }
 }
@@ -150,7 +150,7 @@ impl Feed for EnsembleFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<EnsemblePage>> {
-        let Ok(page) = self.services.get_ensemble(&self.cx, &self.name).await else {
+        let Ok(page) = self.services.ensembles().get_ensemble(&self.cx, &self.name).await else {
             return self.sent.take().map(|_| LiveUpdate::Gone);
         };
         let is_unchanged = self.sent.as_ref().is_some_and(|sent| EnsemblePage { now: page.now, ..sent.clone() } == page);

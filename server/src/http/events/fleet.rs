@@ -142,7 +142,7 @@ impl Feed for FleetFeed {
             self.counters_due += COUNTER_INTERVAL;
         }
         // A stream outlasts a switch of language in another tab, so its cookie says nothing about the page.
-        let page = self.state.services.list_fleet(&self.cx, &self.query, None).ok()?;
+        let page = self.state.services.fleet().list_fleet(&self.cx, &self.query, None).ok()?;
         let recent = &self.state.fleet_updates;
         let update = if are_counters_due { self.sent.update_everything(recent, &page) } else { self.sent.update_changes(recent, &page) };
         update.map(|update| LiveUpdate::Page(Box::new(update)))

@@ -18,14 +18,14 @@ const POLL_INTERVAL: Duration = Duration::from_millis(700);
 
 /// The feed of one operation's page.
 pub(super) struct OperationFeed {
-    services: Arc<Services>,
+    services: Services,
     cx: RequestContext,
     id: OperationId,
     sent: Option<OperationPage>,
 }
 
 impl OperationFeed {
-    pub(super) fn new(services: Arc<Services>, cx: RequestContext, id: OperationId) -> Self {
+    pub(super) fn new(services: Services, cx: RequestContext, id: OperationId) -> Self {
         Self { services, cx, id, sent: None }
     }
 }
@@ -40,7 +40,7 @@ impl Feed for OperationFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationPage>> {
-        let page = match self.services.get_operation_in_frame(&self.cx, &self.id).await {
+        let page = match self.services.operations().get_operation_in_frame(&self.cx, &self.id).await {
             Ok(page) => page,
             Err(error) if error.kind.status() == 404 => {
                 return self.sent.take().map(|_| LiveUpdate::Gone);
@@ -58,14 +58,14 @@ impl Feed for OperationFeed {
 
 /// The feed of one page of the operation list.
 pub(super) struct OperationsFeed {
-    services: Arc<Services>,
+    services: Services,
     cx: RequestContext,
     query: OperationQuery,
     sent: Option<OperationsPage>,
 }
 
 impl OperationsFeed {
-    pub(super) fn new(services: Arc<Services>, cx: RequestContext, query: OperationQuery) -> Self {
+    pub(super) fn new(services: Services, cx: RequestContext, query: OperationQuery) -> Self {
         Self { services, cx, query, sent: None }
     }
 }
@@ -76,7 +76,7 @@ impl Feed for OperationsFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationsPage>> {
-        let page = self.services.list_operations(&self.cx, &self.query).await.ok()?;
+        let page = self.services.operations().list_operations(&self.cx, &self.query).await.ok()?;
         let is_unchanged = self.sent.as_ref().is_some_and(|sent| OperationsPage { now: page.now, ..sent.clone() } == page);
         (!is_unchanged).then(|| {
             self.sent = Some(page.clone());

@@ -19,7 +19,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(2);
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(super) struct ZnodeFeed {
-    services: Arc<Services>,
+    services: Services,
     cx: RequestContext,
     name: EnsembleName,
     subscription: ZnodeSubscription,
@@ -30,7 +30,7 @@ pub(super) struct ZnodeFeed {
 }
 
 impl ZnodeFeed {
-    pub(super) fn new(services: Arc<Services>, cx: RequestContext, name: EnsembleName, subscription: ZnodeSubscription) -> Self {
+    pub(super) fn new(services: Services, cx: RequestContext, name: EnsembleName, subscription: ZnodeSubscription) -> Self {
         Self { services, cx, name, subscription, changes: Vec::new(), polled_at: None, current: ZnodeState::Unknown, sent: None }
     }
 }
@@ -47,7 +47,9 @@ impl Feed for ZnodeFeed {
         let Ok(status) = result else { return self.sent.take().map(|_| LiveUpdate::Gone) };
         if self.polled_at.is_none_or(|polled_at| polled_at.elapsed() >= POLL_INTERVAL) {
             // Keep the last known state while no member responds.
-            if let Ok(Ok(current)) = timeout(READ_TIMEOUT, self.services.poll_znode(&self.cx, &self.name, &mut self.subscription)).await {
+            if let Ok(Ok(current)) =
+                timeout(READ_TIMEOUT, self.services.znodes().poll_znode(&self.cx, &self.name, &mut self.subscription)).await
+            {
                 (self.current, self.changes) = current;
             }
             self.polled_at = Some(Instant::now());

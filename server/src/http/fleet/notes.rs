@@ -25,7 +25,7 @@ pub(crate) async fn accept_findings(Caller(services, cx): Caller, Form(pairs): P
     let form = AcceptForm { kind: field("kind"), reason: field("reason"), days: field("days") };
     let accepted = async {
         for name in selected_ensembles(&pairs) {
-            services.accept_finding(&cx, &name, &form).await?;
+            services.fleet().accept_finding(&cx, &name, &form).await?;
         }
         Ok(())
     };
@@ -37,7 +37,7 @@ pub(crate) async fn reopen_finding(Caller(services, cx): Caller, Form(pairs): Pa
     let kind = form_field(&pairs, "kind");
     let reopened = async {
         for name in selected_ensembles(&pairs) {
-            services.reopen_finding(&cx, &name, &kind).await?;
+            services.fleet().reopen_finding(&cx, &name, &kind).await?;
         }
         Ok(())
     };
@@ -58,14 +58,14 @@ pub struct ViewForm {
 /// Saves a view of the fleet.
 pub(crate) async fn save_view(Caller(services, cx): Caller, Form(form): Form<ViewForm>) -> Response {
     let query: FleetQuery = routes::parse_query(&form.query);
-    let saved = services.save_view(&cx, &form.view, &form.query, !form.shared.is_empty()).await;
+    let saved = services.fleet().save_view(&cx, &form.view, &form.query, !form.shared.is_empty()).await;
     let page = if saved.is_ok() { routes::fleet(&query) } else { routes::save_view(&query) };
     redirect(saved, &cx, &page)
 }
 
 /// Removes a saved view.
 pub(crate) async fn remove_view(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    redirect(services.remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
+    redirect(services.fleet().remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
 }
 
 /// Bookmarks the page's znode or removes a bookmark, then redirects back to the page unless that posted in the background.
@@ -73,7 +73,7 @@ pub(crate) async fn bookmark_znode(Caller(services, cx): Caller, EnsemblePath(na
     let path = form_field(&pairs, "path");
     let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();
-    let result = services.bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await;
+    let result = services.znodes().bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await;
     if result.is_ok() && form_field(&pairs, "background") == "yes" {
         return StatusCode::NO_CONTENT.into_response();
     }

@@ -32,7 +32,7 @@ pub(crate) async fn create(
 ) -> Response {
     let form = OperatorForm { cluster, ..form };
     let confirmation = Confirmation { reason: &reason, reviewed_version: Some(&seen), typed_name: None };
-    match services.create_operator(&cx, &form, confirmation).await {
+    match services.opensaola().create_operator(&cx, &form, confirmation).await {
         Ok(outcome) => redirect_to_operators(OperatorAction::Create, &form.namespace, &form.name, outcome),
         // The operator was created, so its row shows its state.
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoCluster { .. }) => {
@@ -50,7 +50,7 @@ pub(crate) async fn change(
     let Some(action) = OperatorAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let request = OperatorRequest { cluster: &cluster, namespace: &namespace, name: &name, action };
     let confirmation = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
-    match services.change_operator(&cx, request, confirmation).await {
+    match services.opensaola().change_operator(&cx, request, confirmation).await {
         Ok(outcome) => redirect_to_operators(action, &namespace, &name, outcome),
         Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoOperator { .. } | AppError::NoCluster { .. }) => {
             redirect_with_error(error, &cx, &routes::packages())

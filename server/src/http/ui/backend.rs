@@ -112,7 +112,7 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// The backend for one request of a signed-in user.
 pub struct UserBackend {
-    pub services: Arc<Services>,
+    pub services: Services,
     pub cx: RequestContext,
     pub language: Language,
     /// The response to a policy form that this request submitted.
@@ -152,16 +152,16 @@ impl UserBackend {
 #[async_trait]
 impl Backend for UserBackend {
     async fn get_viewer(&self) -> Result<Viewer, AppError> {
-        self.map_error(self.services.get_viewer(&self.cx))
+        self.map_error(self.services.fleet().get_viewer(&self.cx))
     }
     async fn list_fleet(&self, query: FleetQuery) -> Result<Shared<FleetPage>, AppError> {
-        self.map_error(self.services.list_fleet(&self.cx, &query, Some(self.language)))
+        self.map_error(self.services.fleet().list_fleet(&self.cx, &query, Some(self.language)))
     }
     async fn get_ensemble(&self, name: EnsembleName) -> Result<EnsemblePage, AppError> {
-        self.map_error(self.services.get_ensemble(&self.cx, &name).await)
+        self.map_error(self.services.ensembles().get_ensemble(&self.cx, &name).await)
     }
     async fn get_ensemble_summary(&self, name: EnsembleName) -> Result<EnsembleSummary, AppError> {
-        self.map_error(self.services.get_ensemble_summary(&self.cx, &name).await)
+        self.map_error(self.services.ensembles().get_ensemble_summary(&self.cx, &name).await)
     }
     async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery, options: ExplorerOptions) -> Result<ExplorerPage, AppError> {
         // The path field also accepts text that contains a path, and search text.
@@ -174,69 +174,69 @@ impl Backend for UserBackend {
             leptos_axum::redirect(&url.to_string());
             return Err(AppError::NoPage);
         }
-        self.map_error(self.services.explore_znode(&self.cx, &name, &query, &options).await)
+        self.map_error(self.services.znodes().explore_znode(&self.cx, &name, &query, &options).await)
     }
     async fn list_znode_branches(&self, name: EnsembleName, windows: Vec<WindowQuery>, exact: bool) -> Result<Vec<ChildrenPage>, AppError> {
-        self.map_error(self.services.list_znode_branches(&self.cx, &name, &windows, exact).await)
+        self.map_error(self.services.znodes().list_znode_branches(&self.cx, &name, &windows, exact).await)
     }
     async fn list_znode_actions(&self, name: EnsembleName, path: String) -> Result<Vec<ZnodeAction>, AppError> {
-        self.map_error(self.services.list_znode_actions(&self.cx, &name, &path))
+        self.map_error(self.services.znodes().list_znode_actions(&self.cx, &name, &path))
     }
     async fn list_policies(&self, after: String) -> Result<PoliciesPage, AppError> {
-        self.map_error(self.services.policies_page(&self.cx, &after).await)
+        self.map_error(self.services.self_service().policies_page(&self.cx, &after).await)
     }
     async fn get_policy(&self, scope: String) -> Result<PolicyPage, AppError> {
-        self.map_error(self.services.policy_page(&self.cx, &scope).await)
+        self.map_error(self.services.self_service().policy_page(&self.cx, &scope).await)
     }
     async fn get_policy_editor(&self, scope: String) -> Result<PolicyEditorPage, AppError> {
         if let Some(SubmittedPage::Editor(page)) = self.policy_page.clone() {
             set_status(page.state.status());
             return Ok(*page);
         }
-        self.map_error(self.services.policy_editor(&self.cx, &scope).await)
+        self.map_error(self.services.self_service().policy_editor(&self.cx, &scope).await)
     }
     async fn get_onboarding(&self, scope: String) -> Result<OnboardingPage, AppError> {
         if let Some(SubmittedPage::Onboarding(page)) = self.policy_page.clone() {
             set_status(page.state.status());
             return Ok(*page);
         }
-        self.map_error(self.services.onboarding_page(&self.cx, PolicyForm::for_new_team(&scope)))
+        self.map_error(self.services.self_service().onboarding_page(&self.cx, PolicyForm::for_new_team(&scope)))
     }
     async fn list_clients(&self, name: EnsembleName) -> Result<Clients, AppError> {
-        self.map_error(self.services.list_clients(&self.cx, &name).await)
+        self.map_error(self.services.ensembles().list_clients(&self.cx, &name).await)
     }
     async fn get_znode_usage(&self, name: EnsembleName, path: String) -> Result<UsagePage, AppError> {
-        self.map_error(self.services.znode_usage(&self.cx, &name, &path).await)
+        self.map_error(self.services.znodes().znode_usage(&self.cx, &name, &path).await)
     }
 
     async fn get_logs(&self, name: EnsembleName, query: LogQuery) -> Result<LogPage, AppError> {
-        self.map_error(self.services.read_logs(&self.cx, &name, &query).await)
+        self.map_error(self.services.ensembles().read_logs(&self.cx, &name, &query).await)
     }
     async fn get_logs_in_range(&self, name: EnsembleName, query: LogQuery, time: TimeQuery) -> Result<LogsInRange, AppError> {
-        self.map_error(self.services.read_logs_in_range(&self.cx, &name, &query, time).await)
+        self.map_error(self.services.ensembles().read_logs_in_range(&self.cx, &name, &query, time).await)
     }
     async fn get_overview_series(&self, name: EnsembleName) -> Result<Option<Series>, AppError> {
-        self.map_error(self.services.get_overview_series(&self.cx, &name).await)
+        self.map_error(self.services.timeline().get_overview_series(&self.cx, &name).await)
     }
     async fn get_timeline(&self, name: EnsembleName, query: TimelineQuery) -> Result<TimelinePage, AppError> {
-        self.map_error(self.services.get_timeline_page(&self.cx, &name, &query).await)
+        self.map_error(self.services.timeline().get_timeline_page(&self.cx, &name, &query).await)
     }
     async fn get_past_znode(&self, name: EnsembleName, query: PastQuery) -> Result<PastPage, AppError> {
-        self.map_error(self.services.get_past_znode(&self.cx, &name, &query).await)
+        self.map_error(self.services.backups().get_past_znode(&self.cx, &name, &query).await)
     }
 
     async fn get_backups(&self, name: EnsembleName) -> Result<BackupsPage, AppError> {
-        self.map_error(self.services.get_backups_page(&self.cx, &name).await)
+        self.map_error(self.services.backups().get_backups_page(&self.cx, &name).await)
     }
 
     async fn compare_znodes(&self, name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError> {
-        self.map_error(self.services.compare_znodes(&self.cx, &name, &query).await)
+        self.map_error(self.services.znodes().compare_znodes(&self.cx, &name, &query).await)
     }
     async fn find_znodes(&self, name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError> {
-        self.map_error(self.services.open_search(&self.cx, &name, &query).await)
+        self.map_error(self.services.znodes().open_search(&self.cx, &name, &query).await)
     }
     async fn get_znode_import(&self, name: EnsembleName) -> Result<ImportPage, AppError> {
-        let page = self.map_error(self.services.open_import(&self.cx, &name))?;
+        let page = self.map_error(self.services.znodes().open_import(&self.cx, &name))?;
         Ok(ImportPage { preview: self.import.clone(), ..page })
     }
     async fn get_znode_change(
@@ -250,136 +250,136 @@ impl Backend for UserBackend {
             Some(attempt) => (attempt.form.clone(), Some(attempt.problem.clone())),
             None => (form, None),
         };
-        let page = self.map_error(self.services.plan_znode_change(&self.cx, &name, (action, form), problem.as_ref()).await)?;
+        let page = self.map_error(self.services.znodes().plan_znode_change(&self.cx, &name, (action, form), problem.as_ref()).await)?;
         set_status(problem.as_ref().map(AppError::status));
         // The browser can't parse a failed check as an error. The page lists it with the policy's other checks.
         Ok((page, problem.filter(|problem| !matches!(problem, AppError::Blocked { .. }))))
     }
     async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError> {
-        self.map_error(self.services.get_manifest(&self.cx, &name, &query).await)
+        self.map_error(self.services.ensembles().get_manifest(&self.cx, &name, &query).await)
     }
     async fn list_names(&self, kind: NameKind) -> Result<Vec<String>, AppError> {
-        Ok(self.services.list_names(&self.cx, kind).await)
+        Ok(self.services.access().list_names(&self.cx, kind).await)
     }
     async fn search(&self, query: String, origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError> {
-        Ok(self.services.search(&self.cx, &query, &origin).await)
+        Ok(self.services.fleet().search(&self.cx, &query, &origin).await)
     }
     async fn list_findings(&self) -> Result<FindingsPage, AppError> {
-        Ok(self.services.list_findings(&self.cx))
+        Ok(self.services.fleet().list_findings(&self.cx))
     }
     async fn list_alerts(&self, query: AlertQuery, time: TimeQuery) -> Result<AlertsPage, AppError> {
-        self.map_error(self.services.get_alerts_page(&self.cx, &query, time).await)
+        self.map_error(self.services.alerts().get_alerts_page(&self.cx, &query, time).await)
     }
 
     async fn get_alert_rules(&self, scope: String) -> Result<RulesPage, AppError> {
-        Ok(self.services.alert_rules(&self.cx, &scope))
+        Ok(self.services.alerts().alert_rules(&self.cx, &scope))
     }
 
     async fn list_receivers(&self, scope: String) -> Result<ReceiversPage, AppError> {
-        self.map_error(self.services.get_receivers_page(&self.cx, &scope).await)
+        self.map_error(self.services.alerts().get_receivers_page(&self.cx, &scope).await)
     }
 
     async fn get_teams(&self, query: TeamsQuery) -> Result<TeamsPage, AppError> {
-        self.map_error(self.services.get_teams(&self.cx, &query).await)
+        self.map_error(self.services.self_service().get_teams(&self.cx, &query).await)
     }
 
     async fn get_team(&self, query: TeamQuery) -> Result<Option<TeamPage>, AppError> {
-        self.map_error(self.services.get_team(&self.cx, &query).await)
+        self.map_error(self.services.self_service().get_team(&self.cx, &query).await)
     }
 
     async fn get_cluster_connections(&self) -> Result<ConnectionsPage, AppError> {
-        self.map_error(self.services.get_cluster_connections(&self.cx).await)
+        self.map_error(self.services.connections().get_cluster_connections(&self.cx).await)
     }
 
     async fn get_help(&self, path: String) -> Result<HelpPage, AppError> {
         help::page(&path, self.language).ok_or(AppError::NoPage)
     }
     async fn what_if(&self, query: WhatIfQuery) -> Result<WhatIfPage, AppError> {
-        Ok(self.services.what_if(&self.cx, &query))
+        Ok(self.services.fleet().what_if(&self.cx, &query))
     }
 
     async fn list_status_links(&self, name: EnsembleName) -> Result<StatusLinksPage, AppError> {
-        let links = self.retry_if_secret(|| self.services.list_status_links(&self.cx, &name)).await?;
+        let links = self.retry_if_secret(|| self.services.ensembles().list_status_links(&self.cx, &name)).await?;
         Ok(StatusLinksPage { ensemble: name, links, new_secret: self.secret.clone() })
     }
 
     async fn list_objects(&self) -> Result<ObjectsPage, AppError> {
-        Ok(self.services.get_objects_page(&self.cx).await)
+        Ok(self.services.fleet().get_objects_page(&self.cx).await)
     }
     async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
         let action = ObjectAction::from_key(&query.action).ok_or(AppError::NoPage)?;
         let name = EnsembleName::new(query.cluster, query.namespace, query.name);
-        self.map_error(self.services.review_object(&self.cx, &name, action).await)
+        self.map_error(self.services.fleet().review_object(&self.cx, &name, action).await)
     }
     async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Delete { volumes }).await)
+        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Delete { volumes }).await)
     }
     async fn plan_simple_action(&self, name: EnsembleName, action: ActionKind) -> Result<Plan, AppError> {
         let action = action.descriptor().simple.ok_or(AppError::NoPage)?;
-        self.map_error(self.services.plan(&self.cx, &name, action.intent).await)
+        self.map_error(self.services.actions().plan(&self.cx, &name, action.intent).await)
     }
     async fn get_expand_volumes(&self, name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError> {
-        self.map_error(self.services.get_expand_volumes(&self.cx, &name, form).await)
+        self.map_error(self.services.actions().get_expand_volumes(&self.cx, &name, form).await)
     }
 
     async fn get_security(&self, name: EnsembleName, form: SecurityForm) -> Result<SecurityPage, AppError> {
-        self.map_error(self.services.get_security(&self.cx, &name, form).await)
+        self.map_error(self.services.actions().get_security(&self.cx, &name, form).await)
     }
 
     async fn get_restore(&self, name: EnsembleName, form: RestorePointForm) -> Result<RestorePage, AppError> {
-        self.map_error(self.services.get_restore(&self.cx, &name, form).await)
+        self.map_error(self.services.actions().get_restore(&self.cx, &name, form).await)
     }
 
     async fn plan_recover(&self, name: EnsembleName, query: RecoverQuery) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Recover { lost: query.members() }).await)
+        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Recover { lost: query.members() }).await)
     }
 
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Replace { myid }).await)
+        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Replace { myid }).await)
     }
     async fn plan_scale(&self, name: EnsembleName, to: u16, observers: Option<u16>) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::scale(to, observers)).await)
+        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::scale(to, observers)).await)
     }
     async fn plan_upgrade(&self, name: EnsembleName, version: String) -> Result<Plan, AppError> {
-        self.map_error(self.services.plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)
+        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)
     }
     async fn get_restart(&self, name: EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage, AppError> {
-        self.map_error(self.services.get_restart(&self.cx, &name, by, member).await)
+        self.map_error(self.services.actions().get_restart(&self.cx, &name, by, member).await)
     }
     async fn get_upgrade(&self, name: EnsembleName) -> Result<UpgradePage, AppError> {
-        self.map_error(self.services.get_upgrade(&self.cx, &name))
+        self.map_error(self.services.actions().get_upgrade(&self.cx, &name))
     }
     async fn get_create(&self, form: CreateForm) -> Result<CreatePage, AppError> {
-        self.map_error(self.services.get_create(&self.cx, form).await)
+        self.map_error(self.services.actions().get_create(&self.cx, form).await)
     }
     async fn get_configure(&self, name: EnsembleName, form: ConfigureForm) -> Result<ConfigurePage, AppError> {
-        self.map_error(self.services.get_configure(&self.cx, &name, form).await)
+        self.map_error(self.services.actions().get_configure(&self.cx, &name, form).await)
     }
     async fn get_pod_template(&self, name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError> {
-        self.map_error(self.services.get_pod_template(&self.cx, &name, form).await)
+        self.map_error(self.services.actions().get_pod_template(&self.cx, &name, form).await)
     }
     async fn list_requests(&self, query: RequestQuery) -> Result<RequestsPage, AppError> {
-        self.map_error(self.services.list_requests(&self.cx, &query).await)
+        self.map_error(self.services.requests().list_requests(&self.cx, &query).await)
     }
     async fn get_request(&self, id: RequestId) -> Result<(RequestPage, Option<BulkProgress>), AppError> {
-        let page = self.map_error(self.services.get_request(&self.cx, &id).await)?;
+        let page = self.map_error(self.services.requests().get_request(&self.cx, &id).await)?;
         if page.request.subject.bulk().is_none() || page.request.state.is_open() {
             return Ok((page, None));
         }
-        let progress = self.map_error(self.services.bulk_progress(&self.cx, &id).await)?;
+        let progress = self.map_error(self.services.requests().bulk_progress(&self.cx, &id).await)?;
         Ok((RequestPage { request: progress.request.clone(), ..page }, Some(progress)))
     }
     async fn get_bulk(&self, query: String) -> Result<BulkPage, AppError> {
         let BulkQuery { form, is_review } = BulkQuery::from_pairs(routes::parse_query(&query));
         let form_page = |error| BulkPage::Form {
-            ensembles: self.services.bulk_order(&self.cx, &form),
-            versions: self.services.bulk_versions(&self.cx, &form),
+            ensembles: self.services.requests().bulk_order(&self.cx, &form),
+            versions: self.services.requests().bulk_versions(&self.cx, &form),
             error,
         };
         if !is_review {
             return Ok(form_page(None));
         }
-        match self.map_error(self.services.plan_bulk(&self.cx, &form).await) {
+        match self.map_error(self.services.requests().plan_bulk(&self.cx, &form).await) {
             Err(error @ (AppError::Invalid { .. } | AppError::NoEnsemble { .. } | AppError::Forbidden { .. })) => {
                 Ok(form_page(Some(error)))
             }
@@ -387,59 +387,59 @@ impl Backend for UserBackend {
         }
     }
     async fn list_operations(&self, query: OperationQuery) -> Result<OperationsPage, AppError> {
-        self.map_error(self.services.list_operations(&self.cx, &query).await)
+        self.map_error(self.services.operations().list_operations(&self.cx, &query).await)
     }
     async fn get_operation(&self, id: OperationId) -> Result<OperationPage, AppError> {
-        self.map_error(self.services.get_operation_in_frame(&self.cx, &id).await)
+        self.map_error(self.services.operations().get_operation_in_frame(&self.cx, &id).await)
     }
     async fn list_users(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
-        let page = self.retry_if_secret(|| self.services.list_users(&self.cx, &query)).await?;
+        let page = self.retry_if_secret(|| self.services.access().list_users(&self.cx, &query)).await?;
         Ok(UsersPage { new_secret: self.secret.clone(), ..page })
     }
     async fn explain_access(&self, query: AccessQuery) -> Result<AccessExplanation, AppError> {
-        Ok(self.services.explain_access(&self.cx, &query))
+        Ok(self.services.access().explain_access(&self.cx, &query))
     }
     async fn list_tokens(&self) -> Result<TokensPage, AppError> {
-        let page = self.retry_if_secret(|| self.services.list_tokens(&self.cx)).await?;
+        let page = self.retry_if_secret(|| self.services.access().list_tokens(&self.cx)).await?;
         Ok(TokensPage { new_secret: self.secret.clone(), ..page })
     }
     async fn get_oidc(&self, query: OidcQuery) -> Result<OidcPage, AppError> {
-        self.map_error(self.services.get_oidc(&self.cx, &query).await)
+        self.map_error(self.services.access().get_oidc(&self.cx, &query).await)
     }
     async fn get_credentials(&self) -> Result<CredentialsPage, AppError> {
-        self.map_error(self.services.get_credentials(&self.cx))
+        self.map_error(self.services.access().get_credentials(&self.cx))
     }
     async fn list_own_roles(&self) -> Result<RolesPage, AppError> {
-        self.map_error(self.services.list_own_roles(&self.cx).await)
+        self.map_error(self.services.access().list_own_roles(&self.cx).await)
     }
 
     async fn list_sessions(&self) -> Result<SessionsPage, AppError> {
-        self.map_error(self.services.list_sessions(&self.cx).await)
+        self.map_error(self.services.access().list_sessions(&self.cx).await)
     }
     async fn list_packages(&self) -> Result<PackagesPage, AppError> {
-        Ok(self.services.list_packages_with_locks(&self.cx).await)
+        Ok(self.services.opensaola().list_packages_with_locks(&self.cx).await)
     }
     async fn get_publish(&self, cluster: String) -> Result<PublishPage, AppError> {
-        let page = self.map_error(self.services.get_publish(&self.cx, &cluster))?;
+        let page = self.map_error(self.services.opensaola().get_publish(&self.cx, &cluster))?;
         Ok(PublishPage { upload: self.review.clone(), ..page })
     }
     async fn plan_package(&self, query: PackageQuery) -> Result<PackagePlan, AppError> {
         let action = PackageAction::from_key(&query.action).ok_or(AppError::NoPage)?;
         let request = PackageRequest { cluster: &query.cluster, package: &query.package, action };
-        self.map_error(self.services.plan_package(&self.cx, request).await)
+        self.map_error(self.services.opensaola().plan_package(&self.cx, request).await)
     }
     async fn plan_package_update(&self, name: EnsembleName) -> Result<PackageUpdate, AppError> {
-        self.map_error(self.services.review_package_update(&self.cx, &name, None).await)
+        self.map_error(self.services.opensaola().review_package_update(&self.cx, &name, None).await)
     }
     async fn get_operator(&self, form: OperatorForm) -> Result<OperatorPage, AppError> {
-        self.map_error(self.services.get_operator(&self.cx, form).await)
+        self.map_error(self.services.opensaola().get_operator(&self.cx, form).await)
     }
     async fn plan_operator(&self, query: OperatorQuery) -> Result<OperatorPlan, AppError> {
         let action = OperatorAction::from_key(&query.action).ok_or(AppError::NoPage)?;
         let OperatorQuery { cluster, namespace, name, .. } = &query;
-        self.map_error(self.services.plan_operator(&self.cx, OperatorRequest { cluster, namespace, name, action }).await)
+        self.map_error(self.services.opensaola().plan_operator(&self.cx, OperatorRequest { cluster, namespace, name, action }).await)
     }
     async fn list_audit(&self, query: AuditQuery) -> Result<AuditPage, AppError> {
-        self.map_error(self.services.list_audit(&self.cx, &query).await)
+        self.map_error(self.services.audit().list_audit(&self.cx, &query).await)
     }
 }

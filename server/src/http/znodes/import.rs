@@ -68,7 +68,7 @@ pub(crate) async fn import_znodes(
     let (mut parts, body) = request.into_parts();
     let mut reason = String::new();
     let response = async {
-        state.services.open_import(&cx, &name)?;
+        state.services.znodes().open_import(&cx, &name)?;
         let mut form = read_form(Request::from_parts(parts.clone(), body)).await?;
         if !form.past.at.is_empty() {
             read_past(&state.services, &cx, &name, &mut form).await?;
@@ -85,9 +85,9 @@ pub(crate) async fn import_znodes(
         }
         let cx = submit_context(&cx, &form.submit)?;
         let submitted = if form.only_selected {
-            services.import_selected(&cx, &name, (records, &form.selected), &reason).await?
+            services.znodes().import_selected(&cx, &name, (records, &form.selected), &reason).await?
         } else {
-            services.import_znodes(&cx, &name, records, (form.replace, &reason, false)).await?
+            services.znodes().import_znodes(&cx, &name, records, (form.replace, &reason, false)).await?
         };
         Ok(match submitted {
             Submitted::Started(imported) => redirect_to_znode(&name, &first, &imported.counters_behind),
@@ -102,16 +102,16 @@ pub(crate) async fn import_znodes(
 }
 
 async fn preview_import(
-    services: &Arc<Services>,
+    services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
     records: Vec<Record>,
     form: ImportForm,
 ) -> Result<ImportPreview> {
     let ImportForm { lines, skipped, to, acl, replace, .. } = form;
-    let (rows, is_complete) = services.compare_file(cx, name, &records).await?;
+    let (rows, is_complete) = services.znodes().compare_file(cx, name, &records).await?;
     let ImportSummary { created, replaced, unchanged, conflicts, counters_behind, .. } =
-        services.import_znodes(cx, name, records, (replace, "", true)).await?.started().unwrap_or_default();
+        services.znodes().import_znodes(cx, name, records, (replace, "", true)).await?.started().unwrap_or_default();
     Ok(ImportPreview {
         lines,
         to,
@@ -125,7 +125,7 @@ async fn preview_import(
         skipped,
         rows,
         is_complete,
-        policy: services.import_decision(cx, name).await?,
+        policy: services.znodes().import_decision(cx, name).await?,
     })
 }
 
@@ -153,7 +153,7 @@ async fn read_form(request: Request) -> Result<ImportForm> {
 }
 
 async fn read_past(services: &Services, cx: &RequestContext, name: &EnsembleName, form: &mut ImportForm) -> Result<()> {
-    let mut content = services.export_past_znodes(cx, name, &form.past).await?.content;
+    let mut content = services.backups().export_past_znodes(cx, name, &form.past).await?.content;
     let mut bytes = Vec::new();
     while let Some(chunk) =
         content.try_next().await.map_err(|error| Error::internal("could not read an exact backup").with_source(error))?

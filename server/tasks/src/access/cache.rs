@@ -5,7 +5,7 @@
 //! - Database triggers increase `access_revision` with every change. It is checked twice a second, and the cache is reloaded when it
 //!   differs.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::context::Denial;
 use menagerie_model::{access::Verb, actions::ActionKind, audit::AuditAction};
@@ -25,7 +25,7 @@ const REFRESH_INTERVAL: Duration = Duration::from_millis(500);
 const WRITE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Keeps the access cache current until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     tokio::join!(follow_postgres(&services, &stop), evict_expired_bindings(&services, &stop));
 }
 
@@ -49,7 +49,7 @@ async fn follow_postgres(services: &Services, stop: &CancellationToken) {
         }
         if written_at.elapsed() >= WRITE_INTERVAL {
             written_at = Instant::now();
-            if let Err(error) = services.sweep_expired_bindings().await {
+            if let Err(error) = services.access().sweep_expired_bindings().await {
                 debug!("{}", error.chain());
             }
             if let Err(error) = services.accounts.flush_activity().await {
@@ -60,7 +60,7 @@ async fn follow_postgres(services: &Services, stop: &CancellationToken) {
 }
 
 /// Writes denied requests to the audit log until cancelled.
-pub(crate) async fn audit_denials(services: Arc<Services>, mut denials: mpsc::Receiver<Denial>, stop: CancellationToken) {
+pub(crate) async fn audit_denials(services: Services, mut denials: mpsc::Receiver<Denial>, stop: CancellationToken) {
     loop {
         let denial = tokio::select! {
             () = stop.cancelled() => return,

@@ -1,6 +1,6 @@
 //! Revalidates OpenID Connect sessions with the identity provider.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::error::Result;
 use menagerie_service::Services;
@@ -12,7 +12,7 @@ use tracing::{debug, warn};
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Renews sessions until cancelled. Does nothing if no provider is configured.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut has_listed_tokens = false;
     while services.accounts.oidc().is_some() {
         tokio::select! {

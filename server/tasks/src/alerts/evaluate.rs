@@ -7,7 +7,7 @@ use menagerie_service::Services;
 use menagerie_state::alerts::{Evaluation, Now, Tracker, evaluate_cluster, evaluate_ensemble};
 
 pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now) {
-    let thresholds = services.alerting.thresholds.borrow().clone();
+    let thresholds = services.alerts().cache().thresholds.borrow().clone();
     let statuses = services.state.statuses.statuses();
     let no_labels = Labels::new();
     let with_settings =

@@ -33,10 +33,10 @@ const MAX_CONCURRENT_BATCHES: usize = 16;
 const MAX_REJECTIONS: u32 = 10;
 
 /// Runs until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let refresh_loop = async {
         loop {
-            log_failure(services.refresh_receivers().await);
+            log_failure(services.alerts().refresh_receivers().await);
             sleep(REFRESH_INTERVAL).await;
         }
     };
@@ -57,7 +57,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     drop(timeout(SHUTDOWN_TIMEOUT, batches.join_all()).await);
 }
 
-async fn dispatch(services: &Arc<Services>, batches: &mut JoinSet<()>) {
+async fn dispatch(services: &Services, batches: &mut JoinSet<()>) {
     let deferrals = Arc::new(Deferrals::default());
     loop {
         while batches.try_join_next().is_some() {}
@@ -87,8 +87,8 @@ async fn subscribe(services: &Services, receiver: &str, topics: &[Topic]) {
     }
 }
 
-async fn start_batches(services: &Arc<Services>, deferrals: &Arc<Deferrals>, batches: &mut JoinSet<()>) -> Result<()> {
-    let receivers = services.receivers.current();
+async fn start_batches(services: &Services, deferrals: &Arc<Deferrals>, batches: &mut JoinSet<()>) -> Result<()> {
+    let receivers = services.alerts().receivers().current();
     let known = subscriptions(&receivers);
     if known.is_empty() {
         return Ok(());

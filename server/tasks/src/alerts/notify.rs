@@ -26,11 +26,11 @@ const RESEND_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Keeps one loop running for each receiver of alerts, as receivers come and go.
 pub(super) async fn run_all(services: &Services, shared: &Mutex<AlertState>) {
-    let mut changes = services.receivers.subscribe();
+    let mut changes = services.alerts().receivers().subscribe();
     let mut running = HashSet::new();
     let mut loops = FuturesUnordered::new();
     loop {
-        for receiver in services.receivers.current().subscribed_to(Topic::Alerts) {
+        for receiver in services.alerts().receivers().current().subscribed_to(Topic::Alerts) {
             let name = receiver.config.name.clone();
             if running.insert(name.clone()) {
                 loops.push(async move {
@@ -55,7 +55,7 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
     let mut failed = None::<Delivery>;
     loop {
         sleep(std::mem::replace(&mut delay, BATCH_INTERVAL)).await;
-        let receivers = services.receivers.current();
+        let receivers = services.alerts().receivers().current();
         let Some(entry) = receivers.get(name).filter(|entry| entry.is_subscribed_to(Topic::Alerts)) else { return };
         let receiver = &entry.config;
         // Alerts remember receivers by name, and another team may have had this one.
@@ -66,13 +66,14 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
             continue;
         }
         let is_quiet = receiver.quiet.as_ref().is_some_and(|quiet| quiet.contains(now));
-        let accepts = |alert: &Alert| matches_receiver(services, receiver, alert) && services.alerting.muted_until(alert, now).is_none();
+        let accepts =
+            |alert: &Alert| matches_receiver(services, receiver, alert) && services.alerts().cache().muted_until(alert, now).is_none();
         let is_alertmanager = receiver.kind == ReceiverKind::Alertmanager;
         // Alerts that Alertmanager already has must be kept alive during quiet hours too.
         let is_urgent =
             |alert: &Alert| alert.rule.severity() == Severity::Critical || (is_alertmanager && alert.notified.contains_key(&receiver.name));
         let mut due = state.tracker.due(&receiver.name, accepts, |alert| may_see(alert) && (!is_quiet || is_urgent(alert)));
-        let is_muted = |alert: &Alert| services.alerting.muted_until(alert, now).is_some();
+        let is_muted = |alert: &Alert| services.alerts().cache().muted_until(alert, now).is_some();
         let is_open_in_alertmanager = |alert: &&Alert| {
             is_alertmanager && may_see(alert) && alert.resolved_at.is_none() && alert.notified.contains_key(&receiver.name)
         };
@@ -85,7 +86,8 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
         };
         let firing: Vec<Alert> = state.tracker.alerts().filter(needs_resend).cloned().collect();
         drop(state);
-        let diagnose = |alerts: &[Alert]| -> Vec<Alert> { alerts.iter().map(|alert| services.diagnose_alert(None, alert)).collect() };
+        let diagnose =
+            |alerts: &[Alert]| -> Vec<Alert> { alerts.iter().map(|alert| services.actions().diagnose_alert(None, alert)).collect() };
         if !firing.is_empty() {
             resent_at = Instant::now();
             let diagnosed = diagnose(&firing);

@@ -15,7 +15,7 @@ use crate::clusters::{candidates, watch};
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Follows the stored clusters until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut watched = Vec::new();
     stop.run_until_cancelled(async {
         loop {
@@ -28,8 +28,8 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
     .await;
 }
 
-async fn refresh(services: &Arc<Services>, watched: &mut Vec<Watched>, stop: &CancellationToken) -> Result<()> {
-    let mut wanted = services.clusters_to_watch().await?;
+async fn refresh(services: &Services, watched: &mut Vec<Watched>, stop: &CancellationToken) -> Result<()> {
+    let mut wanted = services.connections().clusters_to_watch().await?;
     for mut entry in std::mem::take(watched) {
         match wanted.iter().position(|stored| stored.connection.has_same_target(&entry.stored.connection)) {
             Some(index) => {
@@ -54,9 +54,9 @@ struct Watched {
 }
 
 impl Watched {
-    fn start(services: &Arc<Services>, stored: StoredConnection, stop: CancellationToken) -> Self {
+    fn start(services: &Services, stored: StoredConnection, stop: CancellationToken) -> Self {
         info!(cluster.name = stored.connection.name, "watching an added cluster");
-        let access = Sender::new(services.cluster_access(&stored));
+        let access = Sender::new(services.connections().cluster_access(&stored));
         let cluster = Arc::new(Cluster::connect_added(access.subscribe()));
         let tasks = TaskTracker::new();
         tasks.spawn(watch::run(services.clone(), cluster.clone(), stop.clone()));
@@ -68,7 +68,7 @@ impl Watched {
     /// Passes on a new token or authority. The caches stay, so running operations continue.
     fn update(&mut self, services: &Services, stored: StoredConnection) {
         if stored != self.stored {
-            self.access.send_replace(services.cluster_access(&stored));
+            self.access.send_replace(services.connections().cluster_access(&stored));
             self.stored = stored;
         }
     }

@@ -36,7 +36,7 @@ struct Retry {
 }
 
 /// Probes one cluster's candidates until cancelled.
-pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, cluster: Arc<Cluster>, stop: CancellationToken) {
     let probed = Notify::new();
     let probe = async {
         let mut retries_by_uid = HashMap::new();

@@ -25,7 +25,7 @@ const RESYNC_BATCH: u32 = 20;
 const RESYNC_PAUSE: Duration = Duration::from_millis(5);
 
 /// Watches one cluster until cancelled.
-pub(crate) async fn run(services: Arc<Services>, cluster: Arc<Cluster>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, cluster: Arc<Cluster>, stop: CancellationToken) {
     services.state.await_pods(cluster.name(), services.clock.now());
     cluster.set_recreations(&services.recreations.borrow());
     tokio::select! {

@@ -52,7 +52,7 @@ async fn back_up(run: &mut Run<'_>) -> Result<(), Halt> {
         run.check_deadline(Condition::OneLeader)?;
         run.tick().await?;
     }
-    let result = run.stop.run_until_cancelled(run.services.back_up_for_operation(&run.name)).await.ok_or(Halt::ShuttingDown)?;
+    let result = run.stop.run_until_cancelled(run.services.backups().back_up_for_operation(&run.name)).await.ok_or(Halt::ShuttingDown)?;
     let backup = result.map_err(|error| Halt::Blocked(failure(AdoptionFact::BackupFailed { reason: error.chain() })))?;
     let evidence = format!("{}, {} znodes", backup.at.rfc3339(), backup.znodes);
     run.save_checks(vec![check(Condition::BackedUp, backup.is_complete(), evidence, run.services.clock.now())]).await?;
@@ -69,7 +69,7 @@ async fn begin(run: &mut Run<'_>, image: &str, digest: &str) -> Result<(), Halt>
             return Ok(());
         }
         guard::await_pass(run, Target::NoMember).await?;
-        let conversion = run.with_retry(|| services.convert(&cluster, &snapshot.status, &live, image)).await?;
+        let conversion = run.with_retry(|| services.actions().convert(&cluster, &snapshot.status, &live, image)).await?;
         let conversion = conversion.map_err(|refusal| Halt::Blocked(failure(refusal)))?;
         if let Some(fact) = conversion.facts.iter().find(|fact| matches!(fact, AdoptionFact::NotReleased { .. })) {
             return Err(Halt::Blocked(failure(fact.clone())));

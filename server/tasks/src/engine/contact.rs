@@ -92,7 +92,7 @@ async fn test_voters(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -
     let staying =
         snapshot.status.members.iter().filter(|member| member.votes() && member.state.is_serving() && Some(member.myid) != target);
     let pods: Vec<&String> = staying.map(|member| &member.pod).collect();
-    let hosts = run.services.hosts_of(&run.name).await;
+    let hosts = run.services.znodes().hosts_of(&run.name).await;
     let tested = hosts.hosts.iter().filter(|host| pods.contains(&&host.pod));
     join_all(tested.map(|host| async move { (host.pod.clone(), contact::test(host).await) })).await
 }

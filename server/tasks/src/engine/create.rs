@@ -83,7 +83,7 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, H
     // The operator writes the znode only when the size changes. It is set as soon as a quorum serves, before any member may stop.
     run.wait_until(0, |snapshot| vec![check(Condition::OneLeader, snapshot.leader().is_some(), "", snapshot.at)]).await?;
     loop {
-        let hosts = run.services.hosts_of(&name).await;
+        let hosts = run.services.znodes().hosts_of(&name).await;
         let addresses: Vec<_> = hosts.hosts.iter().map(|host| host.address).collect();
         let result = async { SuperUser::connect_anonymously(&addresses).await?.record_size(&name.name, voters).await }.await;
         let Err(error) = result else { return Ok(None) };

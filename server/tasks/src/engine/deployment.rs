@@ -83,7 +83,7 @@ async fn await_version(run: &mut Run<'_>, version: &str) -> Result<Snapshot, Hal
 /// Returns the unplanned fields. Pauses for what no confirmation makes safe, such as other volumes or a missing Secret.
 async fn check_template(run: &Run<'_>, snapshot: &Snapshot) -> Result<Vec<String>, Halt> {
     let pods: Vec<String> = snapshot.status.members.iter().map(|member| member.pod.clone()).collect();
-    let found = run.services.run_preflight(&snapshot.observed, &Intent::RESTART, &pods).await;
+    let found = run.services.actions().run_preflight(&snapshot.observed, &Intent::RESTART, &pods).await;
     let mut found = found.filter(|found| found.pods.len() == pods.len()).ok_or(blocked(GuardFact::StateUnknown))?;
     let mut fields = BTreeSet::new();
     for pod in &mut found.pods {

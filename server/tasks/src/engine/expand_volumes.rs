@@ -77,14 +77,14 @@ pub(super) async fn recover_members(run: &mut Run<'_>, pods: &[PlannedPod]) -> R
 async fn skip_back_off(run: &mut Run<'_>, planned: &PlannedPod) -> Result<(), Halt> {
     let services = run.services;
     let Some(snapshot) = run.snapshot().await? else { return Ok(()) };
-    if services.preflight_blocker(&snapshot.observed, &run.plan.intent, &planned.pod).await.is_some() {
+    if services.actions().preflight_blocker(&snapshot.observed, &run.plan.intent, &planned.pod).await.is_some() {
         return Ok(());
     }
     let cluster = run.cluster()?;
     // The server may start at any time, so each attempt looks again.
     while let Some(snapshot) = run.snapshot().await?
         && find_member(&snapshot, &planned.pod)
-            .is_some_and(|member| services.can_skip_back_off(&snapshot.status, &snapshot.observed, member))
+            .is_some_and(|member| services.actions().can_skip_back_off(&snapshot.status, &snapshot.observed, member))
         && let Err(error) = cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await
     {
         run.wait_to_retry(error).await?;

@@ -115,7 +115,8 @@ pub(super) async fn ensure_allowed(run: &mut Run<'_>) -> Result<(), Halt> {
     let deadline = Instant::now() + GRACE_PERIOD;
     loop {
         let snapshot = run.snapshot().await?;
-        let blocker = snapshot.as_ref().map(|snapshot| run.services.blocker(&snapshot.status, &snapshot.observed, &run.plan.intent));
+        let blocker =
+            snapshot.as_ref().map(|snapshot| run.services.actions().blocker(&snapshot.status, &snapshot.observed, &run.plan.intent));
         match blocker {
             Some(None) => return Ok(()),
             Some(Some(fact)) => return Err(Halt::Blocked(FailureReason::GuardFailed { fact })),
@@ -138,9 +139,9 @@ fn is_transient(fact: &GuardFact, snapshot: &Snapshot) -> bool {
 fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Option<GuardFact> {
     if run.plan.is_for_outage() {
         let step = &run.progress.steps[run.step_index].step;
-        return run.services.outage_blocker(&snapshot.status, &snapshot.observed, &run.plan.intent, step);
+        return run.services.actions().outage_blocker(&snapshot.status, &snapshot.observed, &run.plan.intent, step);
     }
-    let fact = run.services.blocker(&snapshot.status, &snapshot.observed, &run.plan.intent);
+    let fact = run.services.actions().blocker(&snapshot.status, &snapshot.observed, &run.plan.intent);
     if fact.is_some() {
         return fact;
     }

@@ -33,7 +33,7 @@ pub(super) async fn write(run: &mut Run<'_>, restores: bool) -> Result<(), Halt>
     await_operator(run).await?;
     let login = fetch_written_login(run).await?;
     let snapshot = run.await_snapshot().await?;
-    let accepting = run.services.pods_accepting(&run.name, &login.user, &login.password).await;
+    let accepting = run.services.actions().pods_accepting(&run.name, &login.user, &login.password).await;
     restart::target_current_pods(run, &snapshot, |pod| accepting.iter().all(|other| other != pod));
     Ok(())
 }
@@ -54,7 +54,7 @@ pub(super) async fn await_logins(run: &mut Run<'_>, pods: &[String]) -> Result<(
     earlier_checks.retain(|check| check.condition != Condition::AccessVerified);
     loop {
         let at = run.await_snapshot().await?.at;
-        let accepting = run.services.pods_accepting(&run.name, &login.user, &login.password).await;
+        let accepting = run.services.actions().pods_accepting(&run.name, &login.user, &login.password).await;
         let is_met = pods.iter().all(|pod| accepting.contains(pod));
         run.save_checks([earlier_checks.clone(), vec![check(Condition::AccessVerified, is_met, &login.user, at)]].concat()).await?;
         if is_met {
@@ -128,7 +128,7 @@ async fn fetch_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
     let cluster = run.cluster()?;
     let services = run.services;
     let name = run.name.clone();
-    run.with_retry(|| services.platform_login(&cluster, &name)).await
+    run.with_retry(|| services.actions().platform_login(&cluster, &name)).await
 }
 
 fn conflict(login: &LiveLogin) -> Halt {

@@ -19,7 +19,7 @@ pub(super) async fn await_pass(run: &mut Run<'_>, pod: &str) -> Result<(), Halt>
     loop {
         if let Some(snapshot) = run.snapshot().await? {
             let services = run.services;
-            let Some(fact) = services.preflight_blocker(&snapshot.observed, &run.plan.intent, pod).await else { return Ok(()) };
+            let Some(fact) = services.actions().preflight_blocker(&snapshot.observed, &run.plan.intent, pod).await else { return Ok(()) };
             run.save_checks(vec![check(Condition::GuardsPass, false, pod, services.clock.now())]).await?;
             if Instant::now() >= deadline {
                 return Err(Halt::Blocked(FailureReason::GuardFailed { fact }));

@@ -64,7 +64,7 @@ pub(super) async fn save_member_data(run: &mut Run<'_>, myid: MyId, pod: &str) -
     let (name, id) = (run.name.clone(), run.id.clone());
     run.save_checks(vec![check(Condition::DataSaved, false, "", services.clock.now())]).await?;
     let after_s = u32::from(services.config.backup.max_minutes) * 60;
-    let export = timeout(Duration::from_secs(after_s.into()), services.export_member(&name, pod, &id));
+    let export = timeout(Duration::from_secs(after_s.into()), services.backups().export_member(&name, pod, &id));
     let result = run.until_interrupted(export).await?;
     let key = result.map_err(|_| Halt::Failed(FailureReason::TimedOut { condition: Condition::DataSaved, after_s }))?.map_err(|error| {
         Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Agreement(AgreementFact::SaveFailed { myid, reason: error.chain() }) })
@@ -78,9 +78,9 @@ async fn compare_members(run: &mut Run<'_>) -> Result<(), Halt> {
     let services = run.services;
     let name = run.name.clone();
     if !run.await_snapshot().await?.status.has_data_difference() {
-        return run.until_interrupted(services.compare_members_briefly(&name)).await;
+        return run.until_interrupted(services.ensembles().compare_members_briefly(&name)).await;
     }
-    if let Err(error) = run.until_interrupted(Box::pin(services.compare_members(&name))).await? {
+    if let Err(error) = run.until_interrupted(Box::pin(services.ensembles().compare_members(&name))).await? {
         debug!(operation.id = %run.id, "{}", error.chain());
     }
     run.renew_deadline();
@@ -95,7 +95,7 @@ async fn ensure_data_is_kept(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> 
         return Ok(());
     };
     let blocked = |fact| Halt::Blocked(FailureReason::GuardFailed { fact });
-    let resources = run.services.member_resources(&run.name, myid).await.map_err(|error| {
+    let resources = run.services.actions().member_resources(&run.name, myid).await.map_err(|error| {
         debug!(operation.id = %run.id, "{}", error.chain());
         blocked(GuardFact::StateUnknown)
     })?;

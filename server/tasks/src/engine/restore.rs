@@ -111,7 +111,7 @@ const fn restore_id(run: &Run<'_>) -> i64 {
 }
 
 fn members(run: &Run<'_>) -> Vec<RestoreMember> {
-    run.services.restore_members(&run.name, restore_id(run))
+    run.services.backups().restore_members(&run.name, restore_id(run))
 }
 
 fn find_step<'a>(run: &'a Run<'_>, is_wanted: impl Fn(&RestoreStep) -> bool) -> Option<&'a StepRecord> {
@@ -145,10 +145,10 @@ async fn verify(run: &mut Run<'_>) -> Result<(), Halt> {
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
-    let (evidence, contents) = supervise(run, Condition::BackupVerified, services.verify_restore(&name, &intent)).await?;
+    let (evidence, contents) = supervise(run, Condition::BackupVerified, services.backups().verify_restore(&name, &intent)).await?;
     // The plan knew only the backup, and not what the logs add to it.
     if matches!(intent, Intent::Restore { .. }) {
-        let settings = services.own_settings(&name).await.map_err(|error| failed(error.chain()))?;
+        let settings = services.actions().own_settings(&name).await.map_err(|error| failed(error.chain()))?;
         check_settings(&contents, &settings).map_or(Ok(()), |fact| Err(refused(fact)))?;
     }
     record(run, Condition::BackupVerified, true, evidence).await
@@ -287,7 +287,7 @@ async fn save(run: &mut Run<'_>) -> Result<(), Halt> {
     let members = await_held(run, &lost, false).await?;
     let services = run.services;
     let name = run.name.clone();
-    let saved = supervise(run, Condition::DataSaved, services.save_before_restore(&name, &members)).await?;
+    let saved = supervise(run, Condition::DataSaved, services.backups().save_before_restore(&name, &members)).await?;
     record(run, Condition::DataSaved, saved.is_complete, saved.evidence).await
 }
 
@@ -298,7 +298,7 @@ async fn stage(run: &mut Run<'_>, voters: &[MyId]) -> Result<(), Halt> {
     let name = run.name.clone();
     if matches!(run.plan.intent, Intent::Recover { .. }) {
         let promised = promised_write(&run.plan);
-        supervise(run, Condition::FilesStaged, services.check_recovery_source(&name, promised)).await?;
+        supervise(run, Condition::FilesStaged, services.backups().check_recovery_source(&name, promised)).await?;
     }
     if !lost.is_empty() {
         // Their claims are deleted only for files that ZooKeeper accepts.
@@ -321,7 +321,7 @@ async fn stage_on(run: &mut Run<'_>, members: &[RestoreMember], voters: &[MyId])
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
-    match supervise(run, Condition::FilesStaged, services.stage_restore(&name, &intent, members, voters)).await? {
+    match supervise(run, Condition::FilesStaged, services.backups().stage_restore(&name, &intent, members, voters)).await? {
         Staged::Loaded { pod, zxid, znodes } => Ok((zxid, format!("{0} of {0}, zxid {zxid}; {pod} loads {znodes} znodes", members.len()))),
         Staged::Refused(fact) => Err(refused(fact)),
     }
@@ -372,7 +372,7 @@ async fn compare(run: &mut Run<'_>) -> Result<(), Halt> {
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
-    let evidence = supervise(run, Condition::TreeEqual, services.compare_restore(&name, &intent, &members, staged)).await?;
+    let evidence = supervise(run, Condition::TreeEqual, services.backups().compare_restore(&name, &intent, &members, staged)).await?;
     record(run, Condition::TreeEqual, true, evidence).await?;
     let is_saved = |record: &StepRecord| record.state == StepState::Done && record.checks.iter().all(|check| check.met);
     if find_step(run, |step| *step == RestoreStep::Save).is_some_and(is_saved) {
@@ -383,5 +383,5 @@ async fn compare(run: &mut Run<'_>) -> Result<(), Halt> {
         }
     }
     // A failure is logged and shown with the backups, and doesn't make the restore less complete.
-    run.until_interrupted(services.back_up_after_restore(&name)).await.map(drop)
+    run.until_interrupted(services.backups().back_up_after_restore(&name)).await.map(drop)
 }

@@ -117,7 +117,7 @@ pub(super) async fn verify_member(run: &mut Run<'_>, pod: &str) -> Result<(), Ha
         let snapshot = run.await_snapshot().await?;
         let has_round = state_of(&snapshot).pods.get(pod) == Some(&to);
         let results = match snapshot.status.members.iter().find(|member| member.pod == pod && has_round) {
-            Some(member) => run.services.verify_access(&run.name, member, &from, &to).await,
+            Some(member) => run.services.znodes().verify_access(&run.name, member, &from, &to).await,
             None => vec![(pod.to_owned(), false)],
         };
         let is_met = results.iter().all(|(_, is_met)| *is_met);

@@ -83,7 +83,7 @@ async fn follow_stored(services: &Services) -> Result<(), Error> {
 }
 
 /// Compares members and saves their differences until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut attempts: HashMap<EnsembleName, Attempt> = HashMap::new();
     let mut compared: HashSet<EnsembleName> = HashSet::new();
     let mut running = FuturesUnordered::new();
@@ -162,9 +162,9 @@ fn due_cause(status: &EnsembleStatus, last: Option<&Attempt>, now: Timestamp, in
     (is_small && has_settled && status.maintenance.is_none()).then_some(Cause::Routine)
 }
 
-async fn compare(services: Arc<Services>, status: Arc<EnsembleStatus>) -> Attempt {
+async fn compare(services: Services, status: Arc<EnsembleStatus>) -> Attempt {
     let began_at = Instant::now();
-    let result = services.compare_members(&status.name).await;
+    let result = services.ensembles().compare_members(&status.name).await;
     if let Err(error) = &result {
         debug!(ensemble = %status.name, "{}", error.chain());
     }

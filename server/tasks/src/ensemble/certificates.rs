@@ -2,7 +2,6 @@
 
 use std::{
     collections::HashMap,
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -19,7 +18,7 @@ const BATCH_SIZE: usize = 8;
 const RECHECK_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Checks ensembles until cancelled. If two replicas renew the same certificate, either result is valid.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut checked: HashMap<String, Instant> = HashMap::new();
     while stop.run_until_cancelled(sleep(POLL_INTERVAL)).await.is_some() {
         checked.retain(|_, at| at.elapsed() < RECHECK_INTERVAL);
@@ -28,7 +27,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         for observed in due {
             checked.insert(observed.uid.clone(), Instant::now());
             let name = &observed.name;
-            match services.renew_certificate_if_due(name, services.clock.now()).await {
+            match services.actions().renew_certificate_if_due(name, services.clock.now()).await {
                 Ok(true) => info!(ensemble.name = %name, "renewed the certificate of `{name}`"),
                 Ok(false) => {}
                 Err(error) => warn!(ensemble.name = %name, "{}", error.chain()),

@@ -4,7 +4,6 @@
 
 use std::{
     collections::HashMap,
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -41,7 +40,7 @@ enum LastRead {
 }
 
 /// Reads due configurations until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut last_reads: HashMap<EnsembleName, LastRead> = HashMap::new();
     loop {
         tokio::select! {
@@ -77,7 +76,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
 ///
 /// A server that has no committed configuration counts as a response. The quorum is then a simple count of members.
 pub(crate) async fn refresh(services: &Services, name: &EnsembleName) -> bool {
-    let hosts = services.hosts_of(name).await;
+    let hosts = services.znodes().hosts_of(name).await;
     let response = read_committed(&hosts).await;
     let now = services.clock.now();
     if let Some(Some(config)) = &response {

@@ -9,7 +9,6 @@ mod recorded;
 use std::{
     collections::HashMap,
     io,
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -46,7 +45,7 @@ const MAX_LOG_AGE_MS: i64 = 10 * MINUTE;
 const LOG_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Inspects members until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     // Both are keyed by pod UID.
     let mut inspected_at: HashMap<String, Instant> = HashMap::new();
     let mut running: HashMap<String, AbortOnDropHandle<()>> = HashMap::new();

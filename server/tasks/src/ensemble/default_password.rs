@@ -26,7 +26,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(10);
 const RECHECK_INTERVAL: Duration = Duration::from_secs(600);
 
 /// Checks ensembles until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut tried: HashMap<EnsembleName, Instant> = HashMap::new();
     loop {
         tokio::select! {
@@ -37,7 +37,7 @@ pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
         let due = |observed: &Arc<ObservedEnsemble>| has_default_password(observed) && !tried.contains_key(&observed.name);
         let due: Vec<_> = services.state.all_observed().into_iter().filter(due).map(|observed| observed.name.clone()).collect();
         for name in due {
-            let hosts = services.hosts_of(&name).await;
+            let hosts = services.znodes().hosts_of(&name).await;
             let result = match login::is_super_password(&hosts, DEFAULT_PASSWORD).await {
                 Some(true) => Some(true),
                 by_digest => by_digest.max(login::first_accepts_sasl(&hosts, SUPER_USER, &DEFAULT_PASSWORD.into()).await),

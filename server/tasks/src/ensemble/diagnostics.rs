@@ -32,7 +32,7 @@ struct LastPoll {
 }
 
 /// Collects diagnostics until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let interval = Duration::from_secs(services.config.probe.survey_interval_s);
     let mut last_polls: HashMap<String, LastPoll> = HashMap::new();
     while !interval.is_zero() && stop.run_until_cancelled(sleep(POLL_INTERVAL.min(interval))).await.is_some() {

@@ -29,7 +29,7 @@ const REQUIRED_PERMISSIONS: [Permission; 4] = [
 ];
 
 /// Marks ensembles until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut attempted: HashMap<String, Instant> = HashMap::new();
     loop {
         tokio::select! {

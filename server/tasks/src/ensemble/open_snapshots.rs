@@ -5,7 +5,6 @@
 
 use std::{
     collections::{HashMap, HashSet},
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -26,7 +25,7 @@ const RECHECK_INTERVAL: Duration = Duration::from_secs(60);
 const REQUIRED_PERMISSIONS: [Permission; 1] = [Permission::new("get", "", "configmaps")];
 
 /// Checks ensembles until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     // The time of the last check, by UID. `None` means that no further check is needed.
     let mut checked: HashMap<String, Option<Instant>> = HashMap::new();
     loop {

@@ -1,6 +1,6 @@
 //! Reads the resource usage of members' pods and volumes from each cluster's Prometheus.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use futures::future::join_all;
 use menagerie_core::{config::PrometheusConfig, error::Error};
@@ -14,7 +14,7 @@ const INITIAL_DELAY: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_secs(50);
 
 /// Polls Prometheus until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     stop.run_until_cancelled(join_all(services.config.prometheus.iter().map(|source| poll(&services, source)))).await;
 }
 

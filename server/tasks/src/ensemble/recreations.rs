@@ -1,6 +1,6 @@
 //! Tells the clusters which StatefulSets were recreated, so that their ensembles keep their identity on every replica.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::error::Result;
 use menagerie_model::actions::ActionKind;
@@ -24,7 +24,7 @@ pub(crate) async fn load(services: &Services, stop: &CancellationToken) {
 }
 
 /// Keeps the records current until cancelled.
-pub(crate) async fn run(services: Arc<Services>, stop: CancellationToken) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut due_at = Instant::now();
     let follow = async {
         loop {

@@ -141,7 +141,7 @@ impl Fixture {
             steps.nth(restarts - 1).is_some_and(|record| record.checks.len() > 1)
         };
         wait_for_state(self.services(), &id, 300, has_begun).await;
-        self.services().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+        self.services().operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
         assert_eq!(wait_for_end(self.services(), &id, 60).await.row.state, OperationState::Aborted);
         let is_replaced = async || {
             self.ensemble.pods().list(&Default::default()).await.unwrap().iter().all(|pod| pod.metadata.deletion_timestamp.is_none())
@@ -169,7 +169,7 @@ impl Fixture {
     }
 
     async fn blocker(&self, intent: Intent) -> Option<GuardFact> {
-        self.services().plan(&admin(), &self.name, &intent).await.unwrap().blocker().cloned()
+        self.services().actions().plan(&admin(), &self.name, &intent).await.unwrap().blocker().cloned()
     }
 }
 
@@ -194,7 +194,7 @@ async fn bitnami_layout_keeps_ids_logs_and_users_then_scales_and_upgrades() {
     let holder = fixture.hold_session().await;
     let id = fixture.start(Intent::Adopt).await;
     assert_eq!(fixture.wait_until_halted(&id).await.failure, Some(failure(AdoptionFact::BackupIncomplete)));
-    fixture.services().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
+    fixture.services().operations().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
     wait_for_state(fixture.services(), &id, 30, |operation| operation.row.state != OperationState::Paused).await;
     fixture.finish(&id).await;
     holder.assert_nothing_lost().await;
@@ -235,7 +235,7 @@ async fn single_member_is_adopted_once_helm_keeps_its_objects() {
     fixture.kubectl(&["annotate", objects, "--all", "helm.sh/resource-policy-"]);
     fixture.deploy("bitnami-layout", &["replicaCount=1", KEEP]);
     fixture.adopt().await;
-    assert!(fixture.services().list_backups(&admin(), &fixture.name).await.unwrap().iter().any(|backup| backup.is_complete()));
+    assert!(fixture.services().backups().list_backups(&admin(), &fixture.name).await.unwrap().iter().any(|backup| backup.is_complete()));
     fixture.assert_survives_stop().await;
 }
 

@@ -71,7 +71,7 @@ async fn delete_policy_removes_volumes_and_blocks_retention() {
     assert_pod_options(&ensemble, "required").await;
     assert_eq!(count_volumes(&ensemble).await, 1);
 
-    let plan = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.unwrap();
+    let plan = services.actions().plan(&admin(), &name, &Intent::Delete { volumes: false }).await.unwrap();
     assert_eq!(plan.blocker(), Some(&GuardFact::Delete(DeleteFact::VolumesNotRetained { object: "StatefulSet zk".into() })));
     // If the StatefulSet is deleted outside Menagerie, Kubernetes itself deletes the volume.
     ensemble.stateful_sets().delete("zk", &Default::default()).await.expect("the StatefulSet is deleted");

@@ -73,7 +73,7 @@ async fn aborted_trial_has_reached_one_member_and_asks_for_its_restart() {
 
     let server = start_server(240).await;
     let services = &server.app.services;
-    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     assert_eq!(wait_for_end(services, &id, 120).await.row.state, OperationState::Aborted);
     assert_eq!(files().await, before);
     let asks_for_restart =

@@ -41,7 +41,7 @@ pub fn pod_form(fields: &[(PodKey, &str)]) -> PodForm {
 pub async fn wait_for_review(services: &Services, name: &EnsembleName, form: &PodForm) -> Plan {
     let mut last_guards = None;
     for _ in 0..300 {
-        let page = services.get_pod_template(&admin(), name, form.clone()).await.expect("the pod template is read");
+        let page = services.actions().get_pod_template(&admin(), name, form.clone()).await.expect("the pod template is read");
         assert_eq!(page.errors, []);
         let plan = page.plan.expect("a review");
         if plan.blocker().is_none() {
@@ -55,7 +55,8 @@ pub async fn wait_for_review(services: &Services, name: &EnsembleName, form: &Po
 
 /// Reviews the form and confirms its plan.
 pub async fn start_template_change(services: &Services, name: &EnsembleName, form: &PodForm) -> OperationId {
-    let confirm = async |plan: Plan| services.request_pod_template(&admin(), name, form, "more heap", Some(&plan.fingerprint)).await;
+    let confirm =
+        async |plan: Plan| services.actions().request_pod_template(&admin(), name, form, "more heap", Some(&plan.fingerprint)).await;
     confirm_with_retry(async || wait_for_review(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
@@ -133,7 +134,7 @@ async fn template_change_reaches_every_pod_leader_last() {
     writer.assert_undisturbed();
 
     // Repeating the change is a no-op.
-    let repeated = services.get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
+    let repeated = services.actions().get_pod_template(&admin(), &name, form).await.unwrap().plan.expect("a plan");
     assert_eq!(repeated.blocker(), Some(&GuardFact::PodTemplate(PodTemplateFact::PodTemplateChanged { count: 0 })));
 }
 
@@ -152,7 +153,7 @@ async fn unschedulable_template_affects_only_first_member() {
     // The node has the label during planning, and loses it before the first pod is replaced.
     let key = format!("example.org/{}", ensemble.namespace);
     let form = pod_form(&[(PodKey::NodeSelector, &format!("{key}=yes"))]);
-    let unschedulable = services.get_pod_template(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
+    let unschedulable = services.actions().get_pod_template(&admin(), &name, form.clone()).await.unwrap().plan.expect("a plan");
     let Some(GuardFact::Scheduling(SchedulingFact::NodesFit { fit })) = unschedulable.blocker() else {
         panic!("{:?}", unschedulable.guards)
     };
@@ -234,7 +235,7 @@ async fn template_change_rejects_bad_fields_and_stale_plan() {
         .patch("zk", &PatchParams::default(), &Patch::Strategic(manual_edit))
         .await
         .expect("the manual edit is applied");
-    let error = services.request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
+    let error = services.actions().request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(error.kind, menagerie_model::error::AppError::PlanOutdated);
     assert_eq!(ensemble.pod_uids().await, before, "nothing was restarted");
 }

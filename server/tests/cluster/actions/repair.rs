@@ -33,22 +33,22 @@ use crate::{
 };
 
 async fn plan_blocker(services: &Services, name: &EnsembleName, intent: &Intent) -> Option<GuardFact> {
-    services.plan(&admin(), name, intent).await.expect("a plan").blocker().cloned()
+    services.actions().plan(&admin(), name, intent).await.expect("a plan").blocker().cloned()
 }
 
 /// Freezes the ensemble until tomorrow, and asserts that an ordinary change would have to wait.
 pub async fn freeze(services: &Services, name: &EnsembleName) {
     let period = format!("2000-01-01..{}", services.clock.now().plus_ms(DAY).to_datetime().date());
     let policy = Policy { freezes: vec![period.parse().unwrap()], ..Policy::new(Scope::Ensemble(name.clone())) };
-    services.save_policy(&admin(), policy, None, "").await.unwrap();
-    let restart = services.plan(&admin(), name, &Intent::RESTART).await.unwrap();
+    services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
+    let restart = services.actions().plan(&admin(), name, &Intent::RESTART).await.unwrap();
     assert_ne!(restart.policy.unwrap().timing(), Timing::Open);
 }
 
 /// Runs the repair that the failed operation's page offers, and asserts that it replaces only the failed member's pod.
 async fn repair_and_verify(services: &Services, ensemble: &TestEnsemble, failed: &Operation, failed_ordinal: usize) -> Operation {
     let name = ensemble.name();
-    let recovery = async || services.get_operation(&admin(), &failed.row.id).await.unwrap().recovery;
+    let recovery = async || services.operations().get_operation(&admin(), &failed.row.id).await.unwrap().recovery;
     wait_until("the page offers a repair", 30, async || recovery().await == Some(ActionKind::Repair)).await;
     let before = ensemble.pod_uids().await;
     let id = start_operation(services, &name, Intent::Repair).await.expect("the plan only warns");
@@ -70,7 +70,7 @@ async fn repair_and_verify(services: &Services, ensemble: &TestEnsemble, failed:
 
 async fn stored_writes(services: &Services, name: &EnsembleName) -> u64 {
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
-    let page = services.get_znode(&admin(), name, &query).await.expect("the znode still exists");
+    let page = services.znodes().get_znode(&admin(), name, &query).await.expect("the znode still exists");
     u64::try_from(page.stat.version).expect("a number of writes")
 }
 
@@ -90,7 +90,7 @@ async fn repair_restores_image_after_failed_upgrade() {
     assert_eq!(failed.row.state, OperationState::Failed, "{}", describe_operation(&failed));
     let unverified = GuardFact::Repair(RepairFact::Unverified { part: Unverified::Template });
     wait_until("a stop is blocked", 30, async || plan_blocker(services, &name, &Intent::Stop).await.as_ref() == Some(&unverified)).await;
-    let error = services.request(&admin(), &name, Intent::Stop, "why not", None).await.unwrap_err();
+    let error = services.operations().request(&admin(), &name, Intent::Stop, "why not", None).await.unwrap_err();
     assert!(format!("{:?}", error.kind).contains("Unverified"), "{error:?}");
     let pods = ensemble.pods().list(&ListParams::default()).await.unwrap().items;
     let has_bad_image = |pod: &k8s_openapi::api::core::v1::Pod| {
@@ -133,6 +133,7 @@ async fn repair_restores_settings_after_failed_change() {
     let settings = vec![SettingInput { key: SettingKey::InitLimit, value: "5".into() }];
     let form = ConfigureForm { inputs: settings, later: String::new(), review: "yes".into() };
     let id = services
+        .actions()
         .request_configure(&admin(), &name, &form, "a test wants it", None)
         .await
         .expect("the plan is not blocked")
@@ -160,7 +161,7 @@ async fn repair_restores_settings_after_failed_change() {
     freeze(services, &name).await;
     repair_and_verify(services, &ensemble, &failed, failed_ordinal.expect("a member")).await;
     drop(partitions);
-    let page = services.get_settings(&admin(), &name).await.expect("the settings");
+    let page = services.actions().get_settings(&admin(), &name).await.expect("the settings");
     let init_limit = page.settings.iter().find(|setting| setting.key == SettingKey::InitLimit).and_then(|setting| setting.value.clone());
     assert_eq!(init_limit.as_deref(), Some("30"));
     let annotations = ensemble.stateful_sets().get(NAME).await.unwrap().metadata.annotations.unwrap_or_default();

@@ -41,7 +41,7 @@ async fn claim_uid(ensemble: &TestEnsemble, claim: &str) -> Option<String> {
 }
 
 async fn wait_until_lost(services: &Services, name: &EnsembleName, myid: MyId) {
-    let is_blocked = async || services.plan(&admin(), name, &Intent::Replace { myid }).await.unwrap().blocker().is_some();
+    let is_blocked = async || services.actions().plan(&admin(), name, &Intent::Replace { myid }).await.unwrap().blocker().is_some();
     wait_until("the member is known to be lost", 120, async || !is_blocked().await).await;
 }
 
@@ -84,22 +84,26 @@ async fn replace_recovers_two_corrupt_members_of_five() {
     let name = ensemble.name();
     assert_succeeded(&create(services, &name, 5).await);
     let writer = Writer::start(&ensemble.client_address().await).await;
-    let healthy = services.plan(&admin(), &name, &Intent::Replace { myid: 2 }).await.unwrap();
+    let healthy = services.actions().plan(&admin(), &name, &Intent::Replace { myid: 2 }).await.unwrap();
     assert_eq!(healthy.blocker(), Some(&GuardFact::Replace(ReplaceFact::MemberServes { myid: 2 })));
 
     for (pod, myid) in [("zk-1", 2), ("zk-4", 5)] {
         corrupt_member(&ensemble, pod);
         wait_until_lost(services, &name, myid).await;
     }
-    let error =
-        services.request_with_confirmation(&admin(), &name, Intent::Replace { myid: 2 }, "zk", "gone", None).await.unwrap_err().kind;
+    let error = services
+        .operations()
+        .request_with_confirmation(&admin(), &name, Intent::Replace { myid: 2 }, "zk", "gone", None)
+        .await
+        .unwrap_err()
+        .kind;
     assert!(matches!(error, AppError::Invalid { .. }), "confirming requires the pod name: {error:?}");
     replace_and_verify(services, &ensemble, 2, "data-zk-1", Quorum { voters: 5, serving: 4 }).await;
     replace_and_verify(services, &ensemble, 5, "data-zk-4", Quorum { voters: 5, serving: 5 }).await;
     let accepted = writer.accepted();
     drop(writer);
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
-    let stored = services.get_znode(&admin(), &name, &query).await.expect("the znode still exists").stat.version;
+    let stored = services.znodes().get_znode(&admin(), &name, &query).await.expect("the znode still exists").stat.version;
     assert!(u64::try_from(stored).is_ok_and(|stored| stored >= accepted), "{stored} writes survived out of {accepted}");
 
     server.sign_in().await;

@@ -31,7 +31,7 @@ async fn delete_retaining_volumes(services: &Services, ensemble: &TestEnsemble, 
     let id = start_operation(services, &ensemble.name(), Intent::Delete { volumes: false }).await.expect("the request is accepted");
     assert_succeeded(&wait_for_end(services, &id, 120).await);
     let expected = [InvalidField { field: Field::Name, error: FieldError::VolumesRetained { volumes } }];
-    let is_reported = async || services.get_create(&admin(), form.clone()).await.unwrap().errors == expected;
+    let is_reported = async || services.actions().get_create(&admin(), form.clone()).await.unwrap().errors == expected;
     wait_until("the retained volumes are reported", 20, is_reported).await;
 }
 
@@ -47,12 +47,12 @@ async fn check_takeover(form: CreateForm, kind: &str, server: &TestServer, ensem
     delete_retaining_volumes(services, ensemble, &form, 3).await;
 
     let takeover = CreateForm { reuse_volumes: "yes".into(), ..form };
-    let wrong_size = services.get_create(&admin(), CreateForm { members: "5".into(), ..takeover.clone() }).await.unwrap();
+    let wrong_size = services.actions().get_create(&admin(), CreateForm { members: "5".into(), ..takeover.clone() }).await.unwrap();
     assert_eq!(wrong_size.errors, [InvalidField { field: Field::Members, error: FieldError::RetainedSizeMismatch { members: Some(3) } }]);
     assert_succeeded(&create_from_form(services, &takeover, kind).await);
     wait_until_healthy(services, &name).await;
     let query = ZnodeQuery { path: "/kept".into(), ..ZnodeQuery::default() };
-    wait_until("the old data is readable", 30, async || services.get_znode(&admin(), &name, &query).await.is_ok()).await;
+    wait_until("the old data is readable", 30, async || services.znodes().get_znode(&admin(), &name, &query).await.is_ok()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -76,7 +76,7 @@ async fn retained_volumes_can_be_taken_over_or_deleted() {
     wait_until("the volumes are deleted", 30, async || ensemble.claims().list(&ListParams::default()).await.unwrap().items.is_empty())
         .await;
     let query = AuditQuery { action: AuditAction::RemoveVolumes.key().into(), ..AuditQuery::default() };
-    let audit = services.list_audit(&admin(), &query).await.unwrap().events;
+    let audit = services.audit().list_audit(&admin(), &query).await.unwrap().events;
     assert_eq!(audit.iter().map(|event| event.result).collect::<Vec<_>>(), [AuditResult::Done, AuditResult::Refused]);
 }
 
@@ -106,7 +106,7 @@ async fn takeover_uses_last_size_and_corrects_record() {
     connect().await.set_data(SIZE_RECORD, b"CLUSTER_SIZE=7", None).await.unwrap();
     delete_retaining_volumes(services, &ensemble, &form, 5).await;
 
-    let objects = services.list_objects(&admin()).await;
+    let objects = services.fleet().list_objects(&admin()).await;
     assert_eq!(objects.retained.iter().find(|row| row.retained.ensemble == name).unwrap().retained.members(), Some(3));
     assert_succeeded(&create_from_form(services, &CreateForm { reuse_volumes: "yes".into(), ..form }, "ZookeeperCluster").await);
     assert_eq!(connect().await.get_data(SIZE_RECORD).await.unwrap().0, b"CLUSTER_SIZE=3");

@@ -80,7 +80,7 @@ impl Fixture {
     }
 
     async fn blocker(&self, form: Value) -> Option<GuardFact> {
-        self.services().plan(&admin(), &self.name, &change(form)).await.unwrap().blocker().cloned()
+        self.services().actions().plan(&admin(), &self.name, &change(form)).await.unwrap().blocker().cloned()
     }
 
     async fn hold_session(&self) -> SessionHolder {
@@ -88,7 +88,7 @@ impl Fixture {
     }
 
     pub async fn assert_menagerie_has_access(&self) {
-        let (_, config, _) = self.services().znode_data(&admin(), &self.name, "/zookeeper/config").await.unwrap();
+        let (_, config, _) = self.services().znodes().znode_data(&admin(), &self.name, "/zookeeper/config").await.unwrap();
         assert!(config.starts_with(b"server.1="));
     }
 

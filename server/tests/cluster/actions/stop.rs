@@ -31,7 +31,7 @@ fn health(services: &Services, name: &EnsembleName) -> Option<Health> {
 
 /// Returns the actions that the ensemble's page currently offers.
 async fn offered_actions(services: &Services, name: &EnsembleName) -> Vec<ActionKind> {
-    let page = services.get_ensemble(&admin(), name).await.expect("the ensemble");
+    let page = services.ensembles().get_ensemble(&admin(), name).await.expect("the ensemble");
     page.buttons.into_iter().map(|button| button.action).collect()
 }
 
@@ -68,7 +68,7 @@ async fn stop_then_start_keeps_voters_and_data() {
     let offered = offered_actions(services, &name).await;
     assert!([ActionKind::Start, ActionKind::Configure, ActionKind::Delete].iter().all(|action| offered.contains(action)), "{offered:?}");
     assert!(![ActionKind::Restart, ActionKind::Scale, ActionKind::Stop].iter().any(|action| offered.contains(action)), "{offered:?}");
-    let restart = services.plan(&admin(), &name, &Intent::RESTART).await.unwrap();
+    let restart = services.actions().plan(&admin(), &name, &Intent::RESTART).await.unwrap();
     assert_eq!(restart.blocker(), Some(&GuardFact::IsStopped { stopped: true }));
     server.sign_in().await;
     for action in ["configure", "pod-template"] {
@@ -85,7 +85,7 @@ async fn stop_then_start_keeps_voters_and_data() {
     let status = services.state.statuses.find(&name).unwrap().status;
     assert_eq!((status.quorum.voters, status.quorum.serving, status.leader.is_some()), (3, 3, true));
     let query = ZnodeQuery { path: "/written".into(), ..ZnodeQuery::default() };
-    let page = services.get_znode(&admin(), &name, &query).await.expect("the znode still exists");
+    let page = services.znodes().get_znode(&admin(), &name, &query).await.expect("the znode still exists");
     let stored = page.stat.version;
     assert!(u64::try_from(stored).is_ok_and(|stored| stored >= accepted), "{stored} writes survived out of {accepted}");
     let set = ensemble.stateful_sets().get(NAME).await.unwrap();
@@ -170,7 +170,7 @@ async fn stop_needs_typed_name_and_start_undoes_manual_stop() {
     let refused = confirm("zk-other").await;
     let redirect = refused.headers()["location"].to_str().unwrap().to_owned();
     assert_eq!(server.get(&redirect).await.status(), StatusCode::UNPROCESSABLE_ENTITY);
-    let audit = services.list_audit(&admin(), &AuditQuery { action: "stop".into(), ..AuditQuery::default() }).await.unwrap();
+    let audit = services.audit().list_audit(&admin(), &AuditQuery { action: "stop".into(), ..AuditQuery::default() }).await.unwrap();
     assert_eq!(
         audit.events.iter().map(|event| (event.action, event.result)).collect::<Vec<_>>(),
         [(AuditAction::Stop, AuditResult::Refused)]
@@ -199,7 +199,7 @@ async fn stop_is_blocked_for_foreign_stateful_set() {
     let services = &server.app.services;
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
-    let plan = services.plan(&admin(), &name, &Intent::Stop).await.unwrap();
+    let plan = services.actions().plan(&admin(), &name, &Intent::Stop).await.unwrap();
     assert_eq!(plan.blocker(), Some(&GuardFact::Stop(StopFact::StopUnsupported { driver: DriverKind::StatefulSet })));
     assert_eq!(plan.steps, []);
 }

@@ -100,7 +100,7 @@ async fn rollout_is_triggered_once_across_failover() {
         let patch = Patch::Merge(json!({"spec": {"updateStrategy": strategy}}));
         ensemble.stateful_sets().patch("zk", &PatchParams::default(), &patch).await.expect("the strategy is patched");
         let expected = GuardFact::Restart(RestartFact::NoTrigger { reason: TriggerBlocker::Rollout(blocker) });
-        let is_blocked = async || services.plan(&admin(), &name, &BY_OWNER).await.unwrap().blocker() == Some(&expected);
+        let is_blocked = async || services.actions().plan(&admin(), &name, &BY_OWNER).await.unwrap().blocker() == Some(&expected);
         wait_until("the plan is blocked", 20, is_blocked).await;
         assert_eq!(wait_for_plan(services, &name, &Intent::RESTART).await.blocker(), None, "Menagerie can still restart it");
     };
@@ -158,7 +158,8 @@ async fn ignored_opensaola_action_times_out_and_cleans_up() {
     let actions = opensaola::dynamic_api(&ensemble, "middleware.cn", "v1", "MiddlewareAction").list(&ListParams::default()).await.unwrap();
     let [action] = &actions.items[..] else { panic!("{} actions", actions.items.len()) };
     assert_eq!(action.metadata.name, Some(format!("zk-restart-{id}")));
-    let listed: Vec<_> = services.get_ensemble(&admin(), &name).await.unwrap().actions.into_iter().map(|listed| listed.name).collect();
+    let listed: Vec<_> =
+        services.ensembles().get_ensemble(&admin(), &name).await.unwrap().actions.into_iter().map(|listed| listed.name).collect();
     assert_eq!(listed, [format!("zk-restart-{id}")], "the ensemble's page lists the action");
 
     let revisions_before = count_revisions(&ensemble).await;

@@ -56,12 +56,13 @@ pub async fn create_on_old_version(services: &Services, name: &EnsembleName) {
         ..CreateForm::default()
     };
     let knows_namespace = async || {
-        let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
+        let offer = services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|cluster| cluster.namespaces.contains(&name.namespace))
     };
     wait_until("the namespace is known", 10, knows_namespace).await;
-    let plan = services.get_create(&admin(), form.clone()).await.unwrap().plan.expect("a review");
+    let plan = services.actions().get_create(&admin(), form.clone()).await.unwrap().plan.expect("a review");
     let id = services
+        .operations()
         .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
         .await
         .expect("the plan is not blocked")
@@ -111,13 +112,18 @@ async fn upgrade_reaches_every_member_leader_last() {
     let is_template_finding = |finding: &Finding| matches!(finding, Finding::RolloutRunning { .. } | Finding::RestartNeeded { .. });
     assert!(!findings.iter().any(is_template_finding), "{findings:?}");
 
-    let downgrade = services.plan(&admin(), &name, &upgrade_to("3.8.6")).await.unwrap();
+    let downgrade = services.actions().plan(&admin(), &name, &upgrade_to("3.8.6")).await.unwrap();
     assert!(
         matches!(downgrade.blocker(), Some(GuardFact::Upgrade(UpgradeFact::TargetVersion { change: VersionChange::Downgrade, .. }))),
         "{:?}",
         downgrade.guards
     );
-    let error = services.request(&admin(), &name, upgrade_to("3.8.6"), "why not", Some(&downgrade.fingerprint)).await.unwrap_err().kind;
+    let error = services
+        .operations()
+        .request(&admin(), &name, upgrade_to("3.8.6"), "why not", Some(&downgrade.fingerprint))
+        .await
+        .unwrap_err()
+        .kind;
     assert!(matches!(error, AppError::Blocked { .. }), "{error:?}");
 }
 

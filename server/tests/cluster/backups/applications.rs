@@ -55,7 +55,7 @@ async fn locks_queues_and_ledgers_work_after_a_restore() {
     let mut applications = Applications::start(&fixture.address().await, folder.path()).await;
     assert_eq!(applications.report().await, "locked=true");
     let intent = Intent::Restore { source: fixture.name(), at: back_up(&fixture.server, &fixture.name()).await.at, zxid: None };
-    let plan = fixture.services().plan(&admin(), &fixture.name(), &intent).await.unwrap();
+    let plan = fixture.services().actions().plan(&admin(), &fixture.name(), &intent).await.unwrap();
     assert!(plan.guards.iter().any(|guard| guard.fact == GuardFact::Restore(RestoreFact::Application(Application::BookKeeper))));
 
     assert_eq!(applications.run_next_part().await, "stopped");

@@ -31,7 +31,7 @@ async fn diverged_member_is_left_out_of_backups_and_a_restore_keeps_every_copy()
     assert_ne!(backup.member, victim.pod);
     let intent = Intent::Restore { source: name.clone(), at: backup.at, zxid: None };
     let warning = GuardFact::Restore(RestoreFact::MembersDiffer { members: vec![victim.myid] });
-    assert!(services.plan(&admin(), &name, &intent).await.unwrap().guards.iter().any(|guard| guard.fact == warning));
+    assert!(services.actions().plan(&admin(), &name, &intent).await.unwrap().guards.iter().any(|guard| guard.fact == warning));
     assert_succeeded(&fixture.operate(intent).await);
 
     let saved = fixture.backups().await.into_iter().find(|backup| backup.cause == BackupCause::Restore).unwrap();

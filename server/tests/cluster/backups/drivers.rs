@@ -30,7 +30,7 @@ async fn other_layouts_are_restored_into_a_new_ensemble() {
         fill(&source.client_address().await).await;
         let expected = dump(&source.client_address().await).await;
         let intent = Intent::Restore { source: source.name(), at: back_up(&server, &source.name()).await.at, zxid: None };
-        let in_place = services.plan(&admin(), &source.name(), &intent).await.unwrap();
+        let in_place = services.actions().plan(&admin(), &source.name(), &intent).await.unwrap();
         assert_eq!(in_place.blocker(), Some(&GuardFact::Restore(RestoreFact::Unsupported)));
         let id = start_operation(services, &target.name(), intent).await.unwrap();
         assert_succeeded(&wait_for_end(services, &id, 240).await);
@@ -82,7 +82,7 @@ async fn check_restore_into_new(server: &TestServer, source: &TestEnsemble) {
     let expected = dump(&address).await;
     let at = next_second().await;
     assert_succeeded(&create_from_form(services, &form(&target, 1), "StatefulSet").await);
-    let ranges = async || services.get_exact_backups(&admin(), &name).await.unwrap().ranges;
+    let ranges = async || services.backups().get_exact_backups(&admin(), &name).await.unwrap().ranges;
     wait_until("the logs are shipped", 90, async || ranges().await.first().is_some_and(|range| range.until >= at)).await;
     let id = start_operation(services, &target, Intent::Restore { source: name.clone(), at, zxid: None }).await.unwrap();
     assert_succeeded(&wait_for_end(services, &id, 240).await);

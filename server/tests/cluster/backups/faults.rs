@@ -70,7 +70,7 @@ async fn restore_that_ends_early_leaves_the_present_data() {
         wait_for_state(services, &id, 120, |operation| is_running(operation, |step| matches!(step, RestoreStep::Hold { .. }))).await;
         if aborts {
             wait_until("no member serves", 60, async || services.state.statuses.find(&name).unwrap().status.quorum.serving == 0).await;
-            services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+            services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
         } else {
             damage();
         }
@@ -99,7 +99,7 @@ async fn damaged_member_is_passed_over_and_purged_logs_show_as_a_gap() {
     drop(fs::rename(&logs, &aside));
     fs::write(&logs, "not a folder").unwrap();
     fixture.run(&["for r in [zk.set_async('/app/null', b'%d' % i) for i in range(4000)]: r.get()"]).await;
-    let ranges = async || fixture.services().get_exact_backups(&admin(), &name).await.unwrap().ranges;
+    let ranges = async || fixture.services().backups().get_exact_backups(&admin(), &name).await.unwrap().ranges;
     wait_until("shipping stalls", 60, async || ranges().await.first().is_some_and(|range| range.is_open && range.error.is_some())).await;
     for pod in ["zk-0", "zk-1", "zk-2"] {
         assert!(node::exec(&name.namespace, pod, "rm /data/version-2/log.100000001").status.success());
@@ -110,5 +110,12 @@ async fn damaged_member_is_passed_over_and_purged_logs_show_as_a_gap() {
     wait_until("a new range begins", 120, async || ranges().await.len() == 2).await;
     let [new, old] = &ranges().await[..] else { unreachable!() };
     assert!(new.is_open && !old.is_open && old.error.as_ref().unwrap().contains("in no log"), "{new:?} {old:?}");
-    assert!(fixture.services().plan(&admin(), &name, &Intent::Restore { source: name.clone(), at: in_gap, zxid: None }).await.is_err());
+    assert!(
+        fixture
+            .services()
+            .actions()
+            .plan(&admin(), &name, &Intent::Restore { source: name.clone(), at: in_gap, zxid: None })
+            .await
+            .is_err()
+    );
 }

@@ -36,7 +36,7 @@ async fn lose_volume(fixture: &Fixture, ordinal: u8) {
 
 async fn wait_for_facts(fixture: &Fixture, lost: &[MyId], are_expected: impl Fn(&[RestoreFact]) -> bool) {
     let has_facts = async || {
-        let plan = fixture.services().plan(&admin(), &fixture.name(), &Intent::Recover { lost: lost.into() }).await.unwrap();
+        let plan = fixture.services().actions().plan(&admin(), &fixture.name(), &Intent::Recover { lost: lost.into() }).await.unwrap();
         let facts = plan.guards.into_iter().filter_map(|guard| if let GuardFact::Restore(fact) = guard.fact { Some(fact) } else { None });
         are_expected(&facts.collect::<Vec<_>>())
     };

@@ -18,7 +18,7 @@ use crate::support::{credentials, users::signed_in_user};
 
 impl Fixture {
     async fn wait_for_rehearsal(&self, description: &str, is_reached: impl Fn(&Rehearsal) -> bool) -> Rehearsal {
-        let newest = async || self.services().get_rehearsals(&admin(), &self.name()).await.unwrap().all.into_iter().next();
+        let newest = async || self.services().backups().get_rehearsals(&admin(), &self.name()).await.unwrap().all.into_iter().next();
         wait_until(description, 300, async || newest().await.is_some_and(|rehearsal| is_reached(&rehearsal))).await;
         newest().await.unwrap()
     }
@@ -58,7 +58,7 @@ async fn scheduled_rehearsal_outlasts_its_replica_and_hides_the_copy() {
     // A policy that comes later keeps the copy alive.
     let scope = Scope::Namespace(name.cluster.clone(), name.namespace.clone());
     let policy = Policy { rules: [(PolicyAction::Delete, Rule::NeedsApproval)].into(), ..Policy::new(scope.clone()) };
-    fixture.services().save_policy(&admin(), policy, None, "production").await.unwrap();
+    fixture.services().self_service().save_policy(&admin(), policy, None, "production").await.unwrap();
     let waiting = fixture
         .wait_for_rehearsal("the removal waits", |rehearsal| rehearsal.stage == RehearsalStage::Remove && rehearsal.delay.is_some())
         .await;
@@ -71,11 +71,11 @@ async fn scheduled_rehearsal_outlasts_its_replica_and_hides_the_copy() {
     assert!(read_anonymously.await.is_err());
     assert!(fixture.server.get(&page).await.text().await.unwrap().contains("A copy of the data may remain"));
 
-    fixture.services().delete_policy(&admin(), &scope, None, "").await.unwrap();
+    fixture.services().self_service().delete_policy(&admin(), &scope, None, "").await.unwrap();
     let ended = fixture.wait_for_rehearsal("it ends", |rehearsal| rehearsal.stage == RehearsalStage::Ended).await;
     assert_eq!((ended.proof, ended.has_leftovers), (waiting.proof, false));
     fixture.assert_nothing_is_left(&ended.target).await;
-    let schedule = fixture.services().get_rehearsals(&admin(), &name).await.unwrap().schedule.unwrap();
+    let schedule = fixture.services().backups().get_rehearsals(&admin(), &name).await.unwrap().schedule.unwrap();
     assert!(schedule.due_at > Clock.now().plus_ms(6 * 86_400_000), "{schedule:?}");
     assert!(fixture.server.get(&page).await.text().await.unwrap().contains("Last proven restore"));
 }
@@ -104,8 +104,8 @@ async fn rehearsal_proves_only_what_can_be_restored() {
 
     // A schedule is no stronger than the account that has set it.
     let mei = signed_in_user(&fixture.server, "mei", "admin", "test").await;
-    let cx = services.context_for(mei.id.0.parse().unwrap(), None).await.unwrap().unwrap();
-    services.set_disabled(&admin(), &mei.id, true).await.unwrap();
+    let cx = services.access().context_for(mei.id.0.parse().unwrap(), None).await.unwrap().unwrap();
+    services.access().set_disabled(&admin(), &mei.id, true).await.unwrap();
     let owner = RehearsalOwner {
         ensemble: name.clone(),
         ensemble_uid: fixture.backups().await[0].ensemble_uid.clone(),

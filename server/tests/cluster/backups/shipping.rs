@@ -23,7 +23,7 @@ async fn loser_of_a_race_removes_its_segment_only_if_no_chain_lists_it() {
     let before = files();
     let start = next_second().await;
 
-    services.ship_logs(&chain).await.unwrap();
+    services.backups().ship_logs(&chain).await.unwrap();
     assert_eq!(files(), before, "the chain was closed meanwhile");
 
     // A scan has listed the file, whichever of these seconds it is named after.
@@ -34,7 +34,7 @@ async fn loser_of_a_race_removes_its_segment_only_if_no_chain_lists_it() {
     let segments: Vec<LogSegment> = (0..120).map(segment).collect();
     let found = LogChain { began_at: start, ensemble_uid: "found".into(), ..chain.clone() };
     assert!(services.store.add_found_logs(&found, None, &segments).await.unwrap());
-    services.ship_logs(&chain).await.unwrap();
+    services.backups().ship_logs(&chain).await.unwrap();
     let added: Vec<String> = files().into_iter().filter(|file| !before.contains(file)).collect();
     assert!(matches!(&added[..], [file] if segments.iter().any(|segment| *file == file_name(segment.shipped_at, true))), "{added:?}");
 }

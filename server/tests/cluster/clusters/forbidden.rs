@@ -35,6 +35,6 @@ async fn namespaced_server_needs_only_namespace_permissions() {
 
     let other_namespace = CreateForm { namespace: "default".into(), ..form(&name, 1) };
     let error = InvalidField { field: Field::Namespace, error: FieldError::OtherNamespace { only: namespace.clone() } };
-    assert_eq!(services.get_create(&admin(), other_namespace).await.unwrap().errors, [error]);
+    assert_eq!(services.actions().get_create(&admin(), other_namespace).await.unwrap().errors, [error]);
     tenant.remove().await;
 }

@@ -40,18 +40,18 @@ async fn start(ensemble: &TestEnsemble, cluster: ClusterConfig) -> (TestServer, 
     let database = TestDatabase::new().await;
     let server = TestServer::start(config(&database.url(), vec![cluster])).await;
     let form = form(&ensemble.name(), 1);
-    wait_until("a creation can be planned", 60, async || server.app.services.plan_creation(&admin(), &form).await.is_ok()).await;
+    wait_until("a creation can be planned", 60, async || server.app.services.actions().plan_creation(&admin(), &form).await.is_ok()).await;
     (server, database)
 }
 
 async fn blocker(services: &Services, form: &CreateForm) -> Option<GuardFact> {
-    services.plan_creation(&admin(), form).await.unwrap().blocker().cloned()
+    services.actions().plan_creation(&admin(), form).await.unwrap().blocker().cloned()
 }
 
 async fn save_policy(services: &Services, ensemble: &TestEnsemble, defaults: &[&str], pods: PodAllowLists) {
     let pod_defaults = defaults.iter().map(|&line| line.to_owned()).collect();
     let policy = Policy { pod_defaults, pods, ..Policy::new(format!("test/{}", ensemble.namespace).parse().unwrap()) };
-    services.save_policy(&admin(), policy, None, "").await.unwrap();
+    services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
 }
 
 async fn change_template(services: &Services, ensemble: &TestEnsemble, fields: &[(PodKey, &str)]) -> (Value, Value) {
@@ -93,7 +93,7 @@ async fn policy_defaults_satisfy_a_quota_that_blocks_the_plain_plan() {
 
     let too_small =
         AdmissionFact::QuotaTooSmall { quota: "team".into(), resource: "limits.cpu".into(), needed: "4".into(), left: "0".into() };
-    let scaling = services.plan(&admin(), &name, &Intent::Scale { to: 3 }).await.unwrap();
+    let scaling = services.actions().plan(&admin(), &name, &Intent::Scale { to: 3 }).await.unwrap();
     assert_eq!(scaling.blocker(), Some(&GuardFact::Admission(too_small)));
 
     // The full quota has room for a pod that replaces another, and a LimitRange supplies the limit that is removed.
@@ -120,8 +120,9 @@ async fn priority_class_needs_a_policy_and_the_pod_is_tried_if_permitted() {
     let services = &server.app.services;
     let plain = form(&ensemble.name(), 3);
     let with_class = CreateForm { priority_class: "no-such-class".into(), ..plain.clone() };
-    let passes =
-        async |form: &CreateForm, fact| services.plan_creation(&admin(), form).await.unwrap().guards.contains(&Guard::passes(fact));
+    let passes = async |form: &CreateForm, fact| {
+        services.actions().plan_creation(&admin(), form).await.unwrap().guards.contains(&Guard::passes(fact))
+    };
 
     let refusal = blocker(services, &with_class).await;
     assert!(matches!(&refusal, Some(GuardFact::Policy(check)) if matches!(check.fact, PolicyFact::NotGranted { .. })), "{refusal:?}");
@@ -139,7 +140,8 @@ async fn priority_class_needs_a_policy_and_the_pod_is_tried_if_permitted() {
     assert!(list_pods(&ensemble).await.is_empty(), "it was a dry run");
 
     // No Role lets Menagerie watch its namespace, but it can read it.
-    let sets_user = async || json!(services.plan_creation(&admin(), &plain).await.unwrap().writes).to_string().contains("runAsUser");
+    let sets_user =
+        async || json!(services.actions().plan_creation(&admin(), &plain).await.unwrap().writes).to_string().contains("runAsUser");
     assert!(sets_user().await);
     kubectl(namespace, &["annotate", "namespace", namespace, "openshift.io/sa.scc.uid-range=1000650000/10000"]);
     assert!(!sets_user().await);

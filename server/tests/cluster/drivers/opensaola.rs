@@ -109,21 +109,22 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let form = form(ensemble);
     let name = ensemble.name();
     let is_offered = async || {
-        let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
+        let offer = services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::OpenSaola))
     };
     wait_until("OpenSaola's package and operator are offered (end2end/fake-opensaola/saola.sh up, operator)", 30, is_offered).await;
 
     let numeric_name = CreateForm { name: "1e3".into(), ..form.clone() };
     let error = InvalidField { field: Field::Name, error: FieldError::NotText { value: "1e3".into() } };
-    assert_eq!(services.get_create(&admin(), numeric_name).await.unwrap().errors, [error]);
+    assert_eq!(services.actions().get_create(&admin(), numeric_name).await.unwrap().errors, [error]);
 
-    let page = services.get_create(&admin(), form.clone()).await.unwrap();
+    let page = services.actions().get_create(&admin(), form.clone()).await.unwrap();
     assert_eq!(page.errors, []);
     let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("Middleware {}/zk", name.namespace)]);
     let id = services
+        .operations()
         .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
         .await
         .expect("the request is accepted")
@@ -160,7 +161,7 @@ async fn opensaola_lifecycle_goes_through_middleware() {
     assert_eq!((statuses[0].driver, statuses[0].scaling), (DriverKind::OpenSaola, ScalingMethod::Operator));
     let kinds: Vec<_> = statuses[0].chain.iter().map(|layer| layer.kind.as_str()).collect();
     assert_eq!(kinds, ["Middleware", "ZookeeperCluster", "StatefulSet"]);
-    let packages = services.list_packages(&admin()).clusters.remove(0).packages;
+    let packages = services.opensaola().list_packages(&admin()).clusters.remove(0).packages;
     assert!(packages.iter().any(|package| package.state == PackageState::Enabled && package.users.contains(&name)), "{packages:?}");
     let writer = Writer::start(&ensemble.client_address().await).await;
 
@@ -197,7 +198,7 @@ async fn opensaola_lifecycle_goes_through_middleware() {
     for (package, action) in [(&old, PackageAction::Enable), (&new, PackageAction::Remove), (&newest, PackageAction::Remove)] {
         let confirmation = Confirmation { reason: "as it was", reviewed_version: None, typed_name: None };
         assert_eq!(
-            services.change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await.unwrap(),
+            services.opensaola().change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await.unwrap(),
             ChangeOutcome::Done
         );
     }
@@ -210,9 +211,10 @@ async fn check_package_update(server: &TestServer, ensemble: &TestEnsemble) -> (
     let name = ensemble.name();
     let before = ensemble.pod_uids().await;
     let archive = tar_gz(&example("1.3.1-8.0.1"));
-    let (check, outcome) = services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
+    let (check, outcome) =
+        services.opensaola().publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
     assert_eq!(outcome, ChangeOutcome::Done);
-    let plan = services.plan_package_update(&admin(), &name, None).unwrap();
+    let plan = services.opensaola().plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.to.as_str(), plan.blocker.clone()), (check.name.as_str(), None));
     server.sign_in().await;
     let shell = Shell::new(&server.url, &api_client(server, "admin", "test").await.secret);
@@ -223,9 +225,9 @@ async fn check_package_update(server: &TestServer, ensemble: &TestEnsemble) -> (
         update(&["--reason", "the newer one", "--plan", &plan.observed_version]).await,
         (0, format!("{} to {}: done\n", plan.from, plan.to))
     );
-    let packages = services.list_packages(&admin()).clusters.remove(0).packages;
+    let packages = services.opensaola().list_packages(&admin()).clusters.remove(0).packages;
     assert!(packages.iter().any(|package| package.name == check.name && package.users.contains(&name)), "{packages:?}");
-    assert_eq!(services.plan_package_update(&admin(), &name, None).unwrap().blocker, Some(PackageBlocker::SamePackage));
+    assert_eq!(services.opensaola().plan_package_update(&admin(), &name, None).unwrap().blocker, Some(PackageBlocker::SamePackage));
     assert_eq!(ensemble.pod_uids().await, before, "no member was restarted");
     (plan.from, check.name)
 }
@@ -235,14 +237,15 @@ async fn check_requested_update(server: &TestServer, ensemble: &TestEnsemble) ->
     let services = &server.app.services;
     let name = ensemble.name();
     let archive = tar_gz(&example("1.3.1-8.0.2"));
-    let (package, _) = services.publish_package(&admin(), "test", archive, ("the newest", None)).await.expect("the package is valid");
+    let (package, _) =
+        services.opensaola().publish_package(&admin(), "test", archive, ("the newest", None)).await.expect("the package is valid");
     let policy = Policy { rules: [(PolicyAction::Upgrade, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Ensemble(name.clone())) };
-    services.save_policy(&admin(), policy, None, "production").await.unwrap();
+    services.self_service().save_policy(&admin(), policy, None, "production").await.unwrap();
     let client = api_client(server, "operator", "test").await;
     let shell = Shell::new(&server.url, &client.secret);
     let (code, output) = shell.run(&["package", "update", &name.to_string(), "--reason", "the newest"]).await;
     assert_eq!(code, 8, "{output}");
-    let current = || services.plan_package_update(&admin(), &name, None).unwrap();
+    let current = || services.opensaola().plan_package_update(&admin(), &name, None).unwrap();
     assert!(current().from != package.name && !current().is_pending(), "nothing is written before the approval");
 
     let request = format!("/requests/{}", client.get("/requests?view=open").await.1["items"][0]["id"].as_str().unwrap());
@@ -257,8 +260,11 @@ async fn check_requested_update(server: &TestServer, ensemble: &TestEnsemble) ->
 /// are rejected.
 async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
-    let template_error =
-        services.plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::Annotations, "note={{ .Globe.Name }}")])).await.unwrap_err();
+    let template_error = services
+        .actions()
+        .plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::Annotations, "note={{ .Globe.Name }}")]))
+        .await
+        .unwrap_err();
     let error = FieldError::Pod(PodFieldError::TemplateUnsafe { value: "{{ .Globe.Name }}".into() });
     assert_eq!(template_error.kind, AppError::Invalid { field: Field::Pod(PodKey::Annotations), error });
 
@@ -282,7 +288,7 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
         assert_eq!((&labels["team"], &labels["middleware"]), (&json!("payments"), &json!("zookeeper")), "the package's labels remain");
         assert_eq!(annotations["example.org/note"], json!("true"));
     }
-    let label_error = services.plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::Labels, "")])).await.unwrap_err();
+    let label_error = services.actions().plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::Labels, "")])).await.unwrap_err();
     let error = FieldError::Pod(PodFieldError::NotRemovable { line: "team=payments".into() });
     assert_eq!(label_error.kind, AppError::Invalid { field: Field::Pod(PodKey::Labels), error });
     // A list is replaced as a whole, so it can be emptied.
@@ -300,7 +306,7 @@ async fn check_settings_change(services: &Services, ensemble: &TestEnsemble) {
         review: "yes".into(),
     };
     // The package's schema drops this setting.
-    let error = services.plan_configure(&admin(), &name, &form(&[(SettingKey::MaxClientCnxns, "77")])).await.unwrap_err();
+    let error = services.actions().plan_configure(&admin(), &name, &form(&[(SettingKey::MaxClientCnxns, "77")])).await.unwrap_err();
     let field = Field::Setting(SettingKey::MaxClientCnxns);
     assert_eq!(error.kind, AppError::Invalid { field, error: FieldError::Setting(SettingError::Ignored) });
 
@@ -321,7 +327,7 @@ fn members_awaiting_settings(services: &Services, ensemble: &TestEnsemble) -> u1
 
 /// Checks that a stuck update is reported and can be cancelled. Until then OpenSaola ignores all other changes, but the members keep
 /// serving.
-async fn check_stuck_update(services: &Arc<Services>, ensemble: &TestEnsemble) {
+async fn check_stuck_update(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let stuck_and_serving = || {
         let status = services.state.statuses.find(&name).expect("the ensemble has a status").status;
@@ -334,10 +340,10 @@ async fn check_stuck_update(services: &Arc<Services>, ensemble: &TestEnsemble) {
     annotate(ensemble, json!({"middleware.cn/update": "7.7.7"})).await;
     wait_until("the stuck update is reported", 40, async || stuck_and_serving() == (true, 3)).await;
     assert_eq!(middlewares(ensemble).get("zk").await.unwrap().data["status"]["state"], "Unavailable", "as with the real OpenSaola");
-    let plan = services.plan_package_update(&admin(), &name, None).unwrap();
+    let plan = services.opensaola().plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.pending_version.as_deref(), plan.blocker.clone()), (Some("7.7.7"), None));
     let cancellation = UpdateConfirmation { cancel: true, reason: "a mistake", reviewed_version: Some(&plan.observed_version) };
-    assert_eq!(services.update_package(&admin(), &name, cancellation).await.unwrap().started(), Some(ChangeOutcome::Done));
+    assert_eq!(services.opensaola().update_package(&admin(), &name, cancellation).await.unwrap().started(), Some(ChangeOutcome::Done));
     wait_until("the ensemble is healthy again", 20, async || {
         services.state.statuses.find(&name).is_some_and(|row| row.status.health == Health::Healthy)
     })

@@ -97,16 +97,17 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let form = form(ensemble);
     let name = ensemble.name();
     let is_offered = async || {
-        let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
+        let offer = services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Pravega))
     };
     wait_until("the driver is offered", 30, is_offered).await;
-    let page = services.get_create(&admin(), form.clone()).await.unwrap();
+    let page = services.actions().get_create(&admin(), form.clone()).await.unwrap();
     assert_eq!(page.errors, []);
     let plan = page.plan.expect("a plan");
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
     let id = services
+        .operations()
         .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
         .await
         .expect("the request is accepted")
@@ -129,7 +130,7 @@ async fn pravega_lifecycle_goes_through_zookeeper_cluster() {
     assert_eq!((status.driver, status.scaling), (DriverKind::Pravega, ScalingMethod::Operator));
     let kinds: Vec<_> = status.chain.iter().map(|layer| layer.kind.as_str()).collect();
     assert_eq!(kinds, ["ZookeeperCluster", "StatefulSet"]);
-    let manifest = services.get_manifest(&admin(), &name, &ManifestQuery::default()).await.expect("the manifest");
+    let manifest = services.ensembles().get_manifest(&admin(), &name, &ManifestQuery::default()).await.expect("the manifest");
     assert!(manifest.yaml.contains("kind: ZookeeperCluster"), "{}", manifest.yaml);
     let writer = Writer::start(&ensemble.client_address().await).await;
 
@@ -203,7 +204,7 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
         let id = pod_template::start_template_change(services, &name, form).await;
         wait_for_end(services, &id, 240).await
     };
-    let error = services.plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::LogLevel, "DEBUG")])).await.unwrap_err();
+    let error = services.actions().plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::LogLevel, "DEBUG")])).await.unwrap_err();
     assert!(matches!(error.kind, AppError::Invalid { field: Field::Pod(PodKey::LogLevel), .. }), "{:?}", error.kind);
 
     let before = ensemble.pod_uids().await;
@@ -275,7 +276,7 @@ async fn unpullable_image_is_reported_and_blocks_changes() {
     patch(&ensemble, json!({"spec": {"image": {"tag": "no-such"}}})).await;
     let is_upgrading = |fact: &GuardFact| matches!(fact, GuardFact::OperatorProblem { problem: OperatorProblem::Upgrading { .. } });
     let is_blocked = async |intent: &Intent| {
-        let plan = services.plan(&admin(), &name, intent).await.unwrap();
+        let plan = services.actions().plan(&admin(), &name, intent).await.unwrap();
         plan.guards.iter().any(|guard| is_upgrading(&guard.fact))
     };
     wait_until("the upgrade is seen", 30, async || is_blocked(&Intent::RESTART).await && is_blocked(&Intent::Scale { to: 5 }).await).await;
@@ -339,7 +340,7 @@ async fn failed_upgrade_repair_replaces_only_stuck_pod() {
     let name = ensemble.name();
     create(services, &ensemble).await;
     wait_until_healthy(services, &name).await;
-    let blocker = async || services.plan(&admin(), &name, &Intent::Repair).await.unwrap().blocker().cloned();
+    let blocker = async || services.actions().plan(&admin(), &name, &Intent::Repair).await.unwrap().blocker().cloned();
     wait_until("there is nothing to repair", 20, async || blocker().await == Some(GuardFact::Repair(RepairFact::NothingToRepair))).await;
     let before = ensemble.pod_uids().await;
 
@@ -386,7 +387,7 @@ async fn check_deletion_with_stale_finalizer(services: &Services, ensemble: &Tes
     let name = ensemble.name();
     let delete = Intent::Delete { volumes: false };
     let removes_finalizer = async || {
-        let plan = services.plan(&admin(), &name, &delete).await.unwrap();
+        let plan = services.actions().plan(&admin(), &name, &delete).await.unwrap();
         plan.blocker().is_none() && plan.steps.iter().any(|planned| matches!(planned.step, Step::RemoveFinalizer { .. }))
     };
     wait_until("the plan removes the finalizer", 20, removes_finalizer).await;

@@ -64,7 +64,7 @@ async fn scale_down_removes_vote_of_killed_member() {
 
     let _clients = [connect_to(&ensemble, "zk-4").await, connect_to(&ensemble, "zk-3").await];
     let has_warning = async || {
-        let plan = services.plan(&admin(), &name, &Intent::Scale { to: 3 }).await.expect("a plan");
+        let plan = services.actions().plan(&admin(), &name, &Intent::Scale { to: 3 }).await.expect("a plan");
         plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::Scale(ScaleFact::GracePeriodTooShort { seconds: 30, .. })))
     };
     wait_until("the plan warns about the short grace period", 60, has_warning).await;

@@ -118,17 +118,18 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
     let form = form(ensemble);
     let name = ensemble.name();
     let is_offered = async || {
-        let offer = services.get_create(&admin(), CreateForm::default()).await.unwrap().offer;
+        let offer = services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|c| c.namespaces.contains(&name.namespace) && c.drivers.contains(&DriverKind::Stackable))
     };
     wait_until("the driver is offered", 90, is_offered).await;
-    let page = services.get_create(&admin(), form.clone()).await.unwrap();
+    let page = services.actions().get_create(&admin(), form.clone()).await.unwrap();
     assert_eq!(page.errors, []);
     let plan = page.plan.expect("a plan");
     assert_eq!(plan.blocker(), None, "{:?}", plan.guards);
     let objects: Vec<_> = plan.writes.iter().map(|write| write.object.as_str()).collect();
     assert_eq!(objects, [format!("ZookeeperCluster {}/zk", name.namespace)]);
     let id = services
+        .operations()
         .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
         .await
         .expect("the request is accepted")
@@ -162,7 +163,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
 /// StatefulSet in the operator's place. Returns the new spec.
 async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble) -> Value {
     let name = ensemble.name();
-    let error = services.plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
+    let error = services.actions().plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
     assert!(matches!(error.kind, AppError::Invalid { field: Field::Pod(PodKey::HeapMb), .. }), "{:?}", error.kind);
     let form = pod_form(&[(PodKey::Memory, "0.4Gi"), (PodKey::Labels, "team=orders"), (PodKey::Tolerations, "dedicated=zk:NoSchedule")]);
     let id = pod_template::start_template_change(services, &name, &form).await;
@@ -243,7 +244,7 @@ async fn stackable_lifecycle_waits_for_operator() {
 
     let znode = "apiVersion: zookeeper.stackable.tech/v1alpha1\nkind: ZookeeperZnode\nmetadata: {name: kafka, namespace: @}\nspec: {clusterRef: {name: zk}}";
     apply(&ensemble, &znode.replace('@', &name.namespace)).await;
-    let plan = services.plan(&admin(), &name, &Intent::Delete { volumes: false }).await.expect("a plan");
+    let plan = services.actions().plan(&admin(), &name, &Intent::Delete { volumes: false }).await.expect("a plan");
     let chroots_lost = GuardFact::Delete(DeleteFact::ChrootsLost { objects: vec![format!("{}/kafka", name.namespace)] });
     assert!(plan.guards.iter().any(|guard| guard.fact == chroots_lost), "{:?}", plan.guards);
     let id = start_operation(services, &name, Intent::Delete { volumes: false }).await.expect("the request is accepted");
@@ -252,6 +253,6 @@ async fn stackable_lifecycle_waits_for_operator() {
     assert_eq!(claims.len(), 3, "the volumes are retained");
     let name_taken =
         [InvalidField { field: Field::Name, error: FieldError::Taken { by: format!("PersistentVolumeClaim data-{STATEFUL_SET}-0") } }];
-    let is_name_taken = async || services.get_create(&admin(), form(&ensemble)).await.unwrap().errors == name_taken;
+    let is_name_taken = async || services.actions().get_create(&admin(), form(&ensemble)).await.unwrap().errors == name_taken;
     wait_until("the retained volumes block the name", 10, is_name_taken).await;
 }

@@ -46,7 +46,7 @@ fn find_problem(services: &Services, name: &EnsembleName, predicate: fn(&Operato
 }
 
 async fn blocks_scaling(services: &Services, name: &EnsembleName, predicate: fn(&OperatorProblem) -> bool) -> bool {
-    let plan = services.plan(&admin(), name, &Intent::Scale { to: 5 }).await.expect("a plan");
+    let plan = services.actions().plan(&admin(), name, &Intent::Scale { to: 5 }).await.expect("a plan");
     plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::OperatorProblem { problem } if predicate(problem)))
 }
 
@@ -70,7 +70,7 @@ async fn changes_below_middleware_are_reported_and_block_plans() {
     let problem = OperatorProblem::PackageGone { object: "Middleware zk".into(), package: "zookeeper-never-was".into() };
     assert_eq!(find_problem(services, &name, is_package_gone), Some(problem));
     assert!(blocks_scaling(services, &name, is_package_gone).await);
-    let delete = services.plan(&admin(), &name, &Intent::Delete { volumes: true }).await.expect("a plan");
+    let delete = services.actions().plan(&admin(), &name, &Intent::Delete { volumes: true }).await.expect("a plan");
     assert!(
         matches!(delete.blocker(), Some(GuardFact::OperatorProblem { problem }) if is_package_gone(problem)),
         "its finalizer would never be removed"

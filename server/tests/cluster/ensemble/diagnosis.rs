@@ -62,7 +62,7 @@ async fn deletion_after_an_operation_has_a_row_of_its_own() {
     let server = TestServer::start(with_history(&database, &ensemble)).await;
     let services = &server.app.services;
     assert_succeeded(&create(services, &name, 1).await);
-    let groups = async || services.get_timeline_page(&admin(), &name, &TimelineQuery::default()).await.unwrap().groups;
+    let groups = async || services.timeline().get_timeline_page(&admin(), &name, &TimelineQuery::default()).await.unwrap().groups;
     let has_event =
         async |is_wanted: fn(&Event) -> bool| groups().await.iter().flat_map(|group| &group.entries).any(|(_, event)| is_wanted(event));
     let is_healthy = |event: &Event| matches!(event, Event::Health { health: Health::Healthy, .. });

@@ -62,13 +62,17 @@ impl Scenario {
         repair(injected).await;
         wait_until(&format!("{title} is resolved"), 300, async || rule.is_none() || !alerts_in("resolved").is_empty()).await;
         wait_until(&format!("{title} is on the timeline"), 120, async || {
-            let entries =
-                services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.map(|page| page.items).unwrap_or_default();
+            let entries = services
+                .timeline()
+                .list_timeline(&admin(), &name, &TimelineQuery::default())
+                .await
+                .map(|page| page.items)
+                .unwrap_or_default();
             entries.iter().any(|(at, event)| *at >= since && (ENGLISH.timeline.event)(&ENGLISH, event, *at).contains(entry))
         })
         .await;
         wait_until_healthy(services, &name).await;
-        wait_until("no alerts remain", 120, async || services.list_alerts(&admin(), "").is_empty()).await;
+        wait_until("no alerts remain", 120, async || services.alerts().list_alerts(&admin(), "").is_empty()).await;
         let summary =
             alerts_in("firing").first().map(|alert| format!("alerted after {detection_time:.0?}: {} {}", alert["title"], alert["text"]));
         println!("Fault: {title}, {}", summary.unwrap_or_else(|| format!("on the timeline: {entry}")));

@@ -28,7 +28,7 @@ use crate::support::{
 };
 
 fn list_operators(services: &Services) -> Vec<OperatorRow> {
-    services.list_packages(&admin()).clusters.remove(0).operators
+    services.opensaola().list_packages(&admin()).clusters.remove(0).operators
 }
 
 fn find_operator(services: &Services, fixture: &OperatorNamespace, name: &str) -> Option<OperatorRow> {
@@ -36,7 +36,8 @@ fn find_operator(services: &Services, fixture: &OperatorNamespace, name: &str) -
 }
 
 async fn wait_for_enabled_package(services: &Services) -> String {
-    let find_enabled = || services.list_packages(&admin()).clusters.remove(0).packages.into_iter().find(|row| row.state.key() == "enabled");
+    let find_enabled =
+        || services.opensaola().list_packages(&admin()).clusters.remove(0).packages.into_iter().find(|row| row.state.key() == "enabled");
     wait_until("a package is enabled (end2end/fake-opensaola/saola.sh up, operator)", 30, async || find_enabled().is_some()).await;
     find_enabled().unwrap().name
 }
@@ -44,12 +45,12 @@ async fn wait_for_enabled_package(services: &Services) -> String {
 async fn change_operator(server: &TestServer, fixture: &OperatorNamespace, name: &str, action: OperatorAction) -> ChangeOutcome {
     let request = OperatorRequest { cluster: "test", namespace: &fixture.namespace, name, action };
     let confirmation = Confirmation { reason: "a test wants it", reviewed_version: None, typed_name: Some(name) };
-    server.app.services.change_operator(&admin(), request, confirmation).await.unwrap()
+    server.app.services.opensaola().change_operator(&admin(), request, confirmation).await.unwrap()
 }
 
 /// Returns the action, result and refusal of each operator audit event, oldest first.
 async fn audit_entries(services: &Services) -> Vec<(String, AuditResult, Option<String>)> {
-    let mut events = services.list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
+    let mut events = services.audit().list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
     events.reverse();
     let operator_events = events.into_iter().filter(|event| event.action.key().ends_with("_operator"));
     operator_events.map(|event| (event.action.key().to_owned(), event.result, event.refusal)).collect()
@@ -236,7 +237,7 @@ mod exclusive {
         assert_eq!(client.post("/clusters/test/operators", &body).await.0, 201);
         let archive = tar_gz(&example("1.3.1-7.1.0"));
         let (check, outcome) =
-            services.publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
+            services.opensaola().publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
         assert_eq!(outcome, ChangeOutcome::Done);
 
         let upgrade_url = format!("/clusters/test/operators/{}/{name}/upgrade", fixture.namespace);
@@ -294,7 +295,7 @@ mod exclusive {
         assert_eq!(change_operator(&server, &fixture, &name, OperatorAction::Remove).await, ChangeOutcome::Done);
         for (package, action) in [(&original, PackageAction::Enable), (&check.name, PackageAction::Remove)] {
             let confirmation = Confirmation { reason: "it was a test", reviewed_version: None, typed_name: Some(package) };
-            services.change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await.unwrap();
+            services.opensaola().change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await.unwrap();
         }
         relabel_crd(&original).await;
         let entries: Vec<_> =

@@ -25,7 +25,7 @@ use crate::support::{
 const RECONCILE_DELAY: Duration = Duration::from_secs(2);
 
 fn list_packages(services: &Services) -> Vec<PackageRow> {
-    services.list_packages(&admin()).clusters.remove(0).packages
+    services.opensaola().list_packages(&admin()).clusters.remove(0).packages
 }
 
 fn package_state(services: &Services, package: &str) -> Option<PackageState> {
@@ -41,7 +41,8 @@ async fn enabled_package(services: &Services) -> String {
 
 async fn change_package(server: &TestServer, package: &str, action: PackageAction) -> Result<ChangeOutcome, AppError> {
     let confirmation = Confirmation { reason: "a test wants it", reviewed_version: None, typed_name: Some(package) };
-    let result = server.app.services.change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await;
+    let result =
+        server.app.services.opensaola().change_package(&admin(), PackageRequest { cluster: "test", package, action }, confirmation).await;
     result.map_err(|error| error.kind)
 }
 
@@ -64,7 +65,7 @@ async fn publish(client: &ApiClient, query: &str, archive: Vec<u8>) -> (u16, Val
 
 /// Returns the action, result and refusal of each package audit event, newest first.
 async fn audit_entries(services: &Services) -> Vec<(String, AuditResult, Option<String>)> {
-    let events = services.list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
+    let events = services.audit().list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
     let package_events = events.into_iter().filter(|event| event.action.key().ends_with("_package"));
     package_events.map(|event| (event.action.key().to_owned(), event.result, event.refusal)).collect()
 }
@@ -196,7 +197,8 @@ async fn failed_package_does_not_disable_another_later() {
     let original = enabled_package(services).await;
     let row = |name: &str| list_packages(services).into_iter().find(|row| row.name == name);
     let newer = tar_gz(&example("1.3.1-7.0.4"));
-    let (check, _) = services.publish_package(&admin(), "test", newer, ("a newer one", None)).await.expect("the package is valid");
+    let (check, _) =
+        services.opensaola().publish_package(&admin(), "test", newer, ("a newer one", None)).await.expect("the package is valid");
     let good = check.name;
     let broken = Files::from([("baselines/broken.yaml".to_owned(), "kind: [".to_owned())]);
     let bad = publish_unchecked("1.3.1-7.0.5", &example("1.3.1-7.0.5").into_iter().chain(broken).collect()).await;
@@ -258,13 +260,13 @@ async fn platform_actions_stay_listed_after_deletion() {
     let (server, database) = signed_in().await;
     let services = &server.app.services;
     let original = enabled_package(services).await;
-    let operators = || services.list_packages(&admin()).clusters.remove(0).operators;
+    let operators = || services.opensaola().list_packages(&admin()).clusters.remove(0).operators;
     wait_until("the operator is ready", 30, async || operators().iter().any(|row| row.name == "zk-operator" && row.is_ready)).await;
     let operator = operators().remove(0);
     assert_eq!((operator.available.as_str(), operator.runtime.as_str(), operator.package), ("1/1", "Ready", original.clone()));
 
     let action = create_action(&original).await;
-    let actions = || services.list_packages(&admin()).clusters.remove(0).actions;
+    let actions = || services.opensaola().list_packages(&admin()).clusters.remove(0).actions;
     let finished_action = || actions().into_iter().find(|row| row.name == action && !row.state.is_empty());
     wait_until("the action has ended", 20, async || finished_action().is_some()).await;
     let row = finished_action().unwrap();

@@ -85,7 +85,7 @@ async fn has_znodes(services: &Services, name: &EnsembleName) -> bool {
     let query = ZnodeQuery { path: format!("/order-{}", ZNODE_COUNT - 1), ..ZnodeQuery::default() };
     // On a busy machine, a member that has just restarted may miss a request.
     for _ in 0..30 {
-        match services.get_znode(&admin(), name, &query).await {
+        match services.znodes().get_znode(&admin(), name, &query).await {
             Err(error) if matches!(error.kind, AppError::EnsembleUnreachable { .. }) => tokio::time::sleep(Duration::from_secs(1)).await,
             result => return result.is_ok(),
         }
@@ -95,7 +95,7 @@ async fn has_znodes(services: &Services, name: &EnsembleName) -> bool {
 
 /// Returns the outcome and details of the plan's data-at-risk guard, if it has one.
 async fn at_risk(services: &Services, name: &EnsembleName, intent: &Intent) -> Option<(GuardOutcome, DataAtRisk)> {
-    let plan = services.plan(&admin(), name, intent).await.expect("a plan");
+    let plan = services.actions().plan(&admin(), name, intent).await.expect("a plan");
     plan.guards.into_iter().find_map(|guard| match guard.fact {
         GuardFact::DataAtRisk(at_risk) => Some((guard.outcome, at_risk)),
         _ => None,
@@ -133,7 +133,7 @@ async fn standalone_restart_needs_data_and_log_on_volume() {
             let risk = at_risk(services, name, &intent).await;
             assert!(matches!(risk, Some((GuardOutcome::Blocks, DataAtRisk { is_replicated: false, .. }))), "{name} {intent:?}: {risk:?}");
         }
-        let result = services.request(&admin(), name, Intent::RESTART, "a test wants it", None).await;
+        let result = services.operations().request(&admin(), name, Intent::RESTART, "a test wants it", None).await;
         assert!(result.is_err(), "{result:?}");
         assert!(has_znodes(services, name).await);
         let findings = services.state.statuses.find(name).unwrap().status.findings.clone();
@@ -194,7 +194,7 @@ async fn terminating_volume_blocks_stop_until_restart() {
         let risk = at_risk(services, &name, &intent).await;
         let storage = VolatileStorage::OnDeletedVolumes { claims: vec!["data-zk-1".into()] };
         assert!(matches!(&risk, Some((GuardOutcome::Blocks, at_risk)) if at_risk.storage == storage), "{intent:?}: {risk:?}");
-        assert!(services.request(&admin(), &name, intent, "a test wants it", None).await.is_err());
+        assert!(services.operations().request(&admin(), &name, intent, "a test wants it", None).await.is_err());
     }
     assert_eq!(ensemble.pod_uids().await.len(), 3);
     assert!(has_znodes(services, &name).await);

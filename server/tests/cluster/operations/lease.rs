@@ -8,7 +8,7 @@ use menagerie_model::{
     operations::{ControlRequest, FailureReason, OperationState},
     plan::GuardFact,
 };
-use menagerie_service::Services;
+use menagerie_service::{Services, operations::OperationService};
 
 use crate::support::{
     ensemble::TestEnsemble,
@@ -36,7 +36,8 @@ async fn lease_pauses_second_servers_operation() {
     assert_eq!(plan.fingerprint, other_plan.fingerprint);
 
     let cx = admin();
-    let confirm = |services| Services::request(services, &cx, &name, Intent::RESTART, "CHG-1", Some(&plan.fingerprint));
+    let confirm =
+        |services| OperationService::request(Services::operations(services), &cx, &name, Intent::RESTART, "CHG-1", Some(&plan.fingerprint));
     let (id, second_id) = tokio::join!(confirm(services_a), confirm(services_b));
     let id = id.expect("the request is accepted").started().unwrap();
     let second_id = second_id.expect("the second request is accepted").started().unwrap();
@@ -49,9 +50,9 @@ async fn lease_pauses_second_servers_operation() {
     let lease_held = GuardFact::LeaseHeldByOther { holder: id.0.clone() };
     let paused = wait_for_state(second, &second_id, 60, |operation| operation.row.state == OperationState::Paused).await;
     assert_eq!(paused.failure, Some(FailureReason::GuardFailed { fact: lease_held.clone() }), "{}", describe_operation(&paused));
-    second.control_operation(&cx, &second_id, ControlRequest::Abort).await.expect("the abort is accepted");
+    second.operations().control_operation(&cx, &second_id, ControlRequest::Abort).await.expect("the abort is accepted");
     wait_until("the Lease blocks the second server's plan", 20, async || {
-        second.plan(&cx, &name, &Intent::RESTART).await.unwrap().blocker() == Some(&lease_held)
+        second.actions().plan(&cx, &name, &Intent::RESTART).await.unwrap().blocker() == Some(&lease_held)
     })
     .await;
 

@@ -26,7 +26,7 @@ use crate::support::{
 };
 
 async fn plan(services: &Services, ensemble: &TestEnsemble) -> Plan {
-    services.plan(&admin(), &ensemble.name(), &Intent::RESTART).await.expect("a plan")
+    services.actions().plan(&admin(), &ensemble.name(), &Intent::RESTART).await.expect("a plan")
 }
 
 /// Waits until the plan is blocked by a matching fact, and returns the plan.
@@ -145,6 +145,6 @@ async fn restart_pauses_when_secret_is_deleted() {
         ..original
     };
     secrets.create(&PostParams::default(), &restored).await.unwrap();
-    services.control_operation(&admin(), &id, menagerie_model::operations::ControlRequest::Continue).await.unwrap();
+    services.operations().control_operation(&admin(), &id, menagerie_model::operations::ControlRequest::Continue).await.unwrap();
     assert_succeeded(&wait_for_state(services, &id, 240, |operation| !operation.row.state.is_open()).await);
 }

@@ -54,7 +54,7 @@ async fn restarting_decisive_voter_needs_confirmation() {
     assert_eq!(ensemble.pod_uids().await[0], uids[0], "the decisive voter was not touched");
     writer.assert_undisturbed();
     drop(writer);
-    services.control_operation(&admin(), &id, ControlRequest::Abort).await.expect("the abort is accepted");
+    services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.expect("the abort is accepted");
     wait_for_end(services, &id, 30).await;
 
     // The restart succeeds once the plan warns of the quorum loss and the user confirms it.
@@ -66,6 +66,7 @@ async fn restarting_decisive_voter_needs_confirmation() {
         plan.guards
     );
     let id = services
+        .operations()
         .request(&admin(), &name, Intent::RESTART, "a test wants it", Some(&plan.fingerprint))
         .await
         .expect("confirmed")
@@ -100,7 +101,7 @@ async fn restart_waits_for_a_partition_that_no_member_has_noticed() {
     drop(partition);
     let all_serve = async || services.state.statuses.find(&name).is_some_and(|row| row.status.quorum.serving == 3);
     wait_until("the follower is back", 180, all_serve).await;
-    services.control_operation(&admin(), &id, ControlRequest::Continue).await.expect("it may continue");
+    services.operations().control_operation(&admin(), &id, ControlRequest::Continue).await.expect("it may continue");
     assert_succeeded(&wait_for_end(services, &id, 240).await);
 }
 
@@ -148,7 +149,7 @@ async fn node_drain_during_restart_keeps_quorum() {
     if matches!(settled.failure, Some(FailureReason::GuardFailed { .. })) {
         println!("{}", describe_operation(&settled));
         wait_until_healthy(services, &name).await;
-        services.control_operation(&admin(), &id, ControlRequest::Continue).await.expect("the operation can continue");
+        services.operations().control_operation(&admin(), &id, ControlRequest::Continue).await.expect("the operation can continue");
     }
     let operation = wait_for_end(services, &id, 300).await;
     assert!(!monitor.is_finished(), "{:?}", monitor.await);
@@ -157,7 +158,7 @@ async fn node_drain_during_restart_keeps_quorum() {
 }
 
 /// Panics if fewer than two of the three pods are ever Ready and not terminating.
-async fn assert_two_pods_stay_ready(services: std::sync::Arc<Services>, pods: kube::Api<k8s_openapi::api::core::v1::Pod>) {
+async fn assert_two_pods_stay_ready(services: Services, pods: kube::Api<k8s_openapi::api::core::v1::Pod>) {
     while !services.stop.is_cancelled() {
         let pods = pods.list(&kube::api::ListParams::default()).await.expect("the pods").items;
         let is_available = |pod: &&k8s_openapi::api::core::v1::Pod| {

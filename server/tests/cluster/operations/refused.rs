@@ -35,7 +35,7 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
 
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
     let request = async |reason: &str, fingerprint: &str| {
-        services.request(&admin(), &name, Intent::RESTART, reason, Some(fingerprint)).await.map_err(|error| error.kind)
+        services.operations().request(&admin(), &name, Intent::RESTART, reason, Some(fingerprint)).await.map_err(|error| error.kind)
     };
     let no_reason = AppError::Invalid { field: Field::Reason, error: FieldError::Missing };
     assert_eq!(request("  ", &plan.fingerprint).await, Err(no_reason));
@@ -43,24 +43,27 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
     let id = request("why not", &plan.fingerprint).await.unwrap().started().unwrap();
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }));
 
-    let even_size = services.request_scale(&admin(), &name, "4", "", "why not", Some("")).await.unwrap_err().kind;
+    let even_size = services.operations().request_scale(&admin(), &name, "4", "", "why not", Some("")).await.unwrap_err().kind;
     assert_eq!(even_size, AppError::Invalid { field: Field::Members, error: FieldError::Members(SizeError::Even) });
-    let scale_plan = services.plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
+    let scale_plan = services.actions().plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
     assert!(scale_plan.guards.iter().any(|guard| guard.fact == GuardFact::Scale(ScaleFact::ServerListFormat { understood: false })));
 
-    services.control_operation(&admin(), &id, ControlRequest::Pause).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Pause).await.unwrap();
     let paused = wait_for_state(services, &id, 120, |operation| operation.row.state == OperationState::Paused).await;
     let running = paused.steps.iter().filter(|record| record.state == StepState::Running).count();
     assert!(running == 0 && paused.row.done < paused.row.steps, "{}", describe_operation(&paused));
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }), "pausing keeps the lock");
-    services.control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
     wait_for_state(services, &id, 120, |operation| operation.row.done > paused.row.done).await;
-    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     let aborted = wait_for_end(services, &id, 120).await;
     assert_eq!(aborted.row.state, OperationState::Aborted, "{}", describe_operation(&aborted));
-    assert_eq!(services.control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap_err().kind, AppError::InvalidState);
+    assert_eq!(
+        services.operations().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap_err().kind,
+        AppError::InvalidState
+    );
 
-    let audit = services.list_audit(&admin(), &AuditQuery::default()).await.unwrap();
+    let audit = services.audit().list_audit(&admin(), &AuditQuery::default()).await.unwrap();
     let refusals: Vec<_> =
         audit.events.iter().filter(|event| event.result == AuditResult::Refused).filter_map(|e| e.refusal.as_deref()).collect();
     assert_eq!(refusals, ["not_now", "busy", "invalid", "busy", "plan_outdated", "invalid"]);
@@ -85,7 +88,9 @@ async fn plan_is_outdated_after_pod_or_ensemble_is_deleted() {
     };
     wait_until("the pod is replaced", 60, is_new).await;
     wait_for_plan(services, &name, &Intent::RESTART).await;
-    let confirm = async || services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err().kind;
+    let confirm = async || {
+        services.operations().request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err().kind
+    };
     assert_eq!(confirm().await, AppError::PlanOutdated);
 
     ensemble.stateful_sets().delete("zk", &DeleteParams::default()).await.unwrap();
@@ -106,9 +111,9 @@ async fn postgres_outage_stops_operations_but_not_reads() {
     let before = ensemble.pod_uids().await;
 
     proxy.cut().await;
-    let error = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err();
+    let error = services.operations().request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(error.kind, AppError::CannotRecord);
-    assert!(services.get_ensemble(&admin(), &name).await.is_ok(), "reads still work");
+    assert!(services.ensembles().get_ensemble(&admin(), &name).await.is_ok(), "reads still work");
     tokio::time::sleep(std::time::Duration::from_secs(3)).await;
     assert_eq!(ensemble.pod_uids().await, before, "nothing was touched");
 
@@ -138,10 +143,16 @@ async fn abort_interrupts_waiting_step() {
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
     let plan = wait_for_plan(services, &name, &Intent::RESTART).await;
-    let id = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint)).await.unwrap().started().unwrap();
+    let id = services
+        .operations()
+        .request(&admin(), &name, Intent::RESTART, "why not", Some(&plan.fingerprint))
+        .await
+        .unwrap()
+        .started()
+        .unwrap();
     wait_for_state(services, &id, 240, |operation| operation.steps.last().is_some_and(|watch| watch.state == StepState::Running)).await;
 
-    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     let aborted = wait_for_end(services, &id, 60).await;
     assert_eq!(aborted.row.state, OperationState::Aborted, "{}", describe_operation(&aborted));
 }

@@ -113,22 +113,26 @@ async fn approved_bulk_restart_survives_killed_replica() {
     let ensembles = three_ensembles(&server).await;
     let before = join_all(ensembles.iter().map(TestEnsemble::pod_uids)).await;
     let rules = [(PolicyAction::Restart, Rule::NeedsApproval)].into();
-    services.save_policy(&admin(), Policy { rules, ..Policy::new(Scope::Ensemble(ensembles[2].name())) }, None, "").await.unwrap();
+    services
+        .self_service()
+        .save_policy(&admin(), Policy { rules, ..Policy::new(Scope::Ensemble(ensembles[2].name())) }, None, "")
+        .await
+        .unwrap();
     let client = api_client(&server, "operator", "*").await;
     let bulk = Bulk::restart(&server, &client, &database.store, &ensembles).await;
     assert_eq!(bulk.wait_for([Waiting; 3]).await, RequestState::Pending);
 
     // The approver sees the request only with the role on every ensemble.
     let lin = signed_in_user(&server, "lin", "", "").await;
-    let approver = services.context_for(lin.id.0.parse().unwrap(), None).await.unwrap().unwrap();
+    let approver = services.access().context_for(lin.id.0.parse().unwrap(), None).await.unwrap().unwrap();
     let id = bulk.request().await.id;
     for ensemble in &ensembles {
-        assert_eq!(services.inbox_count(&approver).await.unwrap(), 0);
-        assert!(services.bulk_progress(&approver, &id).await.is_err());
-        services.bind_role(&admin(), &lin.id, "approver", &ensemble.name().to_string()).await.unwrap();
+        assert_eq!(services.requests().inbox_count(&approver).await.unwrap(), 0);
+        assert!(services.requests().bulk_progress(&approver, &id).await.is_err());
+        services.access().bind_role(&admin(), &lin.id, "approver", &ensemble.name().to_string()).await.unwrap();
     }
-    assert_eq!(services.inbox_count(&approver).await.unwrap(), 1);
-    services.decide_request(&approver, &id, RequestAction::Approve, "", None).await.unwrap();
+    assert_eq!(services.requests().inbox_count(&approver).await.unwrap(), 1);
+    services.requests().decide_request(&approver, &id, RequestAction::Approve, "", None).await.unwrap();
     drop(server);
 
     let first = ServerProcess::start(&database.url(), &test_cluster());
@@ -201,7 +205,7 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
     bulk.control(&shell, "pause").await;
     assert_eq!(client.post(&format!("/requests/{}/pause", bulk.id), &json!({})).await.0, 409);
     bulk.wait_for([Succeeded, Waiting, Waiting]).await;
-    services.advance_request(bulk.id).await.unwrap();
+    services.requests().advance_request(bulk.id).await.unwrap();
     assert_eq!(bulk.change().await.count(Waiting), 2);
     bulk.assert_page(&server, "1 of 3 done", ["continue", "abort"]).await;
     freeze(services, &ensembles[1].name()).await;
@@ -215,13 +219,13 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
 
     // A canary that doesn't succeed ends the change.
     let bulk = start().await;
-    services.control_operation(&admin(), &bulk.operation(0).await.row.id, ControlRequest::Abort).await.unwrap();
+    services.operations().control_operation(&admin(), &bulk.operation(0).await.row.id, ControlRequest::Abort).await.unwrap();
     assert_eq!(bulk.wait_for([Failed, Cancelled, Cancelled]).await, RequestState::Failed);
 
     // So does a rule that is saved while it runs.
     let bulk = start().await;
     let rules = [(PolicyAction::Restart, Rule::NeedsApproval)].into();
-    services.save_policy(&admin(), Policy { rules, ..second }, None, "").await.unwrap();
+    services.self_service().save_policy(&admin(), Policy { rules, ..second }, None, "").await.unwrap();
     assert_eq!(bulk.wait_for([Succeeded, Outdated, Cancelled]).await, RequestState::Failed);
     assert_eq!(bulk.request().await.cause, Some(Cause::ApprovalRequired));
     assert_eq!(ensembles[1].pod_uids().await, untouched);

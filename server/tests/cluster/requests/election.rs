@@ -27,7 +27,7 @@ async fn request_waits_out_an_election_and_then_starts() {
     let status = services.state.statuses.find(&name).unwrap().status;
     let leader = status.members.iter().find(|member| member.state == MemberState::Leader).unwrap();
     ensemble.pods().delete(&leader.pod, &Default::default()).await.unwrap();
-    let is_blocked = async || services.plan(&admin(), &name, &Intent::RESTART).await.unwrap().blocker().is_some();
+    let is_blocked = async || services.actions().plan(&admin(), &name, &Intent::RESTART).await.unwrap().blocker().is_some();
     wait_until("the loss is noticed", 30, is_blocked).await;
     assert_eq!(client.post(&format!("{url}/override"), &reason).await.0, 200);
 

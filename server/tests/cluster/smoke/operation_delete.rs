@@ -73,7 +73,7 @@ async fn delete_removes_volumes_only_on_request() {
     wait_until("the ensemble is gone from the fleet", 10, async || services.state.statuses.find(&name).is_none()).await;
     // The watches report the deletion of the other objects a moment later.
     let name_taken = [InvalidField { field: Field::Name, error: FieldError::VolumesRetained { volumes: 1 } }];
-    let is_name_taken = async || services.get_create(&admin(), form(&name, 1)).await.unwrap().errors == name_taken;
+    let is_name_taken = async || services.actions().get_create(&admin(), form(&name, 1)).await.unwrap().errors == name_taken;
     wait_until("the retained volume blocks reuse of the name", 10, is_name_taken).await;
 
     let other = TestEnsemble::empty_namespace(&test_cluster()).await;
@@ -155,7 +155,7 @@ async fn delete_form_requires_typed_name() {
     assert_eq!(page.status(), StatusCode::UNPROCESSABLE_ENTITY);
     let html = page.text().await.unwrap();
     assert!(html.contains("CHG-7") && html.contains("The name does not match"), "{html}");
-    let audit = services.list_audit(&admin(), &AuditQuery { action: "delete".into(), ..AuditQuery::default() }).await.unwrap();
+    let audit = services.audit().list_audit(&admin(), &AuditQuery { action: "delete".into(), ..AuditQuery::default() }).await.unwrap();
     assert_eq!(
         audit.events.iter().map(|event| (event.action, event.result)).collect::<Vec<_>>(),
         [(AuditAction::Delete, AuditResult::Refused)]

@@ -41,7 +41,7 @@ async fn scaling_up_and_down_keeps_client_session() {
     assert_eq!(writer.sessions(), 1, "the client kept its session");
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 
-    let duplicate = services.get_create(&admin(), form(&name, 3)).await.unwrap();
+    let duplicate = services.actions().get_create(&admin(), form(&name, 3)).await.unwrap();
     assert_eq!(duplicate.errors.len(), 1, "the name is taken: {:?}", duplicate.errors);
     assert_eq!(NAME, name.name);
 }

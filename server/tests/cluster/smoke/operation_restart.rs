@@ -101,7 +101,7 @@ fn leader_id(services: &menagerie_service::Services, name: &menagerie_model::Ens
 }
 
 /// Panics if fewer than two of the three pods are ever Ready.
-async fn assert_two_pods_stay_ready(services: std::sync::Arc<menagerie_service::Services>, name: menagerie_model::EnsembleName) {
+async fn assert_two_pods_stay_ready(services: menagerie_service::Services, name: menagerie_model::EnsembleName) {
     loop {
         let status = services.state.statuses.find(&name).expect("the ensemble is known").status;
         let ready =

@@ -40,7 +40,7 @@ async fn database_with_absent_user(schema: i64) -> (TestDatabase, String) {
 
 async fn add_token(server: &TestServer, account: &str, role: &str) -> ApiClient {
     let form = TokenForm { name: role.into(), role: role.into(), scope: "*".into(), days: "365".into(), account: account.into() };
-    let (_, token) = server.app.services.create_token(&actor::admin("admin"), &form).await.unwrap();
+    let (_, token) = server.app.services.access().create_token(&actor::admin("admin"), &form).await.unwrap();
     ApiClient::new(&server.url, &token.secret)
 }
 
@@ -48,8 +48,8 @@ async fn grant_to_ops(server: &TestServer, role: &str) {
     let services = &server.app.services;
     let admin = actor::admin("admin");
     let form = GroupRuleForm { group: "ops".into(), role: role.into(), scope: "*".into() };
-    let rule = services.add_group_rule(&admin, &form).await.unwrap();
-    services.set_group_rule_enabled(&admin, &rule, true).await.unwrap();
+    let rule = services.access().add_group_rule(&admin, &form).await.unwrap();
+    services.access().set_group_rule_enabled(&admin, &rule, true).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -86,7 +86,7 @@ async fn upgrade_leaves_an_absent_user_a_day_and_lists_the_tokens_that_will_lose
     let server = start_with_oidc(&database).await;
     let services = &server.app.services;
     grant_to_ops(&server, "viewer").await;
-    services.bind_role(&actor::admin("admin"), &AccountId(account.clone()), "auditor", "*").await.unwrap();
+    services.access().bind_role(&actor::admin("admin"), &AccountId(account.clone()), "auditor", "*").await.unwrap();
     let [viewer, auditor] = [add_token(&server, &account, "viewer").await, add_token(&server, &account, "auditor").await];
     let may_read_znodes = async || viewer.get("/me").await.1["verbs"].as_array().unwrap().contains(&"znode_read".into());
     let lapse = async |token: &ApiClient| token.get("/tokens").await.1["items"][0]["groupRolesEndAt"].as_str().map(str::to_owned);

@@ -20,7 +20,7 @@ use crate::support::{
 
 async fn audit_entries(server: &TestServer, actor: &str) -> Vec<(AuditAction, AuditResult)> {
     let query = AuditQuery { actor: actor.into(), ..AuditQuery::default() };
-    let page = server.app.services.list_audit(&actor::admin("admin"), &query).await.unwrap();
+    let page = server.app.services.audit().list_audit(&actor::admin("admin"), &query).await.unwrap();
     page.events.into_iter().map(|event| (event.action, event.result)).collect()
 }
 
@@ -31,7 +31,7 @@ async fn hidden_ensembles_are_not_listed_or_counted() {
     shared_ensemble_path(&server).await;
     let mei = signed_in_user(&server, "mei", "viewer", &format!("test/{}", shared.namespace)).await;
     let no_role = signed_in_user(&server, "li", "", "").await;
-    let fleet = server.app.services.list_fleet(&actor::admin("admin"), &FleetQuery::default(), None).unwrap();
+    let fleet = server.app.services.fleet().list_fleet(&actor::admin("admin"), &FleetQuery::default(), None).unwrap();
     assert!(fleet.tally.all >= 1);
     let scoped_fleet: serde_json::Value = mei.get("/ui/list_fleet?query%5Bq%5D=").await.json().await.unwrap();
     assert_eq!(
@@ -54,9 +54,18 @@ async fn removing_binding_updates_open_stream() {
     let first = String::from_utf8(stream.next().await.unwrap().unwrap().to_vec()).unwrap();
     assert!(first.contains(&shared.namespace), "{first}");
     let admin = actor::admin("admin");
-    let row =
-        server.app.services.list_users(&admin, &Default::default()).await.unwrap().rows.into_iter().find(|row| row.name == "mei").unwrap();
-    server.app.services.unbind_role(&admin, &row.bindings[0].id).await.unwrap();
+    let row = server
+        .app
+        .services
+        .access()
+        .list_users(&admin, &Default::default())
+        .await
+        .unwrap()
+        .rows
+        .into_iter()
+        .find(|row| row.name == "mei")
+        .unwrap();
+    server.app.services.access().unbind_role(&admin, &row.bindings[0].id).await.unwrap();
     let until_empty = async {
         while let Some(Ok(bytes)) = stream.next().await {
             let text = String::from_utf8(bytes.to_vec()).unwrap();
@@ -77,7 +86,7 @@ async fn disabling_account_ends_session_and_stream() {
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     let mut stream = mei.get("/events/panel").await.bytes_stream();
     assert!(stream.next().await.is_some());
-    server.app.services.set_disabled(&admin, &mei.id, true).await.unwrap();
+    server.app.services.access().set_disabled(&admin, &mei.id, true).await.unwrap();
     let ended = timeout(Duration::from_secs(30), async { while stream.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await;
     assert!(ended.is_ok(), "the stream of a disabled account ends");
     assert_eq!(TestServer::location(&mei.get("/").await), "/login");
@@ -90,8 +99,8 @@ async fn session_ended_by_admin_is_rejected_immediately() {
     let mei = signed_in_user(&server, "mei", "viewer", "*").await;
     assert_eq!(mei.get("/").await.status(), StatusCode::OK);
     let query = menagerie_view::access::account::UsersQuery { open: mei.id.0.clone(), ..Default::default() };
-    let session = server.app.services.list_users(&actor::admin("admin"), &query).await.unwrap().sessions.remove(0);
-    server.app.services.end_session(&actor::admin("admin"), &mei.id, &session.key).await.unwrap();
+    let session = server.app.services.access().list_users(&actor::admin("admin"), &query).await.unwrap().sessions.remove(0);
+    server.app.services.access().end_session(&actor::admin("admin"), &mei.id, &session.key).await.unwrap();
     assert_eq!(TestServer::location(&mei.get("/").await), "/login");
 }
 
@@ -99,16 +108,16 @@ async fn session_ended_by_admin_is_rejected_immediately() {
 async fn last_admin_cannot_be_unbound_or_disabled() {
     let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = actor::admin("admin");
-    let users = server.app.services.list_users(&admin, &Default::default()).await.unwrap();
+    let users = server.app.services.access().list_users(&admin, &Default::default()).await.unwrap();
     let last_admin = &users.rows[0];
     for result in [
-        server.app.services.unbind_role(&admin, &last_admin.bindings[0].id).await.map(drop),
-        server.app.services.set_disabled(&admin, &last_admin.id, true).await,
+        server.app.services.access().unbind_role(&admin, &last_admin.bindings[0].id).await.map(drop),
+        server.app.services.access().set_disabled(&admin, &last_admin.id, true).await,
     ] {
         assert_eq!(result.unwrap_err().kind.key(), "last_admin");
     }
     let mei = signed_in_user(&server, "mei", "admin", "*").await;
-    server.app.services.set_disabled(&admin, &last_admin.id, true).await.unwrap();
+    server.app.services.access().set_disabled(&admin, &last_admin.id, true).await.unwrap();
     assert_eq!(mei.get("/access").await.status(), StatusCode::OK);
 }
 
@@ -152,7 +161,7 @@ async fn token_secret_is_shown_once_and_not_stored() {
         page.split("mng_").nth(1).map(|rest| format!("mng_{}", rest.chars().take(43).collect::<String>())).expect("the secret is shown");
     assert!(page.matches(&secret).count() >= 1);
     assert!(!server.get("/access/tokens").await.text().await.unwrap().contains(&secret), "not shown a second time");
-    let rows = server.app.services.list_tokens(&actor::admin("admin")).await.unwrap().rows;
+    let rows = server.app.services.access().list_tokens(&actor::admin("admin")).await.unwrap().rows;
     assert_eq!((rows[0].name.as_str(), rows[0].hint.as_str()), ("ci", &secret[..8]));
     let stored: i64 = sqlx::query_scalar("select count(*) from api_token t where t::text like '%' || $1 || '%'")
         .bind(&secret[8..])
@@ -182,8 +191,8 @@ async fn invalid_access_form_names_field_and_keeps_input() {
         assert!(text.contains(&format!("value=\"{}\"", form[3].1)), "the input is preserved: {field}");
     }
     let form = AccountForm { name: "ci".into(), kind: "service".into(), ..Default::default() };
-    let (id, secret) = server.app.services.add_account(&actor::admin("admin"), &form).await.unwrap();
+    let (id, secret) = server.app.services.access().add_account(&actor::admin("admin"), &form).await.unwrap();
     assert!(secret.is_none(), "a service account has no password");
     let too_long = TokenForm { name: "x".into(), role: "viewer".into(), scope: "*".into(), days: "366".into(), account: id.0 };
-    assert_eq!(server.app.services.create_token(&actor::admin("admin"), &too_long).await.unwrap_err().kind.key(), "invalid");
+    assert_eq!(server.app.services.access().create_token(&actor::admin("admin"), &too_long).await.unwrap_err().kind.key(), "invalid");
 }

@@ -32,7 +32,7 @@ const CLAIM: &str = "data-zk-0";
 /// One member with a volume of 100Mi.
 struct Fixture {
     ensemble: TestEnsemble,
-    services: Arc<Services>,
+    services: Services,
     server: TestServer,
     database: TestDatabase,
 }
@@ -60,7 +60,7 @@ impl Fixture {
     }
 
     async fn blocker(&self, storage: &str) -> Option<GuardFact> {
-        self.services.plan(&admin(), &self.ensemble.name(), &expand_to(storage)).await.unwrap().blocker().cloned()
+        self.services.actions().plan(&admin(), &self.ensemble.name(), &expand_to(storage)).await.unwrap().blocker().cloned()
     }
 }
 
@@ -115,7 +115,7 @@ async fn rejected_size_fails_with_its_cause_and_a_smaller_one_succeeds() {
 async fn abort_ends_the_wait_and_the_same_size_can_be_awaited_again() {
     let fixture = Fixture::start(true).await;
     let id = fixture.request("1Gi").await;
-    fixture.services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    fixture.services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     assert_eq!(wait_for_end(&fixture.services, &id, 30).await.row.state, OperationState::Aborted);
     let id = fixture.request("1Gi").await;
     assert_succeeded(&fixture.finish(&id, "1Gi").await);
@@ -129,7 +129,7 @@ async fn ceiling_and_custom_size_rule_limit_expansion() {
     let ceiling = Policy { ceilings, ..Policy::new(Scope::Namespace(name.cluster.clone(), name.namespace.clone())) };
     let presets = Policy { rules: [(PolicyAction::CustomSize, Rule::Forbidden)].into(), ..Policy::new(Scope::Ensemble(name.clone())) };
     for (policy, allowed, refused) in [(ceiling, "2Ti", "2049Gi"), (presets, "20Gi", "1Ti")] {
-        fixture.services.save_policy(&admin(), policy, None, "onboarding").await.unwrap();
+        fixture.services.self_service().save_policy(&admin(), policy, None, "onboarding").await.unwrap();
         wait_for_plan(&fixture.services, &name, &expand_to(allowed)).await;
         assert!(matches!(fixture.blocker(refused).await, Some(GuardFact::Policy(_))), "{refused}");
     }

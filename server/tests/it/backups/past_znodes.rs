@@ -115,7 +115,7 @@ impl Fixture {
 
     async fn new_admin(&self, name: &str) -> RequestContext {
         let account = signed_in_user(&self.server, name, "admin", "*").await.id;
-        self.server.app.services.context_for(account.0.parse().unwrap(), None).await.unwrap().unwrap()
+        self.server.app.services.access().context_for(account.0.parse().unwrap(), None).await.unwrap().unwrap()
     }
 }
 
@@ -206,11 +206,11 @@ async fn stalled_exports_delay_no_history() {
     let query = PastQuery::default();
     let [mei, ann] = [fixture.new_admin("mei").await, fixture.new_admin("ann").await];
     let _unread = [
-        services.export_past_znodes(&mei, &fixture.name, &query).await.unwrap(),
-        services.export_past_znodes(&ann, &fixture.name, &query).await.unwrap(),
+        services.backups().export_past_znodes(&mei, &fixture.name, &query).await.unwrap(),
+        services.backups().export_past_znodes(&ann, &fixture.name, &query).await.unwrap(),
     ];
     for reader in [admin(), mei] {
-        assert_eq!(services.get_past_znode(&reader, &fixture.name, &query).await.unwrap().child_count, 9);
+        assert_eq!(services.backups().get_past_znode(&reader, &fixture.name, &query).await.unwrap().child_count, 9);
     }
 }
 
@@ -220,7 +220,7 @@ async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets(
     let services = &fixture.server.app.services;
     for action in PolicyAction::ALL {
         let policy = Policy { rules: [(action, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Everything) };
-        services.save_policy(&admin(), policy, None, "production").await.unwrap();
+        services.self_service().save_policy(&admin(), policy, None, "production").await.unwrap();
         let blocker = match action {
             PolicyAction::Scale
             | PolicyAction::PodTemplate
@@ -230,7 +230,7 @@ async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets(
             | PolicyAction::Replace => BackupBlocker::NoBackup,
             _ => BackupBlocker::RehearsalRestricted,
         };
-        let error = services.rehearse(&admin(), &fixture.name, "").await.unwrap_err();
+        let error = services.backups().rehearse(&admin(), &fixture.name, "").await.unwrap_err();
         assert_eq!(error.kind, AppError::BackupBlocked { blocker }, "{action:?}");
     }
 }

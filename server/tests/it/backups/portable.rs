@@ -157,7 +157,7 @@ async fn bucket_restore_needs_empty_target_and_is_verified() {
         wait_until("only the new backup remains", 120, async || is_only_backup(&database.store.backups(&old.name()).await.unwrap())).await;
         timestamps.push(database.store.backups(&old.name()).await.unwrap()[0].at);
     }
-    let archive = server.app.services.archive.as_ref().unwrap();
+    let archive = server.app.services.backups().archive().unwrap();
     assert!(archive.get(&format!("{from}/{}", Backup::file_name(timestamps[0]))).await.is_err(), "the old file was deleted with its row");
     let refused = admin.get(&format!("/ensembles/{into}/snapshot")).await.1;
     assert!(refused.to_string().contains("Snapshots are turned off"), "{refused}");

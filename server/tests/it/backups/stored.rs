@@ -135,7 +135,7 @@ async fn only_the_scan_needs_to_list_the_bucket() {
 
     let message = fixture.fail(&["scan"]).await;
     assert!(message.contains("could not list") && message.contains("AccessDenied"), "{message}");
-    fixture.server.app.services.archive.as_ref().unwrap().check().await.unwrap();
+    fixture.server.app.services.backups().archive().unwrap().check().await.unwrap();
     let backup = fixture.run(&["upload", &name, recorded_files().0.to_str().unwrap()]).await;
     let at = backup["at"].as_str().unwrap();
     assert_eq!(fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"], "s3cret");

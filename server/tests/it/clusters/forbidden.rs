@@ -46,17 +46,18 @@ async fn read_only_server_reports_missing_permissions() {
     let services = &server.app.services;
     let name = ensemble.name();
     wait_until_healthy(services, &name).await;
-    let plan = async |intent: &Intent| services.plan(&admin(), &name, intent).await.unwrap();
+    let plan = async |intent: &Intent| services.actions().plan(&admin(), &name, intent).await.unwrap();
     // Until the permissions are loaded, planning tries the first write, which is denied.
     wait_until("the permissions are loaded", 120, async || {
-        let abilities = services.get_ensemble_summary(&admin(), &name).await.unwrap().abilities;
+        let abilities = services.ensembles().get_ensemble_summary(&admin(), &name).await.unwrap().abilities;
         abilities.iter().any(|ability| matches!(ability.blocked_by, Some(GuardFact::MissingPermissions { .. })))
     })
     .await;
 
     let restart = plan(&Intent::RESTART).await;
     assert_eq!(missing_permissions(&restart), ["delete pods"]);
-    let refused = services.request(&admin(), &name, Intent::RESTART, "why not", Some(&restart.fingerprint)).await.unwrap_err().kind;
+    let refused =
+        services.operations().request(&admin(), &name, Intent::RESTART, "why not", Some(&restart.fingerprint)).await.unwrap_err().kind;
     assert!(matches!(refused, AppError::Blocked { fact } if matches!(*fact, GuardFact::MissingPermissions { .. })));
     // Its hand-written server list comes first, because no permission would help with that.
     let mut scale = plan(&Intent::Scale { to: 3 }).await;
@@ -71,7 +72,7 @@ async fn read_only_server_reports_missing_permissions() {
         version: "3.9.7".into(),
         ..CreateForm::default()
     };
-    let create = services.plan_creation(&admin(), &form).await.unwrap();
+    let create = services.actions().plan_creation(&admin(), &form).await.unwrap();
     assert!(
         missing_permissions(&create).contains(&"create secrets".to_owned())
             && !missing_permissions(&create).contains(&"create namespaces".to_owned())
@@ -112,7 +113,7 @@ async fn forbidden_kinds_are_reported_on_pages() {
     assert!(get_page(&server, "/operations", "en").await.contains(cluster_note), "the note appears next to the cluster on every page");
     // If nodes can't be read, the plan warns instead of rejecting the selector.
     let form = CreateForm { node_selector: "disk=none-has-it".into(), name: "zk-new".into(), ..form(&home.name(), 1) };
-    let plan = server.app.services.plan_creation(&admin(), &form).await.unwrap();
+    let plan = server.app.services.actions().plan_creation(&admin(), &form).await.unwrap();
     assert!(plan.guards.contains(&Guard::warns(SchedulingFact::NodesNotSeen)), "{:?}", plan.guards);
     reader.remove().await;
 }

@@ -107,7 +107,7 @@ async fn prometheus_feeds_forecasts_and_backfills_timeline() {
 
     let week = TimelineQuery { range: "7d".into(), ..TimelineQuery::default() };
     wait_until("Prometheus responds in time", 120, async || {
-        let page = services.get_timeline_page(&admin(), &name, &week).await.unwrap();
+        let page = services.timeline().get_timeline_page(&admin(), &name, &week).await.unwrap();
         let znodes = page.series.peaks(Metric::Znodes);
         let fsync = page.series.peaks(Metric::Fsync);
         let spike = page.series.point(Clock.now().plus_ms(-3 * DAY + 200 * MINUTE)).unwrap();
@@ -120,5 +120,5 @@ async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     assert_eq!(rules.as_array().unwrap().len(), Rule::ALL.len() + 1);
     assert_eq!(rules[Rule::ALL.len()]["name"], "MenagerieDown");
     drop(prometheus);
-    assert!(services.get_timeline_page(&admin(), &name, &week).await.unwrap().prometheus_failed);
+    assert!(services.timeline().get_timeline_page(&admin(), &name, &week).await.unwrap().prometheus_failed);
 }

@@ -48,8 +48,8 @@ impl Fixture {
 
         let admin = actor::admin("admin");
         let form = GroupRuleForm { group: GROUP.into(), role: "viewer".into(), scope: "*".into() };
-        let rule = server.app.services.add_group_rule(&admin, &form).await.unwrap();
-        server.app.services.set_group_rule_enabled(&admin, &rule, true).await.unwrap();
+        let rule = server.app.services.access().add_group_rule(&admin, &form).await.unwrap();
+        server.app.services.access().set_group_rule_enabled(&admin, &rule, true).await.unwrap();
 
         let mei = Browser::new(&server.url);
         assert_eq!(mei.sign_in("/operations").await, "/operations");
@@ -115,7 +115,7 @@ async fn sign_out_revokes_token_and_ends_keycloak_session() {
 async fn user_with_300_groups_signs_in_and_out() {
     let groups: Vec<String> = (1..300).map(|number| format!("department-of-something-long-{number:03}")).chain([GROUP.into()]).collect();
     let fixture = Fixture::with_user(&groups, &["offline_access"]).await;
-    let page = fixture.server.app.services.get_oidc(&actor::admin("admin"), &OidcQuery::default()).await.unwrap();
+    let page = fixture.server.app.services.access().get_oidc(&actor::admin("admin"), &OidcQuery::default()).await.unwrap();
     assert_eq!((page.users[0].name.as_str(), &page.users[0].groups), ("mei", &groups));
     fixture.create_token().await;
     fixture.sign_out().await;

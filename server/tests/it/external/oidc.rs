@@ -52,21 +52,21 @@ async fn oidc_user_gets_roles_from_enforced_group_rules() {
     let ensemble = format!("/ensembles/test/{}/zk", shared.namespace);
     assert_eq!(mei.get(&ensemble).await.status(), 404, "a group alone grants nothing");
 
-    let page = services.get_oidc(&admin, &OidcQuery::default()).await.unwrap();
+    let page = services.access().get_oidc(&admin, &OidcQuery::default()).await.unwrap();
     let user = &page.users[0];
     assert_eq!((user.name.as_str(), user.groups.as_slice()), ("mei", &["staff".to_owned(), "zk-operators".into()][..]));
     assert!(user.claims.contains("mei@acme.example"), "{}", user.claims);
     let form = GroupRuleForm { group: "zk-operators".into(), role: "operator".into(), scope: format!("test/{}", shared.namespace) };
-    let rule = services.add_group_rule(&admin, &form).await.unwrap();
+    let rule = services.access().add_group_rule(&admin, &form).await.unwrap();
     assert_eq!(mei.get(&ensemble).await.status(), 404, "a rule on trial grants nothing");
     let html = server.get("/access/company").await.text().await.unwrap();
     assert!(html.contains("Rules on trial would add: operator") && html.contains("zk-operators"), "{html}");
 
-    services.set_group_rule_enabled(&admin, &rule, true).await.unwrap();
+    services.access().set_group_rule_enabled(&admin, &rule, true).await.unwrap();
     assert_eq!(mei.get(&ensemble).await.status(), 200, "the rule applies immediately");
-    let users = services.list_users(&admin, &UsersQuery { q: "mei".into(), ..UsersQuery::default() }).await.unwrap();
+    let users = services.access().list_users(&admin, &UsersQuery { q: "mei".into(), ..UsersQuery::default() }).await.unwrap();
     assert_eq!(users.rows[0].bindings[0].group.as_deref(), Some("zk-operators"));
-    services.remove_group_rule(&admin, &rule).await.unwrap();
+    services.access().remove_group_rule(&admin, &rule).await.unwrap();
     assert_eq!(mei.get(&ensemble).await.status(), 404);
 
     // Sign-out goes through the provider, which would otherwise sign in this browser's next user as Mei.
@@ -86,7 +86,7 @@ async fn oidc_user_gets_roles_from_enforced_group_rules() {
     );
 
     let AccountId(account) = users.rows[0].id.clone();
-    services.set_disabled(&admin, &AccountId(account), true).await.unwrap();
+    services.access().set_disabled(&admin, &AccountId(account), true).await.unwrap();
     assert!(Browser::new(&server.url).sign_in("/").await.contains("problem=account_disabled"));
 }
 
@@ -98,7 +98,7 @@ async fn oidc_sign_in_is_bound_to_browser_and_own_account() {
     let admin = actor::admin("admin");
     let local =
         menagerie_view::access::account::AccountForm { name: "Mei".into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
-    services.add_account(&admin, &local).await.unwrap();
+    services.access().add_account(&admin, &local).await.unwrap();
     let mei = Browser::new(&server.url);
     let other = Browser::new(&server.url);
     let callback_url = mei.authorize("/").await;
@@ -106,7 +106,7 @@ async fn oidc_sign_in_is_bound_to_browser_and_own_account() {
     assert_eq!(TestServer::location(&mei.get(&callback_url).await), "/");
     assert!(TestServer::location(&mei.get(&callback_url).await).contains("problem=sign_in_forgotten"), "the callback works only once");
     assert!(TestServer::location(&mei.get("/login/company/back?error=access_denied").await).contains("problem=sign_in_forgotten"));
-    let users = services.list_users(&admin, &UsersQuery { q: "mei".into(), ..UsersQuery::default() }).await.unwrap();
+    let users = services.access().list_users(&admin, &UsersQuery { q: "mei".into(), ..UsersQuery::default() }).await.unwrap();
     let names: Vec<_> = users.rows.iter().map(|row| (row.name.as_str(), row.bindings.len())).collect();
     assert_eq!(names, [("Mei", 1), ("mei (2)", 0)], "no roles are inherited from an account with the same name");
 }

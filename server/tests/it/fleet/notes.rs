@@ -54,7 +54,7 @@ async fn accepted_finding_is_hidden_until_reopened() {
     let form = [("kind", "single_member"), ("on", full_name.as_str())];
     assert_eq!(TestServer::location(&server.post("/findings/reopen", &form).await), "/findings");
     assert!(is_listed().await);
-    let events = services.list_audit(&admin(), &AuditQuery { ensemble: scope, ..AuditQuery::default() }).await.unwrap().events;
+    let events = services.audit().list_audit(&admin(), &AuditQuery { ensemble: scope, ..AuditQuery::default() }).await.unwrap().events;
     let actions: Vec<_> = events.iter().filter(|event| event.result == AuditResult::Done).map(|event| event.action).collect();
     assert_eq!(actions, [AuditAction::ReopenFinding, AuditAction::AcceptFinding]);
     members.remove().await;

@@ -136,7 +136,7 @@ async fn released_database_gives_recorded_responses() {
         BackupConfig { folder: Some(backups.path().into()), ensembles: vec!["test/none".parse().unwrap()], ..BackupConfig::default() };
     let server = TestServer::start(config).await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
-    server.app.services.refresh_alerts().await.unwrap();
+    server.app.services.alerts().refresh_alerts().await.unwrap();
     let admin = ApiClient::new(&server.url, &recording.token);
     let ensemble_url = format!("/ensembles/{}", ensemble.name());
 
@@ -157,7 +157,7 @@ async fn released_database_gives_recorded_responses() {
 
     // REST lists only ranges that end now.
     let query = TimelineQuery { range: "24h".into(), at: recording.at.rfc3339(), ..TimelineQuery::default() };
-    let entries = server.app.services.list_timeline(&operations::admin(), &ensemble.name(), &query).await.unwrap().items;
+    let entries = server.app.services.timeline().list_timeline(&operations::admin(), &ensemble.name(), &query).await.unwrap().items;
     let released = recording.answers[&format!("{ensemble_url}/{TIMELINE}")]["items"].as_array().unwrap();
     let times: Vec<_> = released.iter().map(|entry| entry["at"].as_str().unwrap()).collect();
     assert_eq!(entries.iter().map(|(at, _)| at.rfc3339()).collect::<Vec<_>>(), times);

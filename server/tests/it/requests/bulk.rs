@@ -44,7 +44,7 @@ async fn bulk_change_is_filed_only_as_planned() {
 
     for (action, affected) in [(PolicyAction::Restart, 1), (PolicyAction::Delete, 0)] {
         let policy = Policy { rules: [(action, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Everything) };
-        assert_eq!(services.preview_policy(&admin(), policy).await.unwrap().requests.total, affected, "{action:?}");
+        assert_eq!(services.self_service().preview_policy(&admin(), policy).await.unwrap().requests.total, affected, "{action:?}");
     }
     let url = format!("/requests/{}", request["id"].as_str().unwrap());
     assert_eq!(client.post(&format!("{url}/pause"), &json!({})).await.1["kind"], "wrong_request_state");

@@ -32,7 +32,7 @@ async fn forms_keep_their_input_and_lead_to_the_request() {
     let (server, _database) = signed_in_to(shared_namespace().await).await;
     let ensemble = shared_ensemble_path(&server).await;
     let policy = Policy { rules: [(PolicyAction::Restart, Rule::NeedsApproval)].into(), ..frozen() };
-    server.app.services.save_policy(&admin(), policy, None, "").await.unwrap();
+    server.app.services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
     let mei = signed_in_user(&server, "mei", "operator", "test").await;
     let restart = format!("{ensemble}/restart");
     server.wait_until("the restart can be requested", async || mei.get_text(&restart).await.contains("Request approval")).await;

@@ -50,7 +50,7 @@ impl Team {
     }
 
     async fn set_policy(&self, policy: Policy) {
-        self.server.app.services.save_policy(&actor::admin("admin"), policy, None, "onboarding").await.unwrap();
+        self.server.app.services.self_service().save_policy(&actor::admin("admin"), policy, None, "onboarding").await.unwrap();
     }
 
     /// Files a request, and returns its URL.
@@ -376,7 +376,7 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     let (_, interim) = team.requester.get(&format!("{url}/backup-schedule")).await;
     assert_eq!([&interim["everyHours"], &interim["keep"], &interim["status"]["earlierKeep"]], [720, 92, 2]);
     assert!(schedule(&[]).await.1.contains("--use-earlier"));
-    services.refresh_backups().await.unwrap();
+    services.backups().refresh_backups().await.unwrap();
     for (page, text) in [("", "Choose a backup schedule"), ("/backups", "Use the earlier schedule")] {
         assert!(team.server.get(&format!("{url}{page}")).await.text().await.unwrap().contains(text), "{text}");
     }

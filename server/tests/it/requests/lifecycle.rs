@@ -66,7 +66,7 @@ impl Team {
             freezes: freezes.iter().map(|freeze| freeze.parse().unwrap()).collect(),
             ..Policy::new(self.scope.parse().unwrap())
         };
-        self.server.app.services.save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
+        self.server.app.services.self_service().save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
     }
 
     async fn person(&self, name: &str, role: &str) -> Member {
@@ -76,17 +76,17 @@ impl Team {
     async fn member(&self, creator: &RequestContext, name: &str, kind: &str, role: &str) -> Member {
         let services = &self.server.app.services;
         let account = AccountForm { name: name.into(), kind: kind.into(), role: role.into(), scope: "*".into() };
-        let (id, _) = services.add_account(creator, &account).await.unwrap();
-        let cx = services.context_for(id.0.parse().unwrap(), None).await.unwrap().unwrap();
+        let (id, _) = services.access().add_account(creator, &account).await.unwrap();
+        let cx = services.access().context_for(id.0.parse().unwrap(), None).await.unwrap().unwrap();
         let token = TokenForm { name: "t".into(), role: role.into(), scope: self.scope.clone(), days: "9".into(), account: id.0.clone() };
-        let (_, token) = services.create_token(if kind == "person" { &cx } else { creator }, &token).await.unwrap();
+        let (_, token) = services.access().create_token(if kind == "person" { &cx } else { creator }, &token).await.unwrap();
         Member { id, cx, api: ApiClient::new(&self.server.url, &token.secret) }
     }
 
     async fn narrowed_token(&self, owner: &Member, role: Role, scope: &str) -> ApiClient {
         let name = format!("t{:08x}", rand::random::<u32>());
         let form = TokenForm { name, role: role.key().into(), scope: scope.into(), days: "1".into(), account: String::new() };
-        let (_, token) = self.server.app.services.create_token(&owner.cx, &form).await.unwrap();
+        let (_, token) = self.server.app.services.access().create_token(&owner.cx, &form).await.unwrap();
         ApiClient::new(&self.server.url, &token.secret)
     }
 
@@ -127,7 +127,7 @@ impl Team {
 
     /// Waits for a request's end, and returns its state and the kind of its cause.
     async fn outcome(&self, id: &str) -> (RequestState, &'static str) {
-        let find = async || self.server.app.services.find_request(&admin(), &RequestId(id.into())).await.unwrap();
+        let find = async || self.server.app.services.requests().find_request(&admin(), &RequestId(id.into())).await.unwrap();
         self.server.wait_until("the request is final", async || find().await.is_final()).await;
         let request = find().await;
         (request.state, request.cause.map_or("", |cause| cause.key()))
@@ -172,14 +172,14 @@ async fn request_is_filed_on_opt_in_and_started_once_by_two_replicas() {
     let approvals = join_all((0..4).map(|_| lin.decide("approve", &id))).await;
     assert_eq!(approvals.iter().filter(|outcome| *outcome == "ok").count(), 1, "{approvals:?}");
     let replicas = [&team.server.app.services, &replica.app.services];
-    for attempt in join_all(replicas.iter().cycle().take(12).map(|services| services.advance_request(stale.id))).await {
+    for attempt in join_all(replicas.iter().cycle().take(12).map(|services| services.requests().advance_request(stale.id))).await {
         attempt.unwrap();
     }
     assert_eq!(team.outcome(&id).await, (RequestState::Started, ""));
     assert_eq!(mei.decide("withdraw", &id).await, "wrong_request_state");
 
     // Under another name the ensemble isn't busy, as after the operation's end. Only the revision refuses this start.
-    let request = replicas[0].find_request(&mei.cx, &stale.request.id).await.unwrap();
+    let request = replicas[0].requests().find_request(&mei.cx, &stale.request.id).await.unwrap();
     let operation = get_operation(replicas[0], request.operation.as_ref().unwrap()).await;
     assert_eq!(operation.row.requested_by, "mei");
     let audit = AuditIntent::new(&mei.cx, request.subject.audit_action(), request.requested_at);
@@ -258,9 +258,9 @@ async fn start_checks_warnings_policy_and_rights_again() {
     let services = &team.server.app.services;
     let ana = team.person("ana", "approver").await;
     let ids = [approved("requester").await, approved("approver").await];
-    services.set_disabled(&admin(), &mei.id, true).await.unwrap();
+    services.access().set_disabled(&admin(), &mei.id, true).await.unwrap();
     assert_eq!(outdated_by(&ana, &ids[0]).await, "requester_lost_rights");
-    services.set_disabled(&admin(), &lin.id, true).await.unwrap();
+    services.access().set_disabled(&admin(), &lin.id, true).await.unwrap();
     assert_eq!(outdated_by(&ana, &ids[1]).await, "approver_lost_rights");
     assert_eq!(team.count("select count(*) from operation").await, 0);
 }
@@ -278,7 +278,7 @@ async fn freeze_holds_requests_but_not_an_emergency() {
     }
 
     let id = team.file(&mei, "waiting", "startAt=window").await;
-    team.server.app.services.advance_request(id.parse().unwrap()).await.unwrap();
+    team.server.app.services.requests().advance_request(id.parse().unwrap()).await.unwrap();
     let (_, request) = mei.api.get(&format!("/requests/{id}")).await;
     assert_eq!((&request["state"], &request["cause"]["kind"]), (&json!("approved"), &json!("outside_window")));
     assert!(request["expiresAt"].as_str().unwrap() > team.in_days(21).as_str(), "it outlasts the freeze");
@@ -307,8 +307,10 @@ async fn lists_show_exactly_the_requests_that_can_be_opened() {
     for role in Role::ALL {
         for scope in ["*".into(), scope.clone(), format!("{scope}/a"), format!("{scope}:/config"), format!("{scope}x")] {
             let cx = actor::with_roles("lin", vec![Binding { role, scope: scope.parse().unwrap() }]);
-            let pages: Vec<_> = join_all(ids.iter().map(|id| services.get_request(&cx, id))).await.into_iter().flatten().collect();
-            let list = services.list_requests(&cx, &RequestQuery { view: "all".into(), ..RequestQuery::default() }).await.unwrap();
+            let pages: Vec<_> =
+                join_all(ids.iter().map(|id| services.requests().get_request(&cx, id))).await.into_iter().flatten().collect();
+            let list =
+                services.requests().list_requests(&cx, &RequestQuery { view: "all".into(), ..RequestQuery::default() }).await.unwrap();
             assert!(list.rows.iter().eq(pages.iter().map(|page| &page.request)), "{role:?} of {scope}: {:?}", list.rows);
             assert_eq!(list.inbox as usize, pages.iter().filter(|page| !page.abilities.actions.is_empty()).count(), "{role:?} of {scope}");
         }
@@ -348,8 +350,8 @@ async fn scheduled_deletion_waits_while_clients_are_uncounted() {
     assert_eq!(status, 202, "{request}");
     let id = request["id"].as_str().unwrap();
     team.database.pool.execute(r#"update change_request set start = '{"at": 0}'"#).await.unwrap();
-    services.advance_request(id.parse().unwrap()).await.unwrap();
-    let waiting = services.find_request(&mei.cx, &RequestId(id.into())).await.unwrap();
+    services.requests().advance_request(id.parse().unwrap()).await.unwrap();
+    let waiting = services.requests().find_request(&mei.cx, &RequestId(id.into())).await.unwrap();
     assert_eq!((waiting.state, waiting.cause), (RequestState::Approved, Some(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) })));
 
     assert_eq!(mei.decide("override", id).await, "ok");
@@ -368,7 +370,7 @@ async fn request_approved_by_command_starts_once_its_window_is_open() {
             windows: vec![format!("{days} 00:00-24:00").parse().unwrap()],
             ..Policy::new(team.scope.parse().unwrap())
         };
-        services.save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
+        services.self_service().save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
     };
     let shell = Shell::new(&team.server.url, &lin.api.secret);
     let file_and_decide = async |decision: &str| {
@@ -386,13 +388,13 @@ async fn request_approved_by_command_starts_once_its_window_is_open() {
     assert_eq!(team.outcome(&declined.0).await.0, RequestState::Declined);
 
     let id = file_and_decide("approve").await;
-    services.advance_request(id.0.parse().unwrap()).await.unwrap();
-    let waiting = services.find_request(&mei.cx, &id).await.unwrap();
+    services.requests().advance_request(id.0.parse().unwrap()).await.unwrap();
+    let waiting = services.requests().find_request(&mei.cx, &id).await.unwrap();
     assert_eq!((waiting.state, waiting.cause), (RequestState::Approved, Some(Cause::OutsideWindow { until: Some(opening.into()) })));
 
     set_window("Mon-Sun").await;
     // The next attempt would be in a minute.
-    services.advance_request(id.0.parse().unwrap()).await.unwrap();
+    services.requests().advance_request(id.0.parse().unwrap()).await.unwrap();
     assert_eq!(team.outcome(&id.0).await, (RequestState::Started, ""));
     assert_eq!(team.count("select count(*) from operation").await, 1);
 }

@@ -80,7 +80,7 @@ async fn service_account_token_records_last_use() {
         days: "1".into(),
         account: added["id"].as_str().unwrap().into(),
     };
-    let (_, issued) = server.app.services.create_token(&actor::admin("admin"), &form).await.unwrap();
+    let (_, issued) = server.app.services.access().create_token(&actor::admin("admin"), &form).await.unwrap();
     let ci = ApiClient::new(&server.url, &issued.secret);
     assert_eq!(ci.get("/me").await.1["name"], "ci");
     server.app.services.accounts.flush_activity().await.unwrap();
@@ -115,8 +115,8 @@ async fn forged_revoked_or_out_of_scope_tokens_are_rejected() {
         "a token cannot create tokens"
     );
     let services = &server.app.services;
-    for token in services.list_tokens(&actor::admin("admin")).await.unwrap().rows {
-        services.revoke_token(&actor::admin("admin"), &token.id).await.unwrap();
+    for token in services.access().list_tokens(&actor::admin("admin")).await.unwrap().rows {
+        services.access().revoke_token(&actor::admin("admin"), &token.id).await.unwrap();
     }
     assert_eq!(viewer.get("/me").await.1["kind"], "token_refused");
     // Tokens work only for the API, not for pages.
@@ -129,7 +129,7 @@ async fn expired_token_is_rejected_and_its_stream_closes() {
     let (server, _database) = signed_in_to(offline_cluster()).await;
     let services = &server.app.services;
     let admin = actor::admin("admin");
-    let account = services.list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id;
+    let account = services.access().list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id;
     let secret = "mng_for-three-seconds";
     let now = services.clock.now();
     let new_token = NewToken {
@@ -169,7 +169,7 @@ async fn token_cannot_exceed_account_permissions() {
     }
     // A token issued when the account had broader roles is limited to the account's current roles.
     let form = TokenForm { name: "wide".into(), role: "admin".into(), scope: "*".into(), days: "1".into(), account: mei.id.0.clone() };
-    let (_, issued) = server.app.services.create_token(&actor::admin("admin"), &form).await.unwrap();
+    let (_, issued) = server.app.services.access().create_token(&actor::admin("admin"), &form).await.unwrap();
     let wide = ApiClient::new(&server.url, &issued.secret);
     assert_eq!((wide.get(&url).await.0, wide.get("/audit").await.0, wide.get("/people").await.0), (200, 403, 403));
     assert_eq!(wide.get("/ensembles/test/elsewhere/zk").await.0, 404);

@@ -25,9 +25,9 @@ async fn service_client(server: &TestServer) -> ApiClient {
     let services = &server.app.services;
     let admin = actor::admin("admin");
     let form = AccountForm { name: "ci".into(), kind: "service".into(), role: "viewer".into(), scope: "*".into() };
-    let (account, _) = services.add_account(&admin, &form).await.unwrap();
+    let (account, _) = services.access().add_account(&admin, &form).await.unwrap();
     let form = TokenForm { name: "t".into(), role: "viewer".into(), scope: "*".into(), days: "1".into(), account: account.0 };
-    ApiClient::new(&server.url, &services.create_token(&admin, &form).await.unwrap().1.secret)
+    ApiClient::new(&server.url, &services.access().create_token(&admin, &form).await.unwrap().1.secret)
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -79,16 +79,16 @@ async fn stream_follows_permission_changes() {
     let id = stream.next_batch().await.last().unwrap().id.clone().unwrap();
 
     let binding: BindingId = {
-        let users = services.list_users(&admin, &Default::default()).await.unwrap().rows;
+        let users = services.access().list_users(&admin, &Default::default()).await.unwrap().rows;
         users.into_iter().find(|row| row.name == "mei").unwrap().bindings.remove(0).id
     };
-    services.unbind_role(&admin, &binding).await.unwrap();
+    services.access().unbind_role(&admin, &binding).await.unwrap();
     let gone = stream.next(EVENT_TIMEOUT).await.expect("an open stream reports the removal");
     assert_eq!((gone.kind.as_str(), format!("test/{}", gone.data["namespace"].as_str().unwrap())), ("gone", scope.clone()));
     let reset = watch(&client, "/events/ensembles", Some(&id)).await.next(EVENT_TIMEOUT).await.expect("a resumed stream gets an event");
     assert_eq!(reset.kind, "reset");
 
-    services.bind_role(&admin, &mei.id, "viewer", &scope).await.unwrap();
+    services.access().bind_role(&admin, &mei.id, "viewer", &scope).await.unwrap();
     let restored = stream.next(EVENT_TIMEOUT).await.expect("an ensemble that is visible again is sent, even if unchanged");
     assert_eq!(restored.kind, "ensemble");
 }

@@ -31,23 +31,23 @@ async fn control_lasts_until_password_and_tokens_are_replaced() {
     let token =
         |id: &AccountId| TokenForm { name: "t".into(), role: "admin".into(), scope: "*".into(), days: "1".into(), account: id.0.clone() };
     let admin = database.store.find_account("admin").await.unwrap().unwrap().id;
-    let admin = services.context_for(admin, None).await.unwrap().unwrap();
-    let (mei_id, password) = services.add_account(&admin, &account("mei", "person")).await.unwrap();
+    let admin = services.access().context_for(admin, None).await.unwrap().unwrap();
+    let (mei_id, password) = services.access().add_account(&admin, &account("mei", "person")).await.unwrap();
     let password = password.unwrap().secret;
-    let mei = services.context_for(mei_id.0.parse().unwrap(), None).await.unwrap().unwrap();
-    services.change_password(&mei, password.clone().into(), password.clone().into()).await.unwrap();
+    let mei = services.access().context_for(mei_id.0.parse().unwrap(), None).await.unwrap().unwrap();
+    services.access().change_password(&mei, password.clone().into(), password.clone().into()).await.unwrap();
     assert_eq!(controllers(&database, "mei").await, ["admin"], "the password is the same");
 
-    let (ci, _) = services.add_account(&admin, &account("ci", "service")).await.unwrap();
-    services.create_token(&mei, &token(&ci)).await.unwrap();
+    let (ci, _) = services.access().add_account(&admin, &account("ci", "service")).await.unwrap();
+    services.access().create_token(&mei, &token(&ci)).await.unwrap();
     assert_eq!(controllers(&database, "ci").await, ["admin", "mei"]);
 
-    let (early_token, _) = services.create_token(&mei, &token(&mei_id)).await.unwrap();
-    services.change_password(&mei, password.into(), PASSWORD.into()).await.unwrap();
+    let (early_token, _) = services.access().create_token(&mei, &token(&mei_id)).await.unwrap();
+    services.access().change_password(&mei, password.into(), PASSWORD.into()).await.unwrap();
     assert_eq!(controllers(&database, "mei").await, ["admin"], "either of them may have created the token");
-    services.revoke_token(&mei, &early_token).await.unwrap();
-    assert_eq!(services.controllers(mei.account()).await.unwrap(), [mei.account()]);
-    assert!(services.context_for(mei.account(), early_token.0.parse().ok()).await.unwrap().is_none());
+    services.access().revoke_token(&mei, &early_token).await.unwrap();
+    assert_eq!(services.access().controllers(mei.account()).await.unwrap(), [mei.account()]);
+    assert!(services.access().context_for(mei.account(), early_token.0.parse().ok()).await.unwrap().is_none());
 }
 
 #[tokio::test]

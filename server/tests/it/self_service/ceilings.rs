@@ -33,7 +33,7 @@ fn policy(namespace: &str, ceilings: Ceilings) -> Policy {
 
 async fn save(server: &TestServer, policy: Policy) {
     let services = &server.app.services;
-    services.save_policy(&admin(), policy, None, "onboarding").await.unwrap();
+    services.self_service().save_policy(&admin(), policy, None, "onboarding").await.unwrap();
     server.wait_until("the cluster is listed", async || services.state.is_listed("test")).await;
 }
 
@@ -171,7 +171,7 @@ async fn takeover_counts_the_size_that_a_replaced_volume_would_get() {
     for (storage, expected) in [("100Mi", None), ("2Gi", Some(CeilingResult::Fits)), ("500Gi", Some(too_large))] {
         let form = json!({"cluster": "test", "namespace": team.namespace, "name": "old", "members": "1", "version": "3.9.7",
             "storage": storage, "kept": "yes"});
-        let plan = server.app.services.plan_creation(&admin(), &from_value(form).unwrap()).await.unwrap();
+        let plan = server.app.services.actions().plan_creation(&admin(), &from_value(form).unwrap()).await.unwrap();
         assert_eq!(find_ceiling_check(plan).map(|(_, result)| result), expected, "{storage}");
     }
 }
@@ -182,7 +182,7 @@ async fn members_count_at_least_as_much_as_their_claim_templates() {
     add_idle_objects(&team, "10Gi").await;
     let (server, _database) = signed_in_to(team.cluster()).await;
     save(&server, policy(&team.namespace, Ceilings { storage_bytes: Some(30 * GI), ..Ceilings::default() })).await;
-    let plan = async |intent| server.app.services.plan(&admin(), &team.name(), &intent).await.unwrap();
+    let plan = async |intent| server.app.services.actions().plan(&admin(), &team.name(), &intent).await.unwrap();
     // In use are 20 GiB for the member, and 3 GiB of spare and kept volumes. The third member would reuse 2 GiB of those.
     let exceeded = CeilingResult::Exceeded { needed: 38 * GI, available: 7 * GI };
     assert_eq!(find_ceiling_check(plan(Intent::Scale { to: 3 }).await), Some((Resource::Storage, exceeded)));
@@ -204,7 +204,8 @@ async fn stopped_ensemble_and_kept_volumes_count_for_those_who_see_them() {
     assert!(shell.run(&["teams", "list"]).await.1.contains("5Gi/4Gi"));
     assert!(shell.run(&["teams", "ensembles", &scope]).await.1.contains("kept_volumes"));
 
-    let ceiling_check = async |intent| find_ceiling_check(server.app.services.plan(&admin(), &team.name(), &intent).await.unwrap());
+    let ceiling_check =
+        async |intent| find_ceiling_check(server.app.services.actions().plan(&admin(), &team.name(), &intent).await.unwrap());
     let one_member = CeilingResult::Exceeded { needed: 2 * GI, available: 0 };
     assert_eq!(ceiling_check(Intent::Scale { to: 3 }).await, Some((Resource::Storage, one_member)), "the third reuses the spare volumes");
     assert_eq!(ceiling_check(Intent::Start).await, None);
@@ -229,10 +230,10 @@ async fn create_form_leaves_a_team_only_the_name_to_enter() {
 
     let one_click = server.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await;
     assert_eq!(TestServer::location(&one_click), "/create");
-    let page = services.get_create(&member, CreateForm::default()).await.unwrap();
+    let page = services.actions().get_create(&member, CreateForm::default()).await.unwrap();
     assert_eq!(page.permitted_namespaces, Some(vec![page.form.namespace.clone()]));
     assert_eq!((page.presets, page.form.selected_preset()), (vec![Preset::Development], Some(Preset::Development)));
-    let review = services.get_create(&member, CreateForm { name: "zk".into(), review: "yes".into(), ..page.form }).await.unwrap();
+    let review = services.actions().get_create(&member, CreateForm { name: "zk".into(), review: "yes".into(), ..page.form }).await.unwrap();
     assert_eq!(review.errors, []);
     let plan = review.plan.unwrap();
     assert_eq!(plan.blocker(), None);

@@ -48,29 +48,29 @@ async fn team_sees_its_policies_and_changes_only_narrower_ones() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let services = &server.app.services;
     for scope in ["*", "tes", "test", "test/orders", "test/orders-eu"] {
-        services.save_policy(&admin(), policy(scope), None, "").await.unwrap();
+        services.self_service().save_policy(&admin(), policy(scope), None, "").await.unwrap();
     }
     let team = admin_of("test/orders");
-    services.save_policy(&team, policy("test/orders/zk"), None, "").await.unwrap();
+    services.self_service().save_policy(&team, policy("test/orders/zk"), None, "").await.unwrap();
     let own = policy("test/orders");
     let forbidden = AppError::Forbidden { verb: Verb::Admin };
-    assert_eq!(services.delete_policy(&team, &own.scope, None, "").await.unwrap_err().kind, forbidden);
-    assert_eq!(services.preview_policy(&team, own.clone()).await.unwrap_err().kind, forbidden);
-    assert_eq!(services.save_policy(&team, own, None, "").await.unwrap_err().kind, forbidden);
+    assert_eq!(services.self_service().delete_policy(&team, &own.scope, None, "").await.unwrap_err().kind, forbidden);
+    assert_eq!(services.self_service().preview_policy(&team, own.clone()).await.unwrap_err().kind, forbidden);
+    assert_eq!(services.self_service().save_policy(&team, own, None, "").await.unwrap_err().kind, forbidden);
 
-    let first = services.list_policies(&team, None, 2).await.unwrap();
-    let second = services.list_policies(&team, first.next.as_ref(), 2).await.unwrap();
+    let first = services.self_service().list_policies(&team, None, 2).await.unwrap();
+    let second = services.self_service().list_policies(&team, first.next.as_ref(), 2).await.unwrap();
     let scopes: Vec<String> = first.policies.iter().chain(&second.policies).map(|stored| stored.policy.scope.to_string()).collect();
     assert_eq!(scopes, ["*", "test", "test/orders", "test/orders/zk"]);
     assert_eq!(second.next, None);
-    assert_eq!(services.get_policy(&team, &"test/orders-eu".parse().unwrap()).await.unwrap(), None);
+    assert_eq!(services.self_service().get_policy(&team, &"test/orders-eu".parse().unwrap()).await.unwrap(), None);
 }
 
 #[tokio::test]
 async fn stale_revision_is_refused_and_only_changes_are_audited() {
     let (server, database) = signed_in_to(empty_namespace()).await;
     let services = &server.app.services;
-    let save = async |rule, expected| services.save_policy(&admin(), restart_policy("test", rule), expected, "").await;
+    let save = async |rule, expected| services.self_service().save_policy(&admin(), restart_policy("test", rule), expected, "").await;
     let absent = Some(StoredPolicy::ABSENT);
     let (left, right) = tokio::join!(save(Rule::Forbidden, absent), save(Rule::Forbidden, absent));
     assert_ne!(left.is_ok(), right.is_ok());
@@ -78,7 +78,7 @@ async fn stale_revision_is_refused_and_only_changes_are_audited() {
     assert_eq!(save(Rule::Forbidden, None).await.unwrap(), first);
 
     let second = save(Rule::Free, Some(first.revision)).await.unwrap();
-    let delete = async |revision| services.delete_policy(&admin(), &first.policy.scope, Some(revision), "").await;
+    let delete = async |revision| services.self_service().delete_policy(&admin(), &first.policy.scope, Some(revision), "").await;
     assert_eq!(delete(first.revision).await.unwrap_err().kind, AppError::Changed);
     delete(second.revision).await.unwrap();
     assert_eq!(delete(second.revision).await.unwrap_err().kind, AppError::NoPolicy);
@@ -96,11 +96,11 @@ async fn preview_and_plan_show_all_covering_policies() {
     let (server, _database) = signed_in_to(shared_namespace().await).await;
     let services = &server.app.services;
     let name = shared_ensemble(&server).await;
-    let plan = async |intent| services.plan(&admin(), &name, &intent).await.unwrap();
+    let plan = async |intent| services.actions().plan(&admin(), &name, &intent).await.unwrap();
     let free = plan(Intent::RESTART).await;
     assert_eq!(free.policy, None);
 
-    services.save_policy(&admin(), restart_policy("*", Rule::NeedsApproval), None, "").await.unwrap();
+    services.self_service().save_policy(&admin(), restart_policy("*", Rule::NeedsApproval), None, "").await.unwrap();
     let strict = Policy {
         contact: "#platform".into(),
         versions: vec!["2".into()],
@@ -108,7 +108,7 @@ async fn preview_and_plan_show_all_covering_policies() {
         freezes: vec!["2000-01-01..2999-01-01".parse().unwrap()],
         ..restart_policy(&name.to_string(), Rule::Forbidden)
     };
-    let preview = services.preview_policy(&admin(), strict.clone()).await.unwrap();
+    let preview = services.self_service().preview_policy(&admin(), strict.clone()).await.unwrap();
     assert_eq!((preview.fields.len(), preview.rules.len(), preview.wider_scopes.len()), (4, 1, 1));
     assert_eq!((preview.ensembles.total, preview.unlisted_versions.total), (1, 1));
     assert_eq!(preview.over_ceiling, [OverCeiling { resource: Resource::Ensembles, used: 1, limit: 0 }]);
@@ -118,8 +118,8 @@ async fn preview_and_plan_show_all_covering_policies() {
     assert_ne!(to_approve.fingerprint, free.fingerprint);
     assert!(to_approve.policy.unwrap().needs_approval());
 
-    services.save_policy(&admin(), strict.clone(), Some(preview.revision), "").await.unwrap();
-    assert!(services.preview_policy(&admin(), strict).await.unwrap().is_unchanged());
+    services.self_service().save_policy(&admin(), strict.clone(), Some(preview.revision), "").await.unwrap();
+    assert!(services.self_service().preview_policy(&admin(), strict).await.unwrap().is_unchanged());
     assert_eq!(refusal(&plan(Intent::RESTART).await).unwrap().contact, "#platform");
     assert_eq!(plan(Intent::Stop).await.policy.unwrap().timing(), Timing::NoOpening);
     assert_eq!(plan(Intent::Start).await.policy.unwrap().timing(), Timing::Open);
@@ -132,13 +132,13 @@ async fn policies_that_cannot_be_loaded_refuse_changes() {
     let server = TestServer::start(config(&proxy.url(), vec![shared_namespace().await])).await;
     let services = &server.app.services;
     let name = shared_ensemble(&server).await;
-    let plan = async || services.plan(&admin(), &name, &Intent::RESTART).await.unwrap();
-    services.save_policy(&admin(), policy("test"), None, "").await.unwrap();
+    let plan = async || services.actions().plan(&admin(), &name, &Intent::RESTART).await.unwrap();
+    services.self_service().save_policy(&admin(), policy("test"), None, "").await.unwrap();
 
     sqlx::query(r#"update policy set document = document || '{"newer_rule": true}'"#).execute(&database.pool).await.unwrap();
     assert_eq!(refusal(&plan().await).unwrap().fact, PolicyFact::Unreadable);
-    assert_eq!(services.list_policies(&admin(), None, 10).await.unwrap().unreadable, [policy("test").scope]);
-    services.save_policy(&admin(), policy("test"), None, "").await.unwrap();
+    assert_eq!(services.self_service().list_policies(&admin(), None, 10).await.unwrap().unreadable, [policy("test").scope]);
+    services.self_service().save_policy(&admin(), policy("test"), None, "").await.unwrap();
     assert_eq!(refusal(&plan().await), None);
 
     proxy.cut().await;

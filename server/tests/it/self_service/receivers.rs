@@ -133,7 +133,7 @@ async fn operator_manages_alerts_but_cannot_divert_overrides() {
     let owner = api_client(&server, "admin", "test/orders").await;
     let operator = api_client(&server, "operator", "test/orders").await;
     let policy = Policy { contact: "#platform".into(), ..Policy::new("test/orders/zk".parse().unwrap()) };
-    server.app.services.save_policy(&operations::admin(), policy, None, "onboarding").await.unwrap();
+    server.app.services.self_service().save_policy(&operations::admin(), policy, None, "onboarding").await.unwrap();
     let body = webhook(&hook.url, "test/orders", &["alerts", "requests"]);
     assert_eq!(put(&operator, "chat", &body).await.0, 200);
 
@@ -341,14 +341,18 @@ async fn team_page_warns_until_a_receiver_gets_all_its_requests() {
     let hook = Webhook::start(200).await;
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let services = &server.app.services;
-    services.save_policy(&operations::admin(), Policy::new("test/orders".parse().unwrap()), None, "a new team").await.unwrap();
+    services
+        .self_service()
+        .save_policy(&operations::admin(), Policy::new("test/orders".parse().unwrap()), None, "a new team")
+        .await
+        .unwrap();
     let admin = api_client(&server, "admin", "*").await;
     allow(&admin, &hook.url).await;
     for (name, scope, topic, warns) in
         [("alerts", "test/orders", "alerts", true), ("narrow", "test/orders/zk", "requests", true), ("wide", "test", "requests", false)]
     {
         assert_eq!(put(&admin, name, &webhook(&hook.url, scope, &[topic])).await.0, 200);
-        services.refresh_receivers().await.unwrap();
+        services.alerts().refresh_receivers().await.unwrap();
         let page = server.get("/teams/home?scope=test/orders").await.text().await.unwrap();
         assert_eq!([page.contains("No receiver for requests"), page.contains("topics=requests")], [warns; 2], "{name}");
     }

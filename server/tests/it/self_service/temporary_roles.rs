@@ -37,7 +37,7 @@ async fn role_expires_on_open_stream_without_postgres() {
     let path = format!("/api/v1{}", shared_ensemble_path(&server).await);
     let services = &server.app.services;
     let mei = signed_in_user(&server, "mei", "", "").await;
-    services.add_binding(&actor::admin("admin"), &mei.id, &for_an_hour("viewer")).await.unwrap();
+    services.access().add_binding(&actor::admin("admin"), &mei.id, &for_an_hour("viewer")).await.unwrap();
     let mut stream = Events::from_response(mei.get("/api/v1/events/ensembles").await);
     assert_eq!(stream.next_batch().await[0].kind, "ensemble");
 
@@ -56,30 +56,30 @@ async fn temporary_admin_cannot_outlast_the_role() {
     let services = &server.app.services;
     let admin = actor::admin("admin");
     let mei = signed_in_user(&server, "mei", "", "").await.id;
-    let first = services.list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id;
+    let first = services.access().list_users(&admin, &Default::default()).await.unwrap().rows.remove(0).id;
     let rule = GroupRuleForm { group: "ops".into(), role: "admin".into(), scope: "*".into() };
-    let rule_id = services.add_group_rule(&admin, &rule).await.unwrap();
-    services.add_binding(&admin, &mei, &for_an_hour("admin")).await.unwrap();
-    let cx = services.context_for(mei.0.parse().unwrap(), None).await.unwrap().unwrap();
+    let rule_id = services.access().add_group_rule(&admin, &rule).await.unwrap();
+    services.access().add_binding(&admin, &mei, &for_an_hour("admin")).await.unwrap();
+    let cx = services.access().context_for(mei.0.parse().unwrap(), None).await.unwrap().unwrap();
 
     let account = AccountForm { name: "ci".into(), kind: "service".into(), role: "admin".into(), scope: "*".into() };
     let token = TokenForm { name: "ci".into(), role: "admin".into(), scope: "*".into(), days: "9".into(), account: first.0.clone() };
     for result in [
-        services.bind_role(&cx, &mei, "admin", "*").await.map(drop),
-        services.add_binding(&cx, &mei, &for_an_hour("admin")).await.map(drop),
-        services.add_account(&cx, &account).await.map(drop),
-        services.reset_password(&cx, &first).await.map(drop),
-        services.set_disabled(&cx, &first, false).await,
-        services.create_token(&cx, &token).await.map(drop),
-        services.add_group_rule(&cx, &rule).await.map(drop),
-        services.set_group_rule_enabled(&cx, &rule_id, true).await,
+        services.access().bind_role(&cx, &mei, "admin", "*").await.map(drop),
+        services.access().add_binding(&cx, &mei, &for_an_hour("admin")).await.map(drop),
+        services.access().add_account(&cx, &account).await.map(drop),
+        services.access().reset_password(&cx, &first).await.map(drop),
+        services.access().set_disabled(&cx, &first, false).await,
+        services.access().create_token(&cx, &token).await.map(drop),
+        services.access().add_group_rule(&cx, &rule).await.map(drop),
+        services.access().set_group_rule_enabled(&cx, &rule_id, true).await,
     ] {
         assert_eq!(result.unwrap_err().kind.key(), "temporary_admin");
     }
-    assert_eq!(services.set_disabled(&cx, &first, true).await.unwrap_err().kind.key(), "last_admin");
+    assert_eq!(services.access().set_disabled(&cx, &first, true).await.unwrap_err().kind.key(), "last_admin");
 
     expire_all_at(&database, Clock.now()).await;
-    tokio::try_join!(services.sweep_expired_bindings(), services.sweep_expired_bindings()).unwrap();
+    tokio::try_join!(services.access().sweep_expired_bindings(), services.access().sweep_expired_bindings()).unwrap();
     assert_eq!(count(&database, "audit_event where action = 'expire_role' and before_state like '%mei%'").await, 1);
     assert_eq!(count(&database, "temporary_binding").await, 0);
 }
@@ -88,7 +88,7 @@ async fn temporary_admin_cannot_outlast_the_role() {
 async fn older_builds_see_neither_temporary_roles_nor_approvers() {
     let (server, database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "approver", "*").await.id;
-    server.app.services.add_binding(&actor::admin("admin"), &mei, &for_an_hour("operator")).await.unwrap();
+    server.app.services.access().add_binding(&actor::admin("admin"), &mei, &for_an_hour("operator")).await.unwrap();
     for view in ["role_binding", "account_binding", "account_role"] {
         assert_eq!(count(&database, &format!("{view} where account = '{}'", mei.0)).await, 0, "{view}");
     }

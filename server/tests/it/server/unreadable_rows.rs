@@ -19,7 +19,7 @@ use crate::support::{
 };
 
 fn unreadable_metrics(server: &TestServer) -> Vec<String> {
-    let metrics = server.app.services.render_metrics();
+    let metrics = server.app.services.fleet().render_metrics();
     let mut lines: Vec<_> = metrics.lines().filter_map(|line| line.strip_prefix("menagerie_unreadable_rows")).map(str::to_owned).collect();
     lines.sort();
     lines
@@ -77,7 +77,7 @@ async fn unreadable_rows_banner_is_only_for_administrators() {
                 insert into alert_threshold values ('t', 't', '{\"rule\":\"of_a_newer_version\"}')";
     execute(&database, rows.into()).await;
 
-    server.app.services.refresh_alerts().await.unwrap();
+    server.app.services.alerts().refresh_alerts().await.unwrap();
     for list in ["/alerts/resolved", "/alert-deliveries"] {
         assert_eq!(column(&admin.get(list).await.1, "id"), [""; 0], "{list}");
     }
@@ -175,7 +175,7 @@ async fn group_rule_is_removed_despite_unreadable_rule() {
     );
     execute(&database, newer_schema).await;
 
-    server.app.services.remove_group_rule(&actor::admin("admin"), &GroupRuleId(id.to_string())).await.unwrap();
+    server.app.services.access().remove_group_rule(&actor::admin("admin"), &GroupRuleId(id.to_string())).await.unwrap();
     let roles: Vec<String> = sqlx::query_scalar("select role from group_rule").fetch_all(&database.pool).await.unwrap();
     assert_eq!(roles, ["superuser"]);
 }
@@ -205,6 +205,6 @@ async fn credential_is_removed_despite_unreadable_credential() {
     execute(&database, newer_schema.into()).await;
 
     assert_eq!(admin.request("DELETE", &format!("/credentials/{id}")).send().await.unwrap().status(), 204);
-    assert!(server.app.services.credentials.all().is_empty());
+    assert!(server.app.services.access().credentials().all().is_empty());
     assert_eq!(unreadable_metrics(&server), [r#"{table="zookeeper_credential"} 1"#]);
 }

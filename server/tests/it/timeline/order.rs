@@ -30,7 +30,7 @@ async fn notification_follows_alert_in_any_write_order() {
         database.store.save_timeline(&[row]).await.unwrap();
     }
 
-    let entries = server.app.services.list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+    let entries = server.app.services.timeline().list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
     let listed = entries.into_iter().filter_map(|(event_time, event)| match event {
         Event::Alert { event, .. } if event_time == at.floor_to_second() => Some(event),
         _ => None,

@@ -86,7 +86,7 @@ async fn tree_walks_resume_after_session_loss() {
     }
     writes.commit().await.unwrap();
 
-    let mut export = services.export_znodes(&cx, &name, "/t", "").await.unwrap();
+    let mut export = services.znodes().export_znodes(&cx, &name, "/t", "").await.unwrap();
     let mut exported = export.next(services, &cx).await.unwrap().unwrap();
     let reader = api_client(&server, "viewer", "*").await;
     let lists = ["find?path=/t&text=needle", "compare?path=/t&other=/none"].map(|list| format!("/ensembles/{name}/znode/{list}"));

@@ -21,7 +21,7 @@ async fn usage_reports_size_growth_and_wide_parents() {
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
     let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
     client.create("/queue", b"", &open).await.unwrap();
-    services.measure_daily(&name).await.unwrap();
+    services.znodes().measure_daily(&name).await.unwrap();
     sqlx::query("update znode_usage set day = day - 1").execute(&database.pool).await.unwrap();
 
     client.create("/fresh", &[0; 5_000], &open).await.unwrap();

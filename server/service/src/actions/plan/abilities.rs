@@ -11,9 +11,9 @@ use menagerie_planner::{
 };
 use menagerie_view::ensemble::page::ActionAvailability;
 
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Returns an ensemble's actions, with the reason for each blocked one. Uses only in-memory state.
     pub fn abilities(&self, status: &EnsembleStatus) -> Vec<ActionAvailability> {
         self.abilities_among(status, &ActionKind::MENU)
@@ -36,7 +36,7 @@ impl Services {
             ActionKind::Security => security::is_offered(status),
             ActionKind::UndoAdoption => adopt::can_undo(&context),
             ActionKind::Restore => !self.config.backup.exact.ensembles.is_empty() && status.is_native(),
-            ActionKind::Recover => self.archive.is_some() && running.is_none() && restore::is_recovery_offered(&context),
+            ActionKind::Recover => self.backups().is_enabled() && running.is_none() && restore::is_recovery_offered(&context),
             ActionKind::Replace => running.is_none() && replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),
         };
@@ -73,8 +73,8 @@ impl Services {
             ActionKind::PodTemplate => outage::blocker(context, pod_template::blocker(context)),
             ActionKind::Security => security::blocker(context),
             ActionKind::Delete => delete::blocker(context),
-            ActionKind::Restore => restore::blocker(context, self.archive.is_some()),
-            ActionKind::Recover => restore::recovery_blocker(context, self.archive.is_some()),
+            ActionKind::Restore => restore::blocker(context, self.backups().is_enabled()),
+            ActionKind::Recover => restore::recovery_blocker(context, self.backups().is_enabled()),
             ActionKind::Replace => replace::blocker(context, replace::candidate(context)?),
             ActionKind::ExpandVolumes => expand_volumes::blocker(context, &self.member_claims(context.status)),
             _ => self.intent_blocker(context, action.descriptor().simple?.intent),

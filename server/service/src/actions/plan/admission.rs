@@ -10,9 +10,9 @@ use menagerie_model::{
     },
 };
 
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Returns no guard if the plan only recreates pods as they are.
     pub(crate) async fn admission_guards(&self, plan: &Plan) -> Vec<Guard> {
         let name = &plan.ensemble;

@@ -18,12 +18,12 @@ use menagerie_planner::adopt::{self, AdoptionInputs};
 use menagerie_zookeeper::config::read_committed;
 
 use super::dry_run_guard;
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     pub(super) async fn adoption_inputs(&self, name: &EnsembleName, intent: &Intent) -> Result<AdoptionInputs> {
         let status = self.status_of(name)?;
-        let mut inputs = AdoptionInputs { can_back_up: self.is_backed_up(name), ..AdoptionInputs::default() };
+        let mut inputs = AdoptionInputs { can_back_up: self.backups().is_backed_up(name), ..AdoptionInputs::default() };
         // Guards report both.
         if !adopt::is_adoptable(&status) || !self.missing_permissions(name, intent.action(), status.driver).is_empty() {
             return Ok(inputs);
@@ -94,7 +94,7 @@ impl Services {
         if let Some(port) = self.state.observed(name).map(|observed| observed.client_port).filter(|port| *port != 2181) {
             return Ok(Err(Refusal::Unsupported.of(format!("clientPort {port}"))));
         }
-        let Some(config) = read_committed(&self.hosts_of(name).await).await else {
+        let Some(config) = read_committed(&self.znodes().hosts_of(name).await).await else {
             return Ok(Err(Refusal::Unreadable.of("/zookeeper/config")));
         };
         let reported = |member: &Member| self.state.update_probe(name, &member.pod, |probe| probe.conf.clone())?;

@@ -3,9 +3,9 @@
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, access::Scope, actions::intent::Intent, self_service::requirements::Requirements};
 
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     pub(crate) fn authorize_intent(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<()> {
         let requirements = intent.requirements();
         requirements.verbs(name).try_for_each(|(verb, ensemble)| cx.authorize(verb, ensemble))?;

@@ -9,9 +9,9 @@ use menagerie_model::{
 use menagerie_planner::configure::deployed::{self, DeployedInputs};
 
 use super::inputs::ignore_refusal;
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Returns `None` for any other ensemble. The inner error says why the settings can't be read.
     pub(crate) async fn deployed_inputs(
         &self,

@@ -15,9 +15,9 @@ use menagerie_model::{
     plan::{Guard, GuardFact, Plan, Step, Write, setting_timing::check_timing},
 };
 
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Checks that the API server would accept the first write. Later writes are of the same kind, and differ only by a name or number.
     pub(super) async fn dry_run(&self, plan: &mut Plan) -> Result<()> {
         // The dry run of an adoption or a security change is among its inputs.

@@ -19,11 +19,11 @@ use menagerie_view::{
     requests::page::Submitted,
 };
 
-use crate::{Services, operations::invalid};
+use crate::{actions::ActionService, operations::invalid};
 
 const ACTION: ActionKind = ActionKind::ExpandVolumes;
 
-impl Services {
+impl ActionService {
     /// Loads the form. For a review, adds its error or its plan.
     pub async fn get_expand_volumes(&self, cx: &RequestContext, name: &EnsembleName, form: ExpandForm) -> Result<ExpandPage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
@@ -52,8 +52,8 @@ impl Services {
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
         match parse_form(cx, name, form) {
-            Ok(intent) => self.request(cx, name, intent, reason, fingerprint).await,
-            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+            Ok(intent) => self.operations().request(cx, name, intent, reason, fingerprint).await,
+            Err(error) => self.operations().audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
         }
     }
 

@@ -29,7 +29,7 @@ use menagerie_planner::{
     security::SecurityInputs,
 };
 
-use crate::Services;
+use crate::actions::ActionService;
 
 /// The number of operations searched for the latest settings change.
 const MAX_SEARCHED_OPERATIONS: u32 = 20;
@@ -46,7 +46,7 @@ pub(super) struct PlanInputs {
     pub has_sasl_in_fips_mode: bool,
 }
 
-impl Services {
+impl ActionService {
     /// Fetches the inputs that an intent needs. Most need none.
     pub(super) async fn fetch_plan_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<PlanInputs> {
         match intent {
@@ -58,7 +58,7 @@ impl Services {
             Intent::Replace { myid } => {
                 let status = self.status_of(name)?;
                 if status.has_data_difference() || status.members.iter().any(|member| member.myid == *myid && !member.state.is_serving()) {
-                    self.compare_members_for_plan(name).await;
+                    self.ensembles().compare_members_for_plan(name).await;
                 }
                 Ok(PlanInputs { resources: self.member_resources(name, *myid).await?, ..PlanInputs::default() })
             }
@@ -162,7 +162,7 @@ impl Services {
         let node_is_lost = node.is_some_and(|node| cluster.is_node_lost(node) == Some(true));
         let mut resources = MemberResources { claim_uid, log_claim, node_is_lost, ..MemberResources::default() };
         if status.differs(myid) {
-            resources.can_export = self.can_export_member(name);
+            resources.can_export = self.backups().can_export_member(name);
             resources.volume_fate = VolumeFate::Retained;
             let data_claim = member.volume.as_ref().map(|volume| &volume.claim);
             for claim in data_claim.into_iter().chain(replace::log_claim(member)) {

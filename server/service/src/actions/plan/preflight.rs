@@ -16,9 +16,9 @@ use menagerie_model::{
 use menagerie_planner::{preflight, restart};
 
 use super::inputs::PlanInputs;
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they will change.
     pub(super) async fn add_preflight(&self, plan: &mut Plan, inputs: PlanInputs) {
         let Ok((status, observed)) = self.ensemble_state(&plan.ensemble) else { return };

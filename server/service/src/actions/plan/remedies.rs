@@ -13,9 +13,9 @@ use menagerie_model::{
 use menagerie_planner::{context::PlanContext, remedy, replace::MemberResources};
 
 use super::inputs::PlanInputs;
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Returns the remedies for a finding, or none if its ensemble has just disappeared.
     pub(crate) fn remedies(&self, rights: &Rights, name: &EnsembleName, finding: &Finding) -> Vec<Remedy> {
         self.finding_remedies(Some(rights), name, finding)
@@ -66,8 +66,10 @@ impl Services {
         let Ok((status, observed)) = self.ensemble_state(name) else { return Vec::new() };
         let may = |verb| rights.is_none_or(|rights| rights.may(verb, name));
         // Whether a volume is retained would have to be read, so only an export counts as a way to keep data that differs.
-        let resources =
-            MemberResources { can_export: status.has_data_difference() && self.can_export_member(name), ..MemberResources::default() };
+        let resources = MemberResources {
+            can_export: status.has_data_difference() && self.backups().can_export_member(name),
+            ..MemberResources::default()
+        };
         let inputs = PlanInputs { resources, ..PlanInputs::default() };
         let can_plan = |intent: Intent| {
             may(intent.action().descriptor().verb) && self.compute_plan(name, &intent, &inputs).is_ok_and(|plan| plan.blocker().is_none())
@@ -82,7 +84,7 @@ impl Services {
             Remedy::UpgradeTo(_) => rights.is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none()),
             Remedy::Logs(_) => may(Verb::LogRead),
             Remedy::Clients => may(Verb::ZnodeRead),
-            Remedy::Backups => rights.is_some_and(|rights| self.backup_summary(rights, name).is_some()),
+            Remedy::Backups => rights.is_some_and(|rights| self.backups().backup_summary(rights, name).is_some()),
             Remedy::Credentials => may(Verb::Admin),
             Remedy::Command(Purpose::ExpandVolume, _) => {
                 self.member_claims(&status).iter().all(|claim| claim.allows_expansion != Some(false))

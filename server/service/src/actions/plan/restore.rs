@@ -21,20 +21,20 @@ use menagerie_view::{
 
 use super::inputs::ignore_refusal;
 use crate::{
-    Services,
+    actions::ActionService,
     timeline::time_param::{bad_parameter, parse_time},
 };
 
 const ACTION: ActionKind = ActionKind::Restore;
 
-impl Services {
+impl ActionService {
     /// Loads the form with the times that can be restored. For a review, adds its error or its plan.
     pub async fn get_restore(&self, cx: &RequestContext, name: &EnsembleName, form: RestorePointForm) -> Result<RestorePage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
         let (status, observed) = self.ensemble_state(name)?;
         let missing = self.missing_permissions(name, ACTION, status.driver);
         let running = self.running_operation(name);
-        let blocker = restore::blocker(&self.plan_context(&status, &observed, running.as_ref(), &missing), self.archive.is_some());
+        let blocker = restore::blocker(&self.plan_context(&status, &observed, running.as_ref(), &missing), self.backups().is_enabled());
         let mut error = None;
         let mut plan = None;
         if !form.review.is_empty() {
@@ -47,7 +47,7 @@ impl Services {
             }
         }
         let ExactBackups { backups, ranges, .. } = match parse_source(name, &form.source) {
-            Ok(source) if plan.is_none() => self.get_exact_backups(cx, &source).await?,
+            Ok(source) if plan.is_none() => self.backups().get_exact_backups(cx, &source).await?,
             _ => ExactBackups::default(),
         };
         let backups = backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
@@ -71,24 +71,26 @@ impl Services {
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
         match self.parse_restore_form(cx, name, form).await {
-            Ok(intent) => self.request_with_confirmation(cx, name, intent, typed_name.unwrap_or(&name.name), reason, fingerprint).await,
-            Err(error) => self.audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
+            Ok(intent) => {
+                self.operations().request_with_confirmation(cx, name, intent, typed_name.unwrap_or(&name.name), reason, fingerprint).await
+            }
+            Err(error) => self.operations().audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
         }
     }
 
     pub(super) async fn restore_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<RestoreInputs> {
         let (status, observed) = self.ensemble_state(name)?;
         let mut inputs = RestoreInputs::default();
-        if !status.is_native() || self.archive.is_none() {
+        if !status.is_native() || !self.backups().is_enabled() {
             return Ok(inputs);
         }
         if let Intent::Restore { source, at, zxid } = intent {
             inputs.settings = self.own_settings(name).await?;
-            let (backup, log_warnings) = self.restore_source(cx, name, source, *at, *zxid, &inputs.settings).await?;
+            let (backup, log_warnings) = self.backups().restore_source(cx, name, source, *at, *zxid, &inputs.settings).await?;
             inputs.backup = Some(backup);
             inputs.log_warnings = log_warnings;
         } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
-            (inputs.backup, inputs.volumes) = self.recovery_sources(name).await?;
+            (inputs.backup, inputs.volumes) = self.backups().recovery_sources(name).await?;
         }
         for member in &status.members {
             inputs.resources.push((member.myid, self.member_resources(name, member.myid).await?));
@@ -110,7 +112,7 @@ impl Services {
         let source = parse_source(name, &form.source)?;
         if let Some(zxid) = Zxid::parse_hex(&form.time.to_ascii_lowercase()) {
             let backup = parse_time("backup", &form.backup)?.map(Timestamp::from);
-            let at = self.find_backup_before(cx, &source, zxid, backup).await?;
+            let at = self.backups().find_backup_before(cx, &source, zxid, backup).await?;
             return Ok(Intent::Restore { source, at, zxid: Some(zxid) });
         }
         let missing = || bad_parameter("time", "Give a backup's time, one that the logs cover, or a zxid.");

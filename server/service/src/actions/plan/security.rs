@@ -11,9 +11,9 @@ use menagerie_model::{
 use menagerie_planner::security::{self, SecurityInputs};
 
 use super::{dry_run_guard, inputs::ignore_refusal};
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     pub(super) async fn security_inputs(&self, name: &EnsembleName, change: &SecurityChange) -> Result<SecurityInputs> {
         let (status, observed) = self.ensemble_state(name)?;
         if security::platform::applies(&status) {

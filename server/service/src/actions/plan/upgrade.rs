@@ -14,9 +14,9 @@ use menagerie_planner::{
 use menagerie_view::actions::pages::UpgradePage;
 
 use super::inputs::ignore_refusal;
-use crate::Services;
+use crate::actions::ActionService;
 
-impl Services {
+impl ActionService {
     /// Loads the upgrade page, with the offered versions and the implications of each.
     pub fn get_upgrade(&self, cx: &RequestContext, name: &EnsembleName) -> Result<UpgradePage> {
         cx.authorize(Verb::View, name)?;

@@ -9,9 +9,9 @@ use menagerie_view::actions::security::{PlatformLogin, SecurityOverview};
 use menagerie_zookeeper::login;
 use secrecy::SecretString;
 
-use crate::{Services, actions::plan::dry_run_guard};
+use crate::actions::{ActionService, plan::dry_run_guard};
 
-impl Services {
+impl ActionService {
     /// Fetches the user from the ensemble's `Middleware`.
     pub async fn platform_login(&self, cluster: &Cluster, name: &EnsembleName) -> Result<LiveLogin, WriteError> {
         let gone = || WriteError::NotFound { object: format!("Middleware {}", name.name) };
@@ -21,7 +21,7 @@ impl Services {
 
     /// Tries the login on every serving member, and returns the pods that accept it.
     pub async fn pods_accepting(&self, name: &EnsembleName, user: &str, password: &SecretString) -> Vec<String> {
-        let hosts = self.hosts_of(name).await;
+        let hosts = self.znodes().hosts_of(name).await;
         let results = join_all(hosts.hosts.iter().map(|host| login::accepts_sasl(host, user, password))).await;
         hosts.hosts.iter().zip(results).filter(|(_, result)| *result == Some(true)).map(|(host, _)| host.pod.clone()).collect()
     }
@@ -31,7 +31,7 @@ impl Services {
         let live = self.platform_login(&cluster, name).await.map_err(|error| read_error(name, error))?;
         // Without access to Secrets, Menagerie can't have begun a rotation.
         let is_unfinished = matches!(cluster.fetch_rotation(&live).await, Ok(Some(_)));
-        let is_accepted = login::first_accepts_sasl(&self.hosts_of(name).await, &live.user, &live.password).await;
+        let is_accepted = login::first_accepts_sasl(&self.znodes().hosts_of(name).await, &live.user, &live.password).await;
         let login = PlatformLogin { is_default: live.is_default(), is_accepted, middleware: live.middleware, user: live.user };
         Ok(SecurityOverview { is_unfinished, platform: Some(login), ..SecurityOverview::default() })
     }

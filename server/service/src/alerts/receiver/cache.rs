@@ -13,7 +13,7 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::watch;
 
 use super::ReceiverSecrets;
-use crate::Services;
+use crate::alerts::AlertService;
 
 pub struct ReceiverCache {
     current: watch::Sender<Arc<Receivers>>,
@@ -96,20 +96,20 @@ impl ReceiverEntry {
     }
 }
 
-impl Services {
+impl AlertService {
     /// Reloads the console receivers and the allowed hosts. A receiver from the file hides a console receiver of its name.
     pub async fn refresh_receivers(&self) -> Result<Arc<Receivers>> {
         let hosts: Arc<[AllowedHost]> = self.store.allowed_hosts().await?.into();
         let mut stored = self.store.receivers().await?;
         stored.retain(|stored| self.config.alerts.receivers.iter().all(|configured| configured.name != stored.settings.name));
-        let current = self.receivers.current();
+        let current = self.alerts.receivers.current();
         if current.hosts == hosts && current.stored().eq(&stored) {
             return Ok(current);
         }
         let configured = current.entries.iter().filter(|entry| entry.stored.is_none()).cloned();
-        let entries = configured.chain(stored.into_iter().map(|stored| self.receivers.decrypt(stored, &hosts))).collect();
+        let entries = configured.chain(stored.into_iter().map(|stored| self.alerts.receivers.decrypt(stored, &hosts))).collect();
         let receivers = Arc::new(Receivers { entries, hosts });
-        self.receivers.current.send_replace(receivers.clone());
+        self.alerts.receivers.current.send_replace(receivers.clone());
         Ok(receivers)
     }
 }

@@ -25,7 +25,10 @@ use super::{
     form::{parse_settings, rejected},
     is_visible,
 };
-use crate::{Services, alerts::parse_configurable_scope, operations::invalid};
+use crate::{
+    alerts::{AlertService, parse_configurable_scope},
+    operations::invalid,
+};
 
 const MAX_RECEIVERS: u16 = 1_000;
 /// Includes the receivers of single ensembles, so that one team can't use up the total.
@@ -38,7 +41,7 @@ struct PreparedSave {
     has_new_secrets: bool,
 }
 
-impl Services {
+impl AlertService {
     /// Adds or replaces a receiver. Saving what is already stored writes nothing.
     pub async fn save_receiver(&self, cx: &RequestContext, form: &ReceiverForm, secrets: &ReceiverSecrets) -> Result<Receiver> {
         let PreparedSave { old, new, has_new_secrets } = self.prepare_receiver(cx, form, secrets).await?;
@@ -51,7 +54,7 @@ impl Services {
             let change = old.map_or(ReceiverChange::Add(&new), |old| ReceiverChange::Replace { old, new: &new });
             self.change_receivers(change, &intent).await?;
         }
-        Ok(describe(&cx.rights(), &self.receivers.decrypt(new, &self.receivers.current().hosts)))
+        Ok(describe(&cx.rights(), &self.alerts.receivers.decrypt(new, &self.alerts.receivers.current().hosts)))
     }
 
     /// Runs every check of [`Self::save_receiver`], and writes nothing.
@@ -62,7 +65,7 @@ impl Services {
 
     async fn prepare_receiver(&self, cx: &RequestContext, form: &ReceiverForm, secrets: &ReceiverSecrets) -> Result<PreparedSave> {
         let mut settings = parse_settings(form, parse_configurable_scope(cx, &form.scope)?)?;
-        self.check_form_scope(cx, &form.scope)?;
+        self.access().check_form_scope(cx, &form.scope)?;
         authorize_topics(cx, &settings)?;
         let receivers = self.refresh_receivers().await?;
         let old = match receivers.get(&settings.name) {
@@ -77,7 +80,7 @@ impl Services {
             None => check_limits(&receivers, &settings.scope)?,
         }
 
-        let cipher = self.receivers.cipher.as_ref().ok_or_else(|| invalid(Field::Url, FieldError::NoEncryptionKey))?;
+        let cipher = self.alerts.receivers.cipher.as_ref().ok_or_else(|| invalid(Field::Url, FieldError::NoEncryptionKey))?;
         // Another protocol might send a signing key as a token.
         let old_secrets = old.filter(|old| old.settings.kind == settings.kind).and_then(|old| ReceiverSecrets::decrypt(cipher, old));
         let secrets = secrets.or_stored(old_secrets.as_ref());

@@ -13,11 +13,14 @@ use menagerie_view::alerts::receiver::HostForm;
 use serde_json::{Value, json};
 
 use super::form::rejected;
-use crate::{Services, alerts::not_found, operations::invalid};
+use crate::{
+    alerts::{AlertService, not_found},
+    operations::invalid,
+};
 
 const MAX_HOSTS: u16 = 200;
 
-impl Services {
+impl AlertService {
     pub async fn list_allowed_hosts(&self, cx: &RequestContext) -> Result<Vec<AllowedHost>> {
         cx.authorize_somewhere(Verb::Configure)?;
         Ok(self.store.allowed_hosts().await?)

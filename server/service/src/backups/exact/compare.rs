@@ -21,7 +21,7 @@ use tokio::sync::mpsc;
 
 use super::{blocking, past::in_time, point::read_error};
 use crate::{
-    Services,
+    backups::BackupService,
     znodes::{ZnodeAccessError, cmp_walk_order, is_client_znode, parse_path},
 };
 
@@ -32,7 +32,7 @@ const BATCH_BYTES: usize = 1 << 20;
 /// Paths with their past data.
 type Batch = Vec<(ZnodePath, Option<Vec<u8>>)>;
 
-impl Services {
+impl BackupService {
     /// Compares a subtree as it was with the live one. That ignores past ACLs, so it is audited and for administrators.
     pub async fn compare_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
         in_time(Box::pin(self.compare_past(cx, name, query))).await
@@ -44,7 +44,7 @@ impl Services {
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         self.status_of(name)?;
-        let session = self.require_session(cx, name, &root).await?;
+        let session = self.znodes().require_session(cx, name, &root).await?;
         let open = self.opener(&stored)?;
         let permit = self.acquire_read(cx).await?;
         self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root, "comparison": true })).await?;

@@ -31,7 +31,10 @@ use super::{
     member::MemberFiles,
     point::StoredPoint,
 };
-use crate::{Services, backups::blocked};
+use crate::{
+    Services,
+    backups::{BackupService, blocked},
+};
 
 /// Stands for the pod in a backup of uploaded files.
 pub(super) const UPLOAD_SOURCE: &str = "upload";
@@ -87,7 +90,7 @@ impl Failure {
     }
 }
 
-impl Services {
+impl BackupService {
     /// Makes the backup that is due, unless another replica has.
     pub async fn back_up_exactly_when_due(&self, name: &EnsembleName) -> Result<()> {
         let uid = self.status_of(name)?.uid.clone();
@@ -106,7 +109,7 @@ impl Services {
     }
 
     /// Starts an exact backup on request, and returns without waiting for it.
-    pub async fn back_up_exactly(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackup> {
+    pub async fn back_up_exactly(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackup> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
         if !self.has_exact_backups(name) {
@@ -117,7 +120,7 @@ impl Services {
         let services = self.clone();
         let name = name.clone();
         let started = backup.clone();
-        self.spawn_and_record(cx, number, async move { services.copy_serving_member(&name, started).await }, |(), now| {
+        self.audit().spawn_and_record(cx, number, async move { services.copy_serving_member(&name, started).await }, |(), now| {
             AuditOutcome::done(now)
         });
         Ok(backup)
@@ -197,7 +200,7 @@ impl Services {
         let size = Size::up_to(config.max_mib);
         let copy = async {
             // The members of a restore are waiting.
-            let _permit = if started.cause == BackupCause::Restore { None } else { self.backups.exact.copies.acquire().await.ok() };
+            let _permit = if started.cause == BackupCause::Restore { None } else { self.backups.cache.exact.copies.acquire().await.ok() };
             let (archive, keys) = self.exact_store().map_err(|error| Failure::other(error.chain()))?;
             let copy = BackupCopy { services: self, name, started: &started, archive, keys, size: size.clone() };
             copy.try_members(&members.map_err(Failure::other)?).await
@@ -330,7 +333,7 @@ impl BackupCopy<'_> {
 
     /// Pods are addressed by name, so they could be those of a new ensemble by now.
     fn check_ensemble(&self, done: (ExactBackup, Copied)) -> Result<(ExactBackup, Copied), Failure> {
-        if self.services.ownership(self.name, &done.0) != Ownership::Earlier {
+        if self.services.backups().ownership(self.name, &done.0) != Ownership::Earlier {
             Ok(done)
         } else {
             Err(Failure::other("the ensemble was deleted"))
@@ -346,7 +349,7 @@ impl BackupCopy<'_> {
         let committed = if self.started.cause.is_of_stopped_server() {
             None
         } else {
-            Some(self.services.committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
+            Some(self.services.backups().committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
         };
         let mut first_error = None;
         for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {

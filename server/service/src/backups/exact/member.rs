@@ -12,7 +12,7 @@ use tokio::{
 };
 
 use super::blocking::Runtime;
-use crate::Services;
+use crate::backups::BackupService;
 
 const READ_ATTEMPTS: u8 = 3;
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -40,7 +40,7 @@ impl MemberFiles {
     }
 }
 
-impl Services {
+impl BackupService {
     /// Returns the files of the serving members, with the leader last. Leaves out those that have diverged.
     ///
     /// A diverged leader logs the digests of its own tree, so its copy would be the only one that passes verification.

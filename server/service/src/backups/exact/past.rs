@@ -32,8 +32,7 @@ use super::{
     point::{StoredPoint, find_start, read_error},
 };
 use crate::{
-    Services,
-    backups::{Download, blocked, slots},
+    backups::{BackupService, Download, blocked, slots},
     timeline::time_param::parse_time,
     znodes::{Record, ZnodeAccessError, parse_path},
 };
@@ -47,7 +46,7 @@ const LIVE_READ_TIMEOUT: Duration = Duration::from_secs(3);
 /// Just below the limit of any GET request, whose error would tell nothing.
 const READ_TIMEOUT: Duration = Duration::from_secs(55);
 
-impl Services {
+impl BackupService {
     /// Returns a znode as it was, and the writes to it before then.
     pub async fn get_past_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastPage> {
         in_time(Box::pin(self.read_past_znode(cx, name, query))).await
@@ -93,7 +92,7 @@ impl Services {
             self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": path, "history": true })).await?;
         }
         let can_read = is_admin || visibility.is_open;
-        let is_secret = self.is_secret(&path);
+        let is_secret = self.znodes().is_secret(&path);
         let writes_since = writes.first().filter(|_| has_earlier_writes).map_or(stored.backup.cut_at, |oldest| oldest.at);
         // The oldest millisecond is listed again, because it may have more writes.
         let earlier = if has_earlier_writes { writes_since.plus_ms(1).min(at.plus_ms(-1)) } else { writes_since.plus_ms(-1) };
@@ -142,7 +141,7 @@ impl Services {
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         let open = self.opener(&stored)?;
-        let permit = self.backups.exports.acquire(cx.account()).await?;
+        let permit = self.backups.cache.exports.acquire(cx.account()).await?;
         self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root })).await?;
         let subtree = root.clone();
         let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
@@ -189,7 +188,7 @@ impl Services {
 
     /// Returns the transaction that created the live znode, if there is one. Fails if the ensemble or the znode's ACL refuses the caller.
     async fn live_czxid(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Option<Zxid>> {
-        match self.require_session(cx, name, path).await?.data_and_stat(path).await {
+        match self.znodes().require_session(cx, name, path).await?.data_and_stat(path).await {
             Ok((_, stat)) => Ok(Some(stat.czxid)),
             Err(ReadError::NoNode) => Ok(None),
             Err(error) => Err(ZnodeAccessError::from(error).into_error(name, path)),
@@ -197,7 +196,7 @@ impl Services {
     }
 
     pub(super) async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
-        let cache = &self.backups.exact;
+        let cache = &self.backups.cache.exact;
         slots::acquire(&cache.reads, &cache.readers, cx.account()).await
     }
 }

@@ -17,7 +17,7 @@ use menagerie_store::{LogChain, LogSegment};
 use menagerie_view::backups::page::RestoreRange;
 
 use super::{backup_key, blocking::Runtime, segment_key};
-use crate::{Services, backups::blocked};
+use crate::backups::{BackupService, blocked};
 
 /// The stored files for one moment of an ensemble.
 pub(super) struct StoredPoint {
@@ -59,7 +59,7 @@ impl StoredPoint {
     }
 }
 
-impl Services {
+impl BackupService {
     /// Finds the one of `backups` that began at `at`, or else the way there through shipped logs.
     pub(super) async fn find_point(&self, name: &EnsembleName, backups: &[ExactBackup], at: Timestamp) -> Result<StoredPoint> {
         if let Some(backup) = backups.iter().find(|backup| backup.is_done() && backup.at == at) {
@@ -126,7 +126,7 @@ impl Services {
 
     /// A deleted ensemble's chain stays open until its next segment is due.
     pub(super) fn is_shipping(&self, chain: &LogChain) -> bool {
-        chain.is_open && self.belongs_to_current(&chain.ensemble, Some(&chain.ensemble_uid), chain.began_at)
+        chain.is_open && self.ensembles().belongs_to_current(&chain.ensemble, Some(&chain.ensemble_uid), chain.began_at)
     }
 
     pub(super) fn next_segment_s(&self, chain: &LogChain) -> u32 {

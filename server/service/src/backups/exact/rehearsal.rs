@@ -33,12 +33,16 @@ use menagerie_view::backups::rehearsal::{self, RehearsalForm, Rehearsals};
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::{Services, access::validate, backups::blocked, operations::invalid};
+use crate::{
+    access::validate,
+    backups::{BackupService, blocked},
+    operations::invalid,
+};
 
 const MAX_NAMESPACE_LEN: u8 = 63;
 const REMOVAL: Intent = Intent::Delete { volumes: true };
 
-impl Services {
+impl BackupService {
     /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who can't view the temporary ensemble.
     pub async fn get_rehearsals(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Rehearsals> {
         cx.authorize(Verb::View, name)?;
@@ -95,7 +99,7 @@ impl Services {
 
     /// Begins one scheduled rehearsal, if any is due.
     pub async fn begin_due_rehearsal(&self) -> Result<()> {
-        let scheduled: HashSet<String> = self.backups.exact.proven.borrow().keys().cloned().collect();
+        let scheduled: HashSet<String> = self.backups.cache.exact.proven.borrow().keys().cloned().collect();
         if scheduled.is_empty() {
             return Ok(());
         }
@@ -109,7 +113,7 @@ impl Services {
             let target = temporary_ensemble(&owner.ensemble, &schedule.namespace);
             let new = self.new_rehearsal(owner, schedule.set_by, target);
             let next_due = now.plus_ms(i64::from(schedule.every_days) * DAY);
-            self.store.begin_rehearsal(&new, Some(next_due), &describe(self.internal_intent(AuditAction::Rehearse), &new)).await?;
+            self.store.begin_rehearsal(&new, Some(next_due), &describe(self.audit().internal_intent(AuditAction::Rehearse), &new)).await?;
         }
         Ok(())
     }
@@ -160,7 +164,7 @@ impl Services {
         if !cx.rights().may_within(Verb::Admin, &Scope::Namespace(target.cluster.clone(), target.namespace.clone())) {
             return Err(invalid(Field::Namespace, FieldError::NotGranted));
         }
-        let policies = self.covering_policies(target).await?;
+        let policies = self.self_service().covering_policies(target).await?;
         let backups = self.current_exact_backups(name).await?;
         let backup = backups.iter().find(|backup| backup.is_committed());
         let (status, observed) = self.ensemble_state(name)?;
@@ -168,7 +172,7 @@ impl Services {
         let mut versions = self.config.versions.clone();
         versions.retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
         let form = rehearsal::create_form(target, &status, observed.requirements.cpu.as_deref(), backup, &cluster, &versions);
-        let plan = self.plan_creation_with_any_name(cx, &form).await?;
+        let plan = self.actions().plan_creation_with_any_name(cx, &form).await?;
         let restore = Intent::Restore { source: name.clone(), at: plan.planned_at, zxid: None };
         if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies)) {
             return Err(blocked(BackupBlocker::RehearsalRestricted));

@@ -33,7 +33,7 @@ use super::{
     member::MemberFiles,
     point::{StoredPoint, read_error},
 };
-use crate::{Services, backups::blocked};
+use crate::backups::{BackupService, blocked};
 
 /// How long a plan waits for a volume to be read.
 const INSPECTION_TIMEOUT: Duration = Duration::from_secs(20);
@@ -63,7 +63,7 @@ pub struct Saved {
     pub evidence: String,
 }
 
-impl Services {
+impl BackupService {
     /// Returns the members that have a pod, in the order of their ordinals.
     pub fn restore_members(&self, name: &EnsembleName, id: i64) -> Vec<RestoreMember> {
         let Ok(status) = self.status_of(name) else { return Vec::new() };
@@ -159,7 +159,7 @@ impl Services {
         &self,
         work: impl FnOnce(blocking::Runtime) -> Result<T, FileError> + Send + 'static,
     ) -> Result<T, FileError> {
-        let permit = self.backups.exact.replays.clone().acquire_owned().await;
+        let permit = self.backups.cache.exact.replays.clone().acquire_owned().await;
         blocking::run(move |runtime| {
             let _permit = permit;
             work(runtime)

@@ -11,9 +11,9 @@ use menagerie_model::{
 use menagerie_store::LogChain;
 
 use super::{backup_key, segment_key};
-use crate::{Services, backups::retention};
+use crate::backups::{BackupService, retention};
 
-impl Services {
+impl BackupService {
     /// Returns the backups that count towards the retention, as the rules for portable ones take them.
     pub(in crate::backups) async fn counted_exact_backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
         Ok(counted(&self.current_exact_backups(name).await?))

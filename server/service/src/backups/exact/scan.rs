@@ -36,7 +36,7 @@ use super::{
 };
 use crate::{
     Services,
-    backups::{blocked, state_after},
+    backups::{BackupService, blocked, state_after},
     timeline::time_param::bad_parameter,
 };
 
@@ -47,7 +47,7 @@ const LIST_RETRY_DELAY: Duration = Duration::from_secs(30);
 /// The age up to which a segment is left to the replica that may still be recording it.
 const SHIPMENT_MS: i64 = MINUTE;
 
-impl Services {
+impl BackupService {
     /// Lists the last scan of each scope, newest first.
     pub async fn list_store_scans(&self, cx: &RequestContext) -> Result<Vec<StoreScan>> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
@@ -55,7 +55,7 @@ impl Services {
     }
 
     /// Starts a scan of a scope, or of everything for an empty one. Returns without waiting for it.
-    pub async fn scan_store(self: &Arc<Self>, cx: &RequestContext, scope: &str) -> Result<StoreScan> {
+    pub async fn scan_store(&self, cx: &RequestContext, scope: &str) -> Result<StoreScan> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         self.archive()?;
         let scope = match scope.trim() {
@@ -67,7 +67,7 @@ impl Services {
         let services = self.clone();
         let started = scan.clone();
         let number = number.ok_or_else(|| blocked(BackupBlocker::Running))?;
-        self.spawn_and_record(cx, number, async move { services.run_scan(started).await }, |(), now| AuditOutcome::done(now));
+        self.audit().spawn_and_record(cx, number, async move { services.run_scan(started).await }, |(), now| AuditOutcome::done(now));
         Ok(scan)
     }
 
@@ -98,7 +98,7 @@ impl Services {
             sleep(PROGRESS_INTERVAL).await;
         }
         let scan = StoreScan::started(Scope::Everything, self.clock.now());
-        let Some(number) = self.begin_scan(&scan, self.internal_intent(AuditAction::ScanBackups)).await? else { return Ok(()) };
+        let Some(number) = self.begin_scan(&scan, self.audit().internal_intent(AuditAction::ScanBackups)).await? else { return Ok(()) };
         let outcome = match self.run_scan(scan).await {
             Ok(()) => AuditOutcome::done(self.clock.now()),
             Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.key()),
@@ -224,7 +224,7 @@ impl EnsembleScan<'_> {
     }
 
     async fn verify_backup(&self, key: String, file: String, bytes: u64) -> Result<ExactBackup, FileError> {
-        let _permit = self.services.backups.exact.copies.acquire().await;
+        let _permit = self.services.backups.cache.exact.copies.acquire().await;
         let archive = self.archive.clone();
         let keys = self.keys.clone();
         let present_uid = self.services.state.observed(&self.name).map(|observed| observed.uid.clone());
@@ -266,7 +266,7 @@ impl EnsembleScan<'_> {
         let recent = self.services.clock.now().plus_ms(-SHIPMENT_MS);
         let is_being_shipped = |segment: &Segment| {
             segment.manifest.taken_at > recent
-                && chains.iter().any(|chain| self.services.is_shipping(chain) && may_belong_to(segment, chain))
+                && chains.iter().any(|chain| self.services.backups().is_shipping(chain) && may_belong_to(segment, chain))
         };
         segments.retain(|segment| !is_being_shipped(segment));
         let backups = store.exact_backups(&self.name).await?;

@@ -17,7 +17,7 @@ use super::{
     member::MemberFiles,
     segment_key,
 };
-use crate::Services;
+use crate::backups::BackupService;
 
 /// Why a chain wasn't extended.
 struct Stall {
@@ -31,7 +31,7 @@ impl Stall {
     }
 }
 
-impl Services {
+impl BackupService {
     /// Claims a chain whose next segment is due, other than those in `busy`.
     pub async fn claim_due_logs(&self, busy: &[i64]) -> Result<Option<LogChain>> {
         let now = self.clock.now();
@@ -105,7 +105,7 @@ impl Services {
             return Ok(());
         }
         // Another replica or a scan was faster, or the chain was closed. Retention would never find a file without a row.
-        if let (Some(segment), Some(archive)) = (segment, &self.archive)
+        if let (Some(segment), Some(archive)) = (segment, &self.backups.archive)
             && !self.is_segment_listed(&chain.ensemble, shipped_at).await.map_err(failed)?
         {
             archive.remove(&segment_key(&chain.ensemble, shipped_at, segment.is_encrypted)).await.map_err(WriteFailure::Store)?;

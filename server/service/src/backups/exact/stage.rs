@@ -21,7 +21,7 @@ use super::{
     point::read_error,
     restore::{RestoreMember, missing_space, require_space},
 };
-use crate::Services;
+use crate::backups::BackupService;
 
 /// Members that can't be asked may have held more elections.
 const EPOCH_MARGIN: u32 = 100;
@@ -60,7 +60,7 @@ pub enum Staged {
     Refused(RestoreFact),
 }
 
-impl Services {
+impl BackupService {
     /// Puts the files on every held member's volume, and has the first member load them.
     pub async fn stage_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], voters: &[MyId]) -> Result<Staged> {
         let failed = |error: FileError| Error::internal("could not put the files on the volumes").with_source(error);

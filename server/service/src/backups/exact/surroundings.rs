@@ -16,13 +16,13 @@ use super::{
     point::{StoredPoint, continues, count_needed},
     segment_key,
 };
-use crate::{Services, backups::blocked};
+use crate::backups::{BackupService, blocked};
 
 /// The one with the point, and those before it. A series that began earlier is reported without its beginning.
 const SEGMENTS_BEFORE: usize = 4;
 const READ_TIMEOUT: Duration = Duration::from_secs(15);
 
-impl Services {
+impl BackupService {
     /// Returns the warnings that the logs give. For a zxid, checks that it exists, and gives the point its time.
     pub(super) async fn inspect_surroundings(&self, point: &mut StoredPoint) -> Result<Vec<RestoreFact>> {
         let Some(chain) = self.find_chain(point).await? else {

@@ -40,7 +40,10 @@ use super::{
     backup_key, blocking,
     create::{Candidate, Source},
 };
-use crate::{Services, backups::blocked, timeline::time_param::parse_time};
+use crate::{
+    backups::{BackupService, blocked},
+    timeline::time_param::parse_time,
+};
 
 const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
 /// The checksums of a backup have room for this many.
@@ -204,16 +207,16 @@ fn unwritable(error: io::Error) -> Error {
     Error::internal("could not write an upload to the temporary folder (TMPDIR)").with_source(error)
 }
 
-impl Services {
+impl BackupService {
     /// Prepares an upload for an ensemble. A replica takes one at a time.
     pub async fn begin_upload(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Upload> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
-        if self.archive.is_none() || is_temporary(name) {
+        if self.backups.archive.is_none() || is_temporary(name) {
             return Err(blocked(BackupBlocker::Off));
         }
         self.check_upload_count(name).await?;
-        let permit = self.backups.exact.uploads.clone().try_acquire_owned().map_err(|_| blocked(BackupBlocker::Running))?;
+        let permit = self.backups.cache.exact.uploads.clone().try_acquire_owned().map_err(|_| blocked(BackupBlocker::Running))?;
         let config = &self.config.backup;
         let deadline = Instant::now() + Duration::from_secs(u64::from(config.max_minutes) * 60);
         Ok(Upload { name: name.clone(), spool: Some(Spool::new(config.max_mib).map_err(unwritable)?), deadline, permit })
@@ -238,7 +241,7 @@ impl Services {
     }
 
     /// Starts the backup of the uploaded files, and returns without waiting for its verification.
-    pub async fn finish_upload(self: &Arc<Self>, cx: &RequestContext, upload: Upload, accepts_no_logs: bool) -> Result<ExactBackup> {
+    pub async fn finish_upload(&self, cx: &RequestContext, upload: Upload, accepts_no_logs: bool) -> Result<ExactBackup> {
         let Upload { name, spool, permit, .. } = upload;
         // The upload may have outlasted the role.
         cx.authorize(Verb::Admin, &name)?;
@@ -262,7 +265,7 @@ impl Services {
             }
             result.map(drop).map_err(|failure| Error::internal("could not make a backup of uploaded files").with_source(failure.reason))
         };
-        self.spawn_and_record(cx, number, copy, |(), now| AuditOutcome::done(now));
+        self.audit().spawn_and_record(cx, number, copy, |(), now| AuditOutcome::done(now));
         Ok(backup)
     }
 
@@ -277,7 +280,7 @@ impl Services {
     }
 
     /// Deletes the uploaded backup of this time. Retention never does.
-    pub async fn delete_uploaded_backup(self: &Arc<Self>, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<()> {
+    pub async fn delete_uploaded_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<()> {
         cx.authorize(Verb::Admin, name)?;
         let at = parse_time("at", at)?.map(Timestamp::from);
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
@@ -290,10 +293,11 @@ impl Services {
         let number = self.store.begin_audit(&intent.with_change(Some(json!({ "upload": backup.at.rfc3339() })), None)).await?;
         let services = self.clone();
         let name = name.clone();
-        self.run_and_record(cx, number, async move { services.remove_exact_backup(&name, &backup).await }, |(), now| {
-            AuditOutcome::done(now)
-        })
-        .await
+        self.audit()
+            .run_and_record(cx, number, async move { services.remove_exact_backup(&name, &backup).await }, |(), now| {
+                AuditOutcome::done(now)
+            })
+            .await
     }
 }
 

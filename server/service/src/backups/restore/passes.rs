@@ -1,6 +1,6 @@
 //! The passes of a restore. Each reads the file again, so that memory doesn't grow with its size.
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{collections::BTreeMap, time::Duration};
 
 use menagerie_core::{
     context::RequestContext,
@@ -31,7 +31,7 @@ const MAX_CHECKED_SCHEMES: usize = 16;
 ///
 /// `attempts` are the failed restores that this one continues, newest first.
 pub(crate) async fn run(
-    services: &Arc<Services>,
+    services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
     reason: &str,
@@ -49,7 +49,7 @@ pub(crate) async fn run(
     passes.save_progress().await?;
     if let Err(error) = passes.create(&mut target).await {
         // A restore that wrote nothing must not be resumable: any znodes that the next attempt finds belong to clients.
-        if !target.may_have_written() || services.is_empty(cx, &into).await.unwrap_or(false) {
+        if !target.may_have_written() || services.znodes().is_empty(cx, &into).await.unwrap_or(false) {
             passes.restore.target_uid = None;
         }
         return Err(error);
@@ -155,7 +155,7 @@ impl Passes<'_> {
     }
 
     async fn open(&self) -> Result<RecordReader> {
-        Ok(RecordReader::new(self.services.backup_content(self.name, self.restore.backup_at).await?))
+        Ok(RecordReader::new(self.services.backups().backup_content(self.name, self.restore.backup_at).await?))
     }
 
     /// Returns the next records as they are to be restored.

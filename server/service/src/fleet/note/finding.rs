@@ -9,20 +9,20 @@ use menagerie_store::AuditIntent;
 use menagerie_view::fleet::findings::{AcceptForm, FindingsPage};
 use serde_json::json;
 
-use crate::{Services, access::validate::days, operations::validate_reason};
+use crate::{access::validate::days, fleet::FleetService, operations::validate_reason};
 
-impl Services {
+impl FleetService {
     /// Lists the findings of the ensembles visible to the caller.
     pub fn list_findings(&self, cx: &RequestContext) -> FindingsPage {
         let rights = cx.rights();
         let now = self.clock.now();
         let statuses = self.visible_statuses(&rights.scopes(Verb::View));
-        let accepted = self.notes.accepted.borrow().clone();
+        let accepted = self.fleet.notes.accepted.borrow().clone();
         let is_open = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
         let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
         let mut groups = super::finding_groups::group_by_kind(&statuses, is_open, may_accept);
         for row in groups.iter_mut().flat_map(|group| &mut group.rows) {
-            row.remedies = self.remedies(&rights, &row.ensemble, &row.finding);
+            row.remedies = self.actions().remedies(&rights, &row.ensemble, &row.finding);
         }
         let visible = accepted.iter().filter(|accepted| accepted.until > now && rights.may(Verb::View, &accepted.ensemble));
         let accepted = visible.map(|accepted| (accepted.clone(), may_accept(&accepted.ensemble))).collect();
@@ -32,7 +32,7 @@ impl Services {
     /// Returns an ensemble's unexpired acceptances.
     pub(crate) fn accepted_findings(&self, name: &EnsembleName) -> Vec<Acceptance> {
         let now = self.clock.now();
-        self.notes.accepted.borrow().iter().filter(|accepted| accepted.until > now && accepted.ensemble == *name).cloned().collect()
+        self.fleet.notes.accepted.borrow().iter().filter(|accepted| accepted.until > now && accepted.ensemble == *name).cloned().collect()
     }
 
     /// Accepts one of an ensemble's current findings.

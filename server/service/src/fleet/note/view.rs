@@ -14,18 +14,18 @@ use menagerie_store::StoredView;
 use menagerie_view::access::viewer::SavedView;
 use uuid::Uuid;
 
-use crate::{Services, access::validate, operations::invalid};
+use crate::{access::validate, fleet::FleetService, operations::invalid};
 
 /// The limit per account. Shared views are included in every page of every user who sees them.
 const MAX_VIEWS: u16 = 30;
 const MAX_QUERY_CHARS: u16 = 2_000;
 
-impl Services {
+impl FleetService {
     /// Returns the caller's views, and those shared by users whose scopes overlap the caller's.
     pub(crate) fn saved_views(&self, cx: &RequestContext) -> Vec<SavedView> {
         let account = cx.account();
         let is_admin = cx.rights().may_everywhere(Verb::Admin);
-        let views = self.notes.views.borrow().clone();
+        let views = self.fleet.notes.views.borrow().clone();
         let scopes = cx.rights().scopes(Verb::View);
         let shares_scope = |author| {
             let author_scopes = cx.access.rights_of(author).scopes(Verb::View);

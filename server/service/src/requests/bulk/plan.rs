@@ -21,14 +21,14 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use super::{authorize_form, refused};
-use crate::{Services, requests::review::to_cause};
+use crate::requests::{RequestService, review::to_cause};
 
 /// The number of ensembles planned at once. Each plan takes a database connection and several Kubernetes requests.
 const PLAN_CONCURRENCY: usize = 6;
 
 type PlannedItem = (EnsembleName, ItemPlan);
 
-impl Services {
+impl RequestService {
     /// Plans a bulk change. The caller needs the action's verb on every ensemble.
     pub async fn plan_bulk(&self, cx: &RequestContext, form: &BulkForm) -> Result<BulkPlan> {
         self.plan_spec(cx, &authorize_form(cx, form)?).await
@@ -84,11 +84,11 @@ impl Services {
 
     async fn plan_item(&self, cx: &RequestContext, name: &EnsembleName, action: &BulkAction) -> ItemPlan {
         let planned = match action {
-            BulkAction::Restart => self.plan(cx, name, &Intent::RESTART).await,
+            BulkAction::Restart => self.actions().plan(cx, name, &Intent::RESTART).await,
             BulkAction::Upgrade { version } => {
-                self.plan(cx, name, &Intent::Upgrade { version: version.clone(), image: String::new() }).await
+                self.actions().plan(cx, name, &Intent::Upgrade { version: version.clone(), image: String::new() }).await
             }
-            BulkAction::Configure(form) => self.plan_configure(cx, name, form).await,
+            BulkAction::Configure(form) => self.actions().plan_configure(cx, name, form).await,
         };
         // The whole change would wait for a person to deploy this one.
         let planned = planned.map(|mut plan| {
@@ -113,7 +113,7 @@ impl Services {
 
     /// Returns the requester, who must still have permission for every ensemble.
     pub(super) async fn bulk_requester(&self, stored: &StoredRequest) -> Result<RequestContext, Cause> {
-        let requester = self.context_for(stored.requester.account, stored.requester.token).await.map_err(to_cause)?;
+        let requester = self.access().context_for(stored.requester.account, stored.requester.token).await.map_err(to_cause)?;
         requester.filter(|cx| stored.request.subject.missing_verb(&cx.rights()).is_none()).ok_or(Cause::RequesterLostRights)
     }
 

@@ -22,14 +22,11 @@ use menagerie_store::{AuditIntent, AuditedNotice, BeginOptions, RequestError, St
 use serde_json::json;
 
 use super::not_bulk;
-use crate::{
-    Services,
-    requests::{
-        event,
+use crate::requests::{
+        RequestService, event,
         preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
         review::to_cause,
-    },
-};
+    };
 
 /// How often running operations are read.
 const POLL_MS: i64 = 1_000;
@@ -46,7 +43,7 @@ enum Turn {
     HeldBack,
 }
 
-impl Services {
+impl RequestService {
     /// Follows the running operations, tries the next ensemble if there is room, and ends the request after the last.
     pub(in crate::requests) async fn advance_bulk(&self, stored: StoredRequest) -> Result<()> {
         let mut bulk = stored.request.subject.bulk().ok_or_else(not_bulk)?.clone();
@@ -114,8 +111,8 @@ impl Services {
         stored.due_at = Some(now);
         stored.request.expires_at = now.plus_ms(MAX_IDLE_MS);
         let reason = stored.request.reason.clone();
-        let options = BeginOptions { claim: self.capacity_claim(&plan).await?, request: Some(stored), events };
-        self.record_operation(requester, plan, &reason, &options).await.map(drop)
+        let options = BeginOptions { claim: self.self_service().capacity_claim(&plan).await?, request: Some(stored), events };
+        self.operations().record_operation(requester, plan, &reason, &options).await.map(drop)
     }
 
     /// If another replica or a person was faster, the writes here find another revision and do nothing.

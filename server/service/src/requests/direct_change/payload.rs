@@ -8,24 +8,24 @@ use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 use uuid::Uuid;
 
-use crate::Services;
+use crate::requests::RequestService;
 
 const ENCRYPTED_PREFIX: &str = "encrypted:";
 
-impl Services {
+impl RequestService {
     pub(crate) fn encode_payload(&self, payload: &impl Serialize) -> Result<String> {
-        encode(self.credentials.cipher(), payload)
+        encode(self.access().credentials().cipher(), payload)
     }
 
     pub(super) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.find_payload(request).await?;
-        decode(self.credentials.cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
+        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
     }
 
     /// Loads a payload and erases it, so that it can't be applied again.
     pub(super) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.take_payload(request).await?;
-        decode(self.credentials.cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
+        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
     }
 }
 

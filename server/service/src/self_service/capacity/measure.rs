@@ -14,9 +14,9 @@ use menagerie_model::{
     },
 };
 
-use crate::Services;
+use crate::self_service::PolicyService;
 
-impl Services {
+impl PolicyService {
     /// Returns the sizes of the ensembles in a scope, and of the volumes that deleted ones have left.
     pub(super) fn observed_allocations(&self, scope: &Scope) -> Allocations {
         let ensembles = self.state.all_observed().into_iter().filter(|observed| scope.covers(&observed.name));

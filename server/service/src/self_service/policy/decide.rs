@@ -19,9 +19,9 @@ use menagerie_model::{
 use menagerie_store::{PolicyEntry, UnreadablePolicy};
 
 use super::unreadable_error;
-use crate::Services;
+use crate::self_service::PolicyService;
 
-impl Services {
+impl PolicyService {
     /// Returns the policies that cover an ensemble, widest first. Fails if one is unreadable.
     pub async fn covering_policies(&self, name: &EnsembleName) -> Result<Vec<Policy>> {
         self.enclosing_policies(&Scope::Ensemble(name.clone())).await

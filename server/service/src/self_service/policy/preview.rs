@@ -18,11 +18,11 @@ use super::{
     decide::{all_readable, checks_at},
     scope_of, unreadable_error,
 };
-use crate::Services;
+use crate::self_service::PolicyService;
 
 const REQUESTS_PER_QUERY: i64 = 200;
 
-impl Services {
+impl PolicyService {
     /// Returns what [`Self::save_policy`] would change. It needs the same rights, which show everything in the scope.
     pub async fn preview_policy(&self, cx: &RequestContext, policy: Policy) -> Result<PolicyPreview> {
         let policy = self.prepare_policy(cx, policy)?;

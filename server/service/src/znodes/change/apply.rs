@@ -16,9 +16,9 @@ use menagerie_zookeeper::{
 use zookeeper_client::Error as Cause;
 
 use super::blocked;
-use crate::Services;
+use crate::znodes::ZnodeService;
 
-impl Services {
+impl ZnodeService {
     /// Applies the writes, and appends each created znode to `created`.
     pub(super) async fn apply_writes(
         &self,
@@ -33,7 +33,7 @@ impl Services {
             Err(error) if is_lost(&error.cause) => error,
             Err(error) => return Err(map_refusal(session, writes, error).await),
         };
-        self.znode_caches.sessions.close(name);
+        self.znodes.caches.sessions.close(name);
         let in_flight = &writes[error.done..error.done + error.sent];
         // The writes were sent together, so the last one shows the outcome of all.
         let was_applied = match (self.require_session(cx, name, &error.path).await, in_flight.last()) {
@@ -59,7 +59,7 @@ impl Services {
         match session.delete_unchanged(deletes, skipped).await {
             Ok(()) => Ok(()),
             Err(error) if is_lost(&error.cause) => {
-                self.znode_caches.sessions.close(name);
+                self.znodes.caches.sessions.close(name);
                 // A missing znode proves nothing here: a client may have deleted it.
                 resolve_lost_response(name, deletes.len(), (error.sent == 0).then_some(true), error)
             }

@@ -9,17 +9,17 @@ use super::{
     super::{DATABASE_TIMEOUT, parse_path},
     prepare,
 };
-use crate::Services;
+use crate::znodes::ZnodeService;
 
 const MAX_LISTED_CHANGES: i64 = 10;
 
-impl Services {
+impl ZnodeService {
     /// Lists the latest changes at and below a znode that are visible to the caller.
     pub async fn list_znode_changes(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<Vec<ZnodeChangeRecord>> {
         let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let rights = cx.rights();
-        let mut changes = self.store.znode_changes(name, &self.incarnation(&rights, name), &path, MAX_LISTED_CHANGES).await?;
+        let mut changes = self.store.znode_changes(name, &self.ensembles().incarnation(&rights, name), &path, MAX_LISTED_CHANGES).await?;
         for change in &mut changes {
             change.undoable &= rights.may_at(Verb::ZnodeWrite, name, &change.path) || rights.may_at(Verb::ZnodeDelete, name, &change.path);
         }

@@ -29,12 +29,12 @@ use super::{
     super::{ZnodeAccessError, counters, parse_path},
     MAX_CHANGED_ZNODES, diff, editor, inverse, prepare,
 };
-use crate::Services;
+use crate::znodes::ZnodeService;
 
 /// The maximum number of subtree paths in the preview.
 const MAX_PREVIEW_PATHS: usize = 20;
 
-impl Services {
+impl ZnodeService {
     /// Loads the page. `refusal` is the error with which the submitted form was rejected.
     pub async fn plan_znode_change(
         &self,
@@ -55,7 +55,7 @@ impl Services {
         if matches!(action, ZnodeAction::Copy | ZnodeAction::Move) {
             verbs.push(Verb::ZnodeWrite);
         }
-        Ok(ZnodeChangePage { policy: self.znode_decision(name, &verbs).await?, ..page })
+        Ok(ZnodeChangePage { policy: self.requests().znode_decision(name, &verbs).await?, ..page })
     }
 
     async fn load_change_page(

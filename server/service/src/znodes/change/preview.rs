@@ -23,7 +23,7 @@ use super::{
     editor::as_text,
     submit::{RequestedWrites, sets_data},
 };
-use crate::Services;
+use crate::znodes::ZnodeService;
 
 /// The number of deletions and ACL changes that are listed. Writes that set data are all listed.
 const MAX_LISTED_WITHOUT_DATA: usize = 50;
@@ -32,7 +32,7 @@ const MAX_COMPARED_BYTES: usize = 256 << 10;
 /// The number of entries of a current ACL that are shown as removed.
 const MAX_REMOVED_ENTRIES: usize = 100;
 
-impl Services {
+impl ZnodeService {
     /// Adds the writes to `preview`. Fails if a znode has changed since they were requested.
     pub(crate) async fn preview_writes(
         &self,

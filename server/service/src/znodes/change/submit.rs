@@ -3,7 +3,7 @@
 //! The rules are chosen by the writes, not by the form that produced them: a move also deletes, and so does the undo of a creation.
 //! A request holds the writes themselves, each with the version that it expects, so exactly what was approved is applied.
 
-use std::{collections::HashMap, sync::Arc};
+use std::collections::HashMap;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -24,7 +24,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, undo::raise_counters};
-use crate::{Services, audit::audited::Change, requests::direct_change::Handling};
+use crate::{audit::audited::Change, requests::direct_change::Handling, znodes::ZnodeService};
 
 /// The payload of a request: the writes, and the parts of their [`ChangeRecord`] that the request lacks.
 #[derive(Serialize, Deserialize)]
@@ -40,10 +40,10 @@ pub(crate) struct RequestedWrites {
     cleared_children: Option<u64>,
 }
 
-impl Services {
+impl ZnodeService {
     /// Applies authorised writes if the policies allow it now, or files a request. `session` was opened for the znode `selected`.
     pub(in crate::znodes) async fn submit_writes(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         (name, selected): (&EnsembleName, &ZnodePath),
         session: Session,
@@ -52,15 +52,15 @@ impl Services {
     ) -> Result<Submitted<AppliedChange>> {
         let mut verbs: Vec<Verb> = writes.iter().map(|write| required_verb(write).0).collect();
         verbs.dedup();
-        let decision = self.znode_decision(name, &verbs).await?;
+        let decision = self.requests().znode_decision(name, &verbs).await?;
         let change = Change { action: record.action, reason: record.reason, ensemble: Some(name), details: record.details.clone() };
-        if self.admit_change(cx, &change, decision.as_ref()).await? == Handling::Run {
+        if self.requests().admit_change(cx, &change, decision.as_ref()).await? == Handling::Run {
             return self.write_audited(cx, name, session, writes, record).await.map(Submitted::Started);
         }
         if !fits_request(&writes, &record.counters) {
             return Err(blocked(selected, ZnodeBlocker::TooLargeToRequest));
         }
-        if self.credentials.cipher().is_none()
+        if self.access().credentials().cipher().is_none()
             && let Some(secret) = writes.iter().find(|write| !matches!(write, Write::Delete { .. }) && self.is_secret(write.path()))
         {
             return Err(blocked(secret.path(), ZnodeBlocker::SecretNeedsKey));
@@ -69,7 +69,7 @@ impl Services {
         let effect = Effect::Znodes(describe(selected, &writes, &record, |verb| cx.rights().paths(verb, name)));
         // An undo is the only change that takes no reason.
         let reason = record.undoes.map_or_else(|| record.reason.to_owned(), |number| format!("undo #{number}"));
-        let payload = self.encode_payload(&RequestedWrites {
+        let payload = self.requests().encode_payload(&RequestedWrites {
             writes,
             counters: record.counters.into_iter().map(|counter| (counter.parent, counter.next)).collect(),
             no_undo,
@@ -79,7 +79,7 @@ impl Services {
             undoes: record.undoes,
             cleared_children: record.clears.map(|planned| planned.deleted),
         })?;
-        self.request_effect(cx, (name, effect), decision.as_ref(), &reason, Some(payload)).await
+        self.requests().request_effect(cx, (name, effect), decision.as_ref(), &reason, Some(payload)).await
     }
 
     /// Fails if a znode has changed since the writes were requested.
@@ -95,7 +95,7 @@ impl Services {
     }
 
     pub(crate) async fn run_writes(
-        self: &Arc<Self>,
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         effect: &ZnodeEffect,

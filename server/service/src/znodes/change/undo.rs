@@ -1,6 +1,6 @@
 //! Undoes a change, provided that its znodes have not changed since.
 
-use std::{collections::HashMap, sync::Arc};
+use std::collections::HashMap;
 
 use menagerie_core::{
     context::RequestContext,
@@ -20,23 +20,18 @@ use menagerie_zookeeper::{
 use serde_json::json;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
-use crate::Services;
+use crate::znodes::ZnodeService;
 
 /// How far the leader's clock may be ahead of Menagerie's.
 const CLOCK_SKEW_MS: i64 = 1_000;
 
-impl Services {
+impl ZnodeService {
     /// Restores the state before a completed change, or before the completed part of one.
-    pub async fn undo_znode_change(
-        self: &Arc<Self>,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        number: i64,
-    ) -> Result<Submitted<AppliedChange>> {
+    pub async fn undo_znode_change(&self, cx: &RequestContext, name: &EnsembleName, number: i64) -> Result<Submitted<AppliedChange>> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let undo = self
             .store
-            .find_undo(name, &self.incarnation(&cx.rights(), name), number)
+            .find_undo(name, &self.ensembles().incarnation(&cx.rights(), name), number)
             .await?
             .ok_or_else(|| blocked(&ZnodePath::root(), ZnodeBlocker::NoUndoData))?;
         cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;

@@ -18,7 +18,7 @@ use menagerie_zookeeper::{
 use secrecy::ExposeSecret;
 use tracing::warn;
 
-use crate::Services;
+use crate::znodes::ZnodeService;
 
 const PLAINTEXT_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -39,7 +39,7 @@ impl SecuredAccess {
     }
 }
 
-impl Services {
+impl ZnodeService {
     pub(super) async fn secured_access(&self, name: &EnsembleName, members: &[Member]) -> SecuredAccess {
         let Some((observed, cluster)) = self.state.observed(name).zip(self.clusters.find(&name.cluster)) else {
             return SecuredAccess::default();
@@ -104,7 +104,7 @@ impl Services {
         }
         if !security.allows_plaintext() {
             // A port-forward would arrive on the loopback address, where the port stays open.
-            for (port, _) in self.member_ports(name, std::slice::from_ref(member)) {
+            for (port, _) in self.ensembles().member_ports(name, std::slice::from_ref(member)) {
                 results.push(("no plaintext".into(), !serves_plaintext(&cluster, &port).await));
             }
         }

@@ -10,11 +10,11 @@ use menagerie_model::{
     access::{Scheme, TlsError},
 };
 use menagerie_store::EncryptedCredential;
-use menagerie_zookeeper::{certificates, certificates::Certificates};
+use menagerie_zookeeper::certificates::{self, Certificates};
 use rustls::ClientConfig;
 use secrecy::ExposeSecret;
 
-use crate::Services;
+use crate::znodes::ZnodeService;
 
 /// The TLS settings for connecting to an ensemble.
 #[derive(Default)]
@@ -48,7 +48,7 @@ impl TlsPolicy {
     }
 }
 
-impl Services {
+impl ZnodeService {
     pub(super) fn tls_policy(&self, name: &EnsembleName, credentials: &[&EncryptedCredential]) -> TlsPolicy {
         let Some(observed) = self.state.observed(name) else { return TlsPolicy::default() };
         let row = self.state.statuses.find(name);
@@ -57,7 +57,7 @@ impl Services {
         let is_required = observed.startup.security.is_none() && members().any(|member| self.is_tls_only(name, member));
         let found_port = members().find_map(|member| self.state.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
         let encrypted = credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
-        let certificates = encrypted.and_then(|encrypted| self.credentials.password(encrypted));
+        let certificates = encrypted.and_then(|encrypted| self.access().credentials().password(encrypted));
         let certificates = certificates.and_then(|text| Certificates::parse(text.expose_secret()).ok());
         let secure_port =
             observed.startup.secure_port.filter(|_| certificates.as_ref().is_some_and(|certificates| certificates.has_client_certificate));
@@ -73,8 +73,8 @@ impl Services {
     /// Returns the ensemble's stored certificates with the narrowest scope. A poll reads no znodes, so it doesn't matter which users they
     /// are for.
     pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
-        let usable = self.usable_credentials(name);
-        let text = self.credentials.password(usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?)?;
+        let usable = self.access().usable_credentials(name);
+        let text = self.access().credentials().password(usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?)?;
         Certificates::parse(text.expose_secret()).ok().map(|certificates| certificates.config)
     }
 

@@ -1,5 +1,6 @@
 //! Replays the recordings of `make incidents` through the driver, the parsers and the rules for causes.
 
+use crate::Arc;
 use std::{
     collections::BTreeMap,
     fs::{self, File},

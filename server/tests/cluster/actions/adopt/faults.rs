@@ -106,7 +106,7 @@ async fn member_whose_log_is_elsewhere_refuses_to_start_and_goes_back() {
     let id = fixture.start(Intent::Adopt).await;
     let operation = wait_for_end(fixture.services(), &id, 120).await;
     assert_eq!(operation.failure, Some(failure(AdoptionFact::DataNotFound { pod: "zk-0".into() })), "{}", describe_operation(&operation));
-    let recovery = fixture.services().get_operation(&admin(), &id).await.unwrap().recovery;
+    let recovery = fixture.services().operations().get_operation(&admin(), &id).await.unwrap().recovery;
     assert_eq!(recovery, Some(Intent::UndoAdoption.action()));
     fixture.run(Intent::UndoAdoption).await;
     assert_eq!(kazoo(&address, "/kept", &["result = zk.get(root)[0].decode()"]).await, "only in the log");

@@ -48,7 +48,7 @@ async fn upgrade_waits_for_helm_recovers_from_a_wrong_tag_and_asks_about_other_c
     let fields = vec!["spec.containers[zookeeper].env[ZK_SERVER_HEAP].value".into()];
     assert_eq!(*reason(&fixture.wait_until_halted(&id).await), DeploymentFact::UnplannedChanges { fields });
     assert_eq!(fixture.ensemble.pod_uids().await, pods);
-    fixture.services().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
+    fixture.services().operations().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
     assert_succeeded(&wait_for_end(fixture.services(), &id, 200).await);
     holder.assert_nothing_lost().await;
     assert_eq!(fixture.kubectl(&["get", "pods", "-o", "jsonpath={.items[*].spec.containers[0].image}"]).matches(":3.9.7").count(), 3);
@@ -116,7 +116,7 @@ async fn wrong_settings_stop_before_or_at_the_first_member_and_a_restart_leads_b
     let holder = fixture.hold_session().await;
     let pods = fixture.ensemble.pod_uids().await;
     let (id, values) = configure(&fixture, &[(SettingKey::EnforceQuota, "true")]).await;
-    let control = async |request| services.control_operation(&admin(), &id, request).await.unwrap();
+    let control = async |request| services.operations().control_operation(&admin(), &id, request).await.unwrap();
 
     deploy_values(namespace, &flags("-Dzookeeper.enforceQuota=true"));
     let lowered = Some(FailureReason::GuardFailed { fact: GuardFact::Setting(SettingRisk::MaxBufferLowered) });
@@ -137,7 +137,7 @@ async fn wrong_settings_stop_before_or_at_the_first_member_and_a_restart_leads_b
 
     deploy_values(namespace, "");
     let warning = Guard::warns(GuardFact::Setting(SettingRisk::MaxBufferLowered));
-    let warns = async || services.plan(&admin(), &fixture.name, &Intent::RESTART).await.unwrap().guards.contains(&warning);
+    let warns = async || services.actions().plan(&admin(), &fixture.name, &Intent::RESTART).await.unwrap().guards.contains(&warning);
     wait_until("a restart warns of the lost flag", 60, warns).await;
     deploy_values(namespace, &values);
     fixture.run(Intent::RESTART).await;
@@ -156,7 +156,7 @@ async fn settings_in_a_mounted_file_are_reported_until_the_members_restart() {
     fixture.kubectl(&["patch", "statefulset/zk", "-p", &patch.to_string()]);
     let form = settings_form(&[(SettingKey::MaxSessionTimeout, "77000")], true);
     let id = start_configure(services, &fixture.name, &form).await;
-    let values = services.get_operation(&admin(), &id).await.unwrap().operation.plan.values_to_deploy().unwrap();
+    let values = services.operations().get_operation(&admin(), &id).await.unwrap().operation.plan.values_to_deploy().unwrap();
     let file = fixture.kubectl(&["get", "configmap/zk-config", "-o", r"jsonpath={.data.zoo\.cfg}"]);
     fixture.kubectl(&[
         "patch",
@@ -170,7 +170,7 @@ async fn settings_in_a_mounted_file_are_reported_until_the_members_restart() {
     let is_pending = || findings().iter().any(|finding| matches!(finding, Finding::SettingsPending { .. }));
     wait_until("the members are reported as waiting", 30, async || is_pending()).await;
     let warning = Guard::warns(DeploymentFact::ConfigMapChanged { name: "zk-config".into() });
-    assert!(services.plan_configure(&admin(), &fixture.name, &form).await.unwrap().guards.contains(&warning));
+    assert!(services.actions().plan_configure(&admin(), &fixture.name, &form).await.unwrap().guards.contains(&warning));
     fixture.run(Intent::RESTART).await;
     assert!(!is_pending());
     let timeouts = reported(&fixture.ensemble, "configuration", "max_session_timeout").await;

@@ -57,7 +57,7 @@ async fn own_certificate_is_renewed_when_due_without_a_restart() {
     let (first, pods) = (fixture.own_certificate(), fixture.ensemble.pod_uids().await);
     let now: Timestamp = fixture.services().clock.now();
     let renew_after =
-        async |days: i64| fixture.services().renew_certificate_if_due(&fixture.name, now.plus_ms(days * DAY_MS)).await.unwrap();
+        async |days: i64| fixture.services().actions().renew_certificate_if_due(&fixture.name, now.plus_ms(days * DAY_MS)).await.unwrap();
     assert!(!renew_after(230).await);
     assert!(renew_after(250).await);
 

@@ -26,7 +26,7 @@ pub struct Client {
 
 impl Client {
     pub async fn new(fixture: &Fixture) -> Self {
-        let access = fixture.services().get_ensemble(&admin(), &fixture.name).await.unwrap().client_access;
+        let access = fixture.services().ensembles().get_ensemble(&admin(), &fixture.name).await.unwrap().client_access;
         let client = Self { folder: tempfile::tempdir().unwrap(), access };
         let ip = fixture.kubectl(&["get", "service/zk-tls", "-o", "jsonpath={.spec.clusterIP}"]);
         let (host, _) = client.access.connect_string().unwrap().split_once(':').unwrap();

@@ -42,7 +42,7 @@ async fn change_aborted_in_its_second_round_can_be_taken_back() {
         restarts.nth(3).is_some_and(|record| record.checks.len() > 1)
     };
     wait_for_state(fixture.services(), &id, 300, is_in_second_round).await;
-    fixture.services().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    fixture.services().operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     assert_eq!(wait_for_end(fixture.services(), &id, 60).await.row.state, OperationState::Aborted);
     wait_for_leader(&fixture.ensemble).await;
     assert_eq!(fixture.overview().await["unfinished"], true);

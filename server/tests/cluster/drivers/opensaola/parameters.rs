@@ -130,7 +130,7 @@ async fn check_pod_parameters(services: &Services, ensemble: &TestEnsemble) {
 
 async fn check_monitoring(services: &Services, ensemble: &TestEnsemble) {
     let query = |kind: &str| ManifestQuery { kind: kind.into(), object: "zk".into() };
-    let manifest = async |kind| services.get_manifest(&admin(), &ensemble.name(), &query(kind)).await;
+    let manifest = async |kind| services.ensembles().get_manifest(&admin(), &ensemble.name(), &query(kind)).await;
     assert!(manifest("ServiceMonitor").await.unwrap().yaml.contains("tcp-metrics"));
     assert!(manifest("PrometheusRule").await.unwrap().yaml.contains("alert:"));
 

@@ -49,7 +49,7 @@ async fn turn_on_sasl(services: &Services, ensemble: &TestEnsemble) {
     middlewares(ensemble).patch("zk", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
     let is_allowed = async || {
         tokio::time::sleep(Duration::from_secs(2)).await;
-        services.plan(&admin(), &ensemble.name(), &Intent::Security(rotation().into())).await.unwrap().blocker().is_none()
+        services.actions().plan(&admin(), &ensemble.name(), &Intent::Security(rotation().into())).await.unwrap().blocker().is_none()
     };
     wait_until("all members accept the password", 400, is_allowed).await;
 }
@@ -89,9 +89,9 @@ async fn fail_and_restore(services: &Services, ensemble: &TestEnsemble) {
     let members = || services.state.statuses.find(&name).unwrap().status.members.clone();
     let has_crashed = async || members().iter().any(|member| member.facts.as_ref().is_some_and(|facts| facts.restarts > 0));
     wait_until("the first member crashes", 240, has_crashed).await;
-    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     wait_for_end(services, &id, 60).await;
-    assert!(services.security_overview(&admin(), &name).await.unwrap().is_unfinished);
+    assert!(services.actions().security_overview(&admin(), &name).await.unwrap().is_unfinished);
 
     let before = ensemble.pod_uids().await;
     let id = start_operation(services, &name, Intent::Security(Box::default())).await.unwrap();
@@ -115,7 +115,7 @@ async fn password_is_used_restored_after_a_failure_and_rotated_despite_killed_re
 
     assert_eq!(client.get(&format!("{url}/security")).await.1["platformUser"]["accepted"], false);
     assert_eq!(read(&client, &url, "/zookeeper").await.0, 200, "an ignored password doesn't cost the session");
-    let plan = services.plan(&admin(), &name, &Intent::Security(rotation().into())).await.unwrap();
+    let plan = services.actions().plan(&admin(), &name, &Intent::Security(rotation().into())).await.unwrap();
     assert!(plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::Security(SecurityFact::PasswordNotAccepted { .. }))));
 
     let old = declared_password(&ensemble).await;

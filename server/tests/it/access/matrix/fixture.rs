@@ -76,7 +76,7 @@ impl Fixture {
         server.wait_until("there is an account", async || services.store.has_accounts().await.unwrap_or(false)).await;
         database.pool.execute(POSTPONE_REQUESTS).await.unwrap();
         grant_editor_role(&server).await;
-        let owner = services.list_users(&admin(), &UsersQuery::default()).await.unwrap().rows[0].id.clone();
+        let owner = services.access().list_users(&admin(), &UsersQuery::default()).await.unwrap().rows[0].id.clone();
         let placeholders = vec![
             ("{e}", name.to_string()),
             ("{n}", format!("name[cluster]=test&name[namespace]={namespace}&name[name]=zk")),
@@ -101,7 +101,7 @@ impl Fixture {
     pub async fn add_caller(&self, name: &str, role: Option<Role>, is_inside: bool) -> Caller {
         let scope = self.scope(is_inside).to_string();
         let form = AccountForm { name: name.into(), kind: "person".into(), role: role.map_or("", Role::key).into(), scope };
-        let (account, password) = self.server.app.services.add_account(&admin(), &form).await.unwrap();
+        let (account, password) = self.server.app.services.access().add_account(&admin(), &form).await.unwrap();
         let password = password.unwrap().secret;
         let login = self.client.post(format!("{}/login", self.server.url)).header("sec-fetch-site", "same-origin");
         let response = login.form(&[("name", name), ("password", password.as_str()), ("next", "/")]).send().await.unwrap();
@@ -113,7 +113,7 @@ impl Fixture {
     /// Gives the caller a token of `owner`, narrowed to the caller's role and scope.
     pub async fn with_token(&self, caller: Caller, owner: &AccountId) -> Caller {
         let services = &self.server.app.services;
-        let cx = services.context_for(owner.0.parse().unwrap(), None).await.unwrap().unwrap();
+        let cx = services.access().context_for(owner.0.parse().unwrap(), None).await.unwrap().unwrap();
         let form = TokenForm {
             name: caller.name.clone(),
             role: caller.role.unwrap().key().into(),
@@ -121,7 +121,7 @@ impl Fixture {
             days: "9".into(),
             account: String::new(),
         };
-        let (_, token) = services.create_token(&cx, &form).await.unwrap();
+        let (_, token) = services.access().create_token(&cx, &form).await.unwrap();
         Caller { token: token.secret, ..caller }
     }
 
@@ -147,7 +147,7 @@ impl Fixture {
             freezes: if is_frozen { vec![format!("{first}..{last}").parse().unwrap()] } else { Vec::new() },
             ..Policy::new(scope)
         };
-        services.save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
+        services.self_service().save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
     }
 
     /// Schedules a restart for tomorrow through a REST path, and returns the request's ID.

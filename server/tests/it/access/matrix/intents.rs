@@ -60,7 +60,7 @@ impl<'a> Requester<'a> {
     async fn new(server: &'a TestServer, ensemble: EnsembleName) -> Self {
         let account = signed_in_user(server, "mei", "viewer", "*").await.id;
         let form = TokenForm { name: "t".into(), role: "admin".into(), scope: "*".into(), days: "1".into(), account: account.0.clone() };
-        let (_, token) = server.app.services.create_token(&admin(), &form).await.unwrap();
+        let (_, token) = server.app.services.access().create_token(&admin(), &form).await.unwrap();
         Self { server, ensemble, account, api: ApiClient::new(&server.url, &token.secret) }
     }
 
@@ -74,11 +74,11 @@ impl<'a> Requester<'a> {
             Level::AdminOfCluster => ("admin", "test".into(), ""),
         };
         let form = RoleForm { role: role.into(), scope, duration: duration.into() };
-        self.server.app.services.add_binding(&admin(), &self.account, &form).await.unwrap().id
+        self.server.app.services.access().add_binding(&admin(), &self.account, &form).await.unwrap().id
     }
 
     async fn unbind(&self, binding: &BindingId) {
-        self.server.app.services.unbind_role(&admin(), binding).await.unwrap();
+        self.server.app.services.access().unbind_role(&admin(), binding).await.unwrap();
     }
 
     async fn is_refused(&self, case: &Case, query: &str) -> bool {
@@ -123,7 +123,7 @@ impl<'a> Requester<'a> {
 
     async fn ends_for_lost_rights(&self, id: Uuid) -> bool {
         let services = &self.server.app.services;
-        services.advance_request(id).await.unwrap();
+        services.requests().advance_request(id).await.unwrap();
         let request = services.store.find_request(id).await.unwrap().unwrap().request;
         assert_eq!(request.state, RequestState::Outdated, "{request:?}");
         request.cause == Some(Cause::RequesterLostRights)

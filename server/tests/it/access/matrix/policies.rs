@@ -211,7 +211,7 @@ async fn try_changes(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<
 
 async fn back_up(fixture: &Fixture) {
     let server = &fixture.server;
-    server.wait_until("a backup begins", async || server.app.services.back_up(&admin(), &fixture.name).await.is_ok()).await;
+    server.wait_until("a backup begins", async || server.app.services.backups().back_up(&admin(), &fixture.name).await.is_ok()).await;
     let is_done = async || fixture.database.store.backups(&fixture.name).await.unwrap()[0].state == BackupState::Done;
     server.wait_until("the backup is done", is_done).await;
 }

@@ -244,7 +244,7 @@ async fn every_role_gets_expected_outcome_on_every_route() {
     }
     for role in Role::ALL {
         let caller = fixture.inside(role);
-        fixture.server.app.services.bind_role(&operations::admin(), &caller.account, role.key(), "test").await.unwrap();
+        fixture.server.app.services.access().bind_role(&operations::admin(), &caller.account, role.key(), "test").await.unwrap();
         for route in routes.iter().filter(|route| route.id.is_empty()) {
             if let OnCluster(verb) = route.requirement {
                 check_route(&fixture, caller, route, if role.may(verb) { "allowed" } else { "forbidden" }).await;

@@ -90,7 +90,7 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     let fixture = own_ensemble().await;
     let Fixture { ensemble, services, .. } = &fixture;
     let name = ensemble.name();
-    services.create_status_link(&admin(), &name, &StatusLinkForm { name: "shop".into(), days: "1".into() }).await.unwrap();
+    services.ensembles().create_status_link(&admin(), &name, &StatusLinkForm { name: "shop".into(), days: "1".into() }).await.unwrap();
     let identity = || services.state.observed(&name).map(|observed| (observed.uid.clone(), observed.created_at));
     let original = identity();
     let before = stateful_set(ensemble).await;
@@ -104,7 +104,7 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
         assert_only_template_changed(ensemble, &before, storage).await;
     }
     assert_eq!(ensemble.pod_uids().await, pods);
-    assert_eq!(services.list_status_links(&admin(), &name).await.unwrap().len(), 1);
+    assert_eq!(services.ensembles().list_status_links(&admin(), &name).await.unwrap().len(), 1);
 
     let mut copy = stateful_set(ensemble).await;
     copy.metadata.resource_version = None;
@@ -112,7 +112,7 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     let copy = ensemble.stateful_sets().create(&PostParams::default(), &copy).await.unwrap();
     let listed_uid = || services.status_of(&name).ok().map(|status| status.uid.clone());
     wait_until("the copy is another ensemble", 30, async || listed_uid() == copy.uid()).await;
-    assert_eq!(services.list_status_links(&admin(), &name).await.unwrap(), []);
+    assert_eq!(services.ensembles().list_status_links(&admin(), &name).await.unwrap(), []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -164,7 +164,7 @@ async fn recreation_survives_a_refusal_a_kill_and_an_abort_while_the_stateful_se
     wait_until_healthy(services, &name).await;
     wait_until("the pod is no ensemble of its own", 30, async || services.state.all_observed().len() == 1).await;
     assert!(services.clusters.find("test").unwrap().retained_volumes().is_empty());
-    services.control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     victim.kill();
     quotas.delete("none", &DeleteParams::default()).await.unwrap();
 

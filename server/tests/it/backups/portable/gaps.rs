@@ -113,12 +113,12 @@ async fn incomplete_backup_is_flagged_and_needs_substitute_acl() {
     assert!(source.run_cli("backups", &[]).await.1.contains("incomplete"));
     assert!(source.page().await.contains("digests are hidden in 1 ACL"));
     let services = &source.server.app.services;
-    services.refresh_backups().await.unwrap();
-    assert!(matches!(&services.last_backups()[..], [last] if !last.is_complete && last.complete_at.is_none()));
+    services.backups().refresh_backups().await.unwrap();
+    assert!(matches!(&services.backups().last_backups()[..], [last] if !last.is_complete && last.complete_at.is_none()));
 
     // Simulate a row that an earlier release stored.
     sqlx::query("update backup set denied = 0, hidden_digests = 0, is_checked = false").execute(&source.database.pool).await.unwrap();
-    services.check_older_backups(None).await.unwrap();
+    services.backups().check_older_backups(None).await.unwrap();
     let checked = source.backups().await.remove(0);
     assert_eq!([&checked["complete"], &checked["hiddenDigests"]], [&json!(false), &json!(1)]);
     sqlx::query("update backup set denied = 1").execute(&source.database.pool).await.unwrap();
@@ -222,7 +222,7 @@ async fn restore_excludes_target_that_requires_sign_in() {
         services.state.statuses.find(&target.name()).is_some_and(|row| row.status.znodes.is_some())
     })
     .await;
-    services.bind_role(&actor::admin("admin"), &team_admin.id, "admin", &into).await.unwrap();
+    services.access().bind_role(&actor::admin("admin"), &team_admin.id, "admin", &into).await.unwrap();
     // Retry, because the page still offers an ensemble that is slow to respond.
     wait_until("no target is offered", 60, async || team_admin.get_text(&restore_form).await.contains("There is no empty ensemble")).await;
 }

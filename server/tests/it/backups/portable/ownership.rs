@@ -71,8 +71,8 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     let finding =
         services.state.statuses.find(&name).unwrap().status.findings.iter().find(|finding| finding.can_be_accepted()).unwrap().kind();
     let accept = AcceptForm { kind: finding.to_string(), reason: "x".into(), days: "1".into() };
-    services.accept_finding(&actor::admin("admin"), &name, &accept).await.unwrap();
-    assert_eq!(services.list_findings(&actor::admin("admin")).accepted.len(), 1);
+    services.fleet().accept_finding(&actor::admin("admin"), &name, &accept).await.unwrap();
+    assert_eq!(services.fleet().list_findings(&actor::admin("admin")).accepted.len(), 1);
 
     let uid = recreate(&ensemble).await;
     wait_until("the new ensemble is discovered", 120, async || {
@@ -86,9 +86,9 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
         let backdate = format!("update {table} set written_at = written_at - interval '10 seconds'");
         sqlx::query(sqlx::AssertSqlSafe(backdate)).execute(&database.pool).await.unwrap();
     }
-    services.refresh_alerts().await.unwrap();
-    services.refresh_notes().await.unwrap();
-    assert!(services.list_findings(&actor::admin("admin")).accepted.is_empty());
+    services.alerts().refresh_alerts().await.unwrap();
+    services.fleet().refresh_notes().await.unwrap();
+    assert!(services.fleet().list_findings(&actor::admin("admin")).accepted.is_empty());
     for (list, _) in &settings {
         assert_eq!(count(list).await, 0, "{list}");
     }

@@ -84,7 +84,7 @@ impl Fixture {
     }
 
     pub async fn plan_replace(&self, myid: MyId) -> Plan {
-        self.services().plan(&admin(), &self.ensemble.name(), &Intent::Replace { myid }).await.unwrap()
+        self.services().actions().plan(&admin(), &self.ensemble.name(), &Intent::Replace { myid }).await.unwrap()
     }
 
     pub async fn address(&self, myid: MyId) -> Option<SocketAddr> {

@@ -27,7 +27,7 @@ async fn znode_request_of_dead_replica_fails_and_is_never_repeated() {
     team.server.wait_until("the outcome is lost", is_lost).await;
     // A client consumes the znode, so a repeat would succeed.
     tree.client.delete(&tree.path("written"), None).await.unwrap();
-    team.server.app.services.advance_request(written.trim_start_matches("/requests/").parse().unwrap()).await.unwrap();
+    team.server.app.services.requests().advance_request(written.trim_start_matches("/requests/").parse().unwrap()).await.unwrap();
     assert_eq!(team.requester.get(&written).await.1["state"], "started", "the heartbeat hasn't timed out");
 
     // This one's replica dies right after the start, while the data is still stored.

@@ -61,7 +61,7 @@ impl FrozenBulk {
     }
 
     async fn advance(&self) -> StoredRequest {
-        self.team.server.app.services.advance_request(self.id).await.unwrap();
+        self.team.server.app.services.requests().advance_request(self.id).await.unwrap();
         self.read().await
     }
 }
@@ -81,7 +81,7 @@ async fn override_starts_frozen_bulk_change_and_notifies_its_ensemble() {
     assert_eq!(waiting.state, RequestState::Approved);
 
     let services = &frozen.team.server.app.services;
-    services.decide_request(&frozen.requester.cx, &waiting.id, RequestAction::Override, "INC-7", None).await.unwrap();
+    services.requests().decide_request(&frozen.requester.cx, &waiting.id, RequestAction::Override, "INC-7", None).await.unwrap();
     let started = frozen.advance().await.request;
     assert!(items(&started)[0].operation.is_some(), "{started:?}");
     let notices = frozen.team.count("select count(*) from notice where body like '%INC-7%'").await;

@@ -17,9 +17,13 @@ async fn approval_and_override_reach_the_receiver_with_a_link() {
     let services = &team.server.app.services;
     let (mei, lin) = tokio::join!(team.person("mei", "operator"), team.person("lin", "approver"));
     let hook = Webhook::start(200).await;
-    services.allow_host(&admin(), &HostForm { host: hook.url.split('/').nth(2).unwrap().into(), internal: true }).await.unwrap();
+    services.alerts().allow_host(&admin(), &HostForm { host: hook.url.split('/').nth(2).unwrap().into(), internal: true }).await.unwrap();
     let form = ReceiverForm { name: "hook".into(), scope: team.scope.clone(), topics: "requests".into(), ..ReceiverForm::default() };
-    services.save_receiver(&mei.cx, &form, &ReceiverSecrets { url: hook.url.as_str().into(), secret: SECRET.into() }).await.unwrap();
+    services
+        .alerts()
+        .save_receiver(&mei.cx, &form, &ReceiverSecrets { url: hook.url.as_str().into(), secret: SECRET.into() })
+        .await
+        .unwrap();
 
     let id = team.file_for_tomorrow(&mei, "later").await;
     assert_eq!(lin.decide("approve", &id).await, "ok");

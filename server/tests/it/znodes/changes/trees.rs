@@ -59,7 +59,7 @@ async fn viewer_cannot_copy_a_digest_to_a_path_that_they_edit() {
     fixture.apply("create", json!({ "path": fixture.path("/ours") })).await;
     let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
     let user = signed_in_user(&fixture.server, "ours", "editor", &format!("{ensemble}:{}", fixture.path("/ours"))).await;
-    fixture.server.app.services.bind_role(&crate::support::actor::admin("admin"), &user.id, "viewer", ensemble).await.unwrap();
+    fixture.server.app.services.access().bind_role(&crate::support::actor::admin("admin"), &user.id, "viewer", ensemble).await.unwrap();
     let copy = async |from: &str| {
         let from = fixture.path(from);
         let to = fixture.path("/ours/copy");

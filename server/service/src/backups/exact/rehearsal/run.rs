@@ -24,7 +24,7 @@ use tokio::time::timeout;
 use tracing::{Instrument, info, warn};
 
 use super::{super::backup_key, REMOVAL};
-use crate::{Services, requests::to_cause};
+use crate::{backups::BackupService, requests::to_cause};
 
 const CLAIM_MS: i64 = MINUTE;
 /// Shorter than the claim, so that no two replicas start an operation.
@@ -41,7 +41,7 @@ const DELETION_RETRY_MS: i64 = 10 * MINUTE;
 /// How long the watch may take to show what a failed creation has left.
 const WATCH_LAG_MS: i64 = 10_000;
 
-impl Services {
+impl BackupService {
     /// Moves on one rehearsal that is due. Returns whether there was one.
     pub async fn advance_rehearsal(&self) -> Result<bool> {
         let now = self.clock.now();
@@ -67,7 +67,7 @@ impl Services {
             if now.ms() - paused.row.requested_at.ms() >= MAX_WAIT_MS
                 && let Ok(cx) = self.rehearsal_context(&stored).await
             {
-                self.control_operation(&cx, &paused.row.id, ControlRequest::Abort).await?;
+                self.operations().control_operation(&cx, &paused.row.id, ControlRequest::Abort).await?;
             }
         } else if last.as_ref().is_none_or(|operation| operation.row.ended_at.is_some()) {
             let started = timeout(ADVANCE_TIMEOUT, Box::pin(self.start_next_operation(&mut stored, last.as_ref()))).await;
@@ -103,8 +103,13 @@ impl Services {
         if stored.rehearsal.stage == RehearsalStage::Create {
             let plan = Box::pin(self.plan_temporary(&cx, source, target)).await.map_err(to_cause)?;
             self.check_start(&cx, &plan)?;
-            let begun = Box::pin(self.begin_operation(&cx, plan, &reason, None)).await;
-            return self.audit_refused_request(&cx, ActionKind::Create, target, &reason, begun).await.map(drop).map_err(to_cause);
+            let begun = Box::pin(self.operations().begin_operation(&cx, plan, &reason, None)).await;
+            return self
+                .operations()
+                .audit_refused_request(&cx, ActionKind::Create, target, &reason, begun)
+                .await
+                .map(drop)
+                .map_err(to_cause);
         }
         let backups = self.current_exact_backups(source).await.map_err(to_cause)?;
         let at = self.latest_time(source, &backups).await.map_err(to_cause)?;
@@ -146,14 +151,14 @@ impl Services {
     }
 
     async fn rehearsal_context(&self, stored: &StoredRehearsal) -> Result<RequestContext, Cause> {
-        let cx = self.context_for(stored.owner.account, stored.owner.token).await.map_err(to_cause)?;
+        let cx = self.access().context_for(stored.owner.account, stored.owner.token).await.map_err(to_cause)?;
         let cx = cx.filter(|cx| cx.rights().may(Verb::Admin, &stored.rehearsal.target)).ok_or(Cause::RequesterLostRights)?;
         Ok(RequestContext { request_id: stored.id.to_string(), ..cx })
     }
 
     async fn start_operation(&self, cx: &RequestContext, target: &EnsembleName, intent: Intent, reason: &str) -> Result<(), Cause> {
-        self.check_start(cx, &Box::pin(self.plan(cx, target, &intent)).await.map_err(to_cause)?)?;
-        Box::pin(self.request(cx, target, intent, reason, None)).await.map(drop).map_err(to_cause)
+        self.check_start(cx, &Box::pin(self.actions().plan(cx, target, &intent)).await.map_err(to_cause)?)?;
+        Box::pin(self.operations().request(cx, target, intent, reason, None)).await.map(drop).map_err(to_cause)
     }
 
     /// Keeps a wait from adding a refusal to the audit at every attempt.
@@ -166,7 +171,7 @@ impl Services {
         if plan.guards.iter().any(|guard| guard.fact == doubt) {
             return Err(Cause::Blocked { fact: Box::new(doubt) });
         }
-        self.admit(cx, plan.policy.as_ref()).map(drop).map_err(to_cause)
+        self.requests().admit(cx, plan.policy.as_ref()).map(drop).map_err(to_cause)
     }
 }
 

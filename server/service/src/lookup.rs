@@ -1,0 +1,55 @@
+//! Looks up ensembles, clusters and running operations in memory. Nothing here authorizes.
+
+use std::sync::Arc;
+
+use menagerie_core::{
+    error::{Error, Result},
+    observed::ObservedEnsemble,
+};
+use menagerie_kubernetes::Cluster;
+use menagerie_model::{EnsembleName, EnsembleStatus, OperationId, error::AppError, kubernetes::node::Node};
+
+use super::Services;
+
+impl Services {
+    /// Returns the latest status, or an error if the ensemble is unknown.
+    pub fn status_of(&self, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
+        self.state
+            .statuses
+            .find(name)
+            .map(|row| row.status)
+            .ok_or_else(|| Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find ensemble `{name}`")))
+    }
+
+    /// Returns an ensemble's latest status and objects, or an error if it is unknown.
+    pub(crate) fn ensemble_state(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
+        let status = self.status_of(name)?;
+        let observed = self.state.observed(name);
+        let not_found =
+            || Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find the objects of ensemble `{name}`"));
+        Ok((status, observed.ok_or_else(not_found)?))
+    }
+
+    /// Returns a cluster, or an error if it is no longer configured.
+    pub(crate) fn cluster(&self, name: &str) -> Result<Arc<Cluster>> {
+        let not_found =
+            || Error::new(AppError::ClusterUnreachable { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
+        self.clusters.find(name).ok_or_else(not_found)
+    }
+
+    /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
+    pub fn stateful_set(&self, name: &EnsembleName) -> String {
+        let observed = self.state.observed(name);
+        observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
+    }
+
+    /// Returns the ensemble's open operation, from the cache.
+    pub(crate) fn running_operation(&self, name: &EnsembleName) -> Option<OperationId> {
+        self.open_operations.borrow().as_ref().and_then(|open| open.get(name).map(|row| row.id.clone()))
+    }
+
+    /// Returns a cluster's nodes, if Menagerie can read them.
+    pub(crate) fn nodes(&self, cluster: &str) -> Option<Vec<Node>> {
+        self.clusters.find(cluster)?.nodes()
+    }
+}
