@@ -1,6 +1,5 @@
 //! The extractors that most handlers begin with, for both REST and forms.
 
-
 use axum::{
     Extension,
     extract::{FromRef, FromRequestParts, rejection::ExtensionRejection},

@@ -2,7 +2,6 @@
 //!
 //! A repeated request gets the first response, a different request with the same key is rejected, and concurrent duplicates run once.
 
-
 use axum::{
     body::{Body, Bytes, to_bytes},
     extract::{Request, State},

@@ -2,7 +2,6 @@
 //!
 //! `utoipa-axum` does the same, but builds the whole document at startup, and strips the prefix from each request.
 
-
 use axum::{
     Router,
     routing::{MethodFilter, on},

@@ -33,7 +33,6 @@ use secrecy::SecretString;
 use serde_json::Value;
 use uuid::Uuid;
 
-
 subject! {
     /// The use cases of accounts, roles, tokens and credentials.
     AccessService, access

@@ -14,7 +14,6 @@ use menagerie_store::{AuditList, ChainState};
 use menagerie_view::audit::{AuditPage, VERIFY_CHAIN};
 use tokio::{sync::Semaphore, time::timeout};
 
-
 pub use menagerie_store::invalid_audit_field;
 
 /// The number of events that an export reads per query.

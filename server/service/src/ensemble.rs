@@ -12,10 +12,7 @@ mod status_link;
 
 use std::sync::Arc;
 
-use menagerie_core::{
-    context::RequestContext,
-    error::Result,
-};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, plan::GuardFact};
 use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 

@@ -25,7 +25,6 @@ use menagerie_view::{
     shared::Shared,
 };
 
-
 pub use self::cache::ResponseCache;
 pub(super) use self::cache::{CacheKey, Inputs};
 

@@ -24,9 +24,9 @@ use menagerie_view::timeline::{
 };
 
 use super::timeline::{
-        time_param::parse_time,
-        time_window::{page_window, resolve_window},
-    };
+    time_param::parse_time,
+    time_window::{page_window, resolve_window},
+};
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are sought in up to `MAX_SEARCHED_ENTRIES`.
 const PAGE_SIZE: u32 = 50;

@@ -52,7 +52,6 @@ use menagerie_zookeeper::{
     znodes::{ReadError, StatResult},
 };
 
-
 pub use batch::{Batch, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;

@@ -41,6 +41,7 @@ mod trigger;
 mod upgrade;
 mod votes;
 mod wait;
+mod write;
 
 use std::{sync::Arc, time::Duration};
 

@@ -1,6 +1,5 @@
 //! Exports the audit log as CSV or JSON Lines. Events are streamed in batches, so memory use doesn't grow with the log.
 
-
 use axum::{
     body::Body,
     http::{HeaderValue, header},

@@ -2,7 +2,6 @@
 //!
 //! Each change names the expected version, is recorded before it is applied, and can be undone unless the znodes have been modified since.
 
-
 use axum::{
     Json,
     http::header,

@@ -1,6 +1,5 @@
 //! Lists, assigns and deletes the backups of deleted ensembles. All of that takes an administrator of the cluster.
 
-
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{

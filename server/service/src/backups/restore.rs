@@ -32,9 +32,7 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::{BackupService, blocked, state_after};
-use crate::{
-    audit::audited::Change, operations::validate_reason, requests::direct_change::Handling, znodes::parse_substitute_acl,
-};
+use crate::{audit::audited::Change, operations::validate_reason, requests::direct_change::Handling, znodes::parse_substitute_acl};
 
 /// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
 const MAX_TRIED_TARGETS: usize = 16;

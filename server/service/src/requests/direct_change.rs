@@ -9,7 +9,6 @@
 
 mod payload;
 
-
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},

@@ -21,7 +21,6 @@ mod preview;
 mod submit;
 mod undo;
 
-
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},

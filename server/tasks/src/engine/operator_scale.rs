@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use menagerie_kubernetes::{LiveSize, WriteError};
+use menagerie_kubernetes::{Cluster, LiveSize, WriteError};
 use menagerie_model::{
     Member, MyId,
     ensemble::driver::{DriverKind, OwnerSize},
@@ -21,10 +21,9 @@ use super::{
     scale,
     snapshot::Snapshot,
     votes,
+    write::{Found, Write},
 };
 
-/// The limit on write attempts. Operators write back defaults and status, which causes conflicts that are unrelated to the size.
-const MAX_ATTEMPTS: usize = 8;
 /// How long the other members may take to report that a member gave up its vote, which it does before its pod ends.
 const VOTE_REMOVAL_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -99,34 +98,37 @@ pub(super) fn caught_up(snapshot: &Snapshot) -> Check {
 }
 
 /// Rechecks the guards and writes the size, unless the declared size already satisfies `is_done`.
-async fn write_size(run: &mut Run<'_>, members: u16, is_done: impl Fn(u16) -> bool) -> Result<(), Halt> {
-    let cluster = run.cluster()?;
+async fn write_size(run: &mut Run<'_>, members: u16, is_done: impl Fn(u16) -> bool + Send + Sync) -> Result<(), Halt> {
     let size = size_source(run).await?;
-    let namespace = run.name.namespace.clone();
-    let conflict = || Halt::Failed(FailureReason::Conflict { object: size.object.clone() });
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read_size(run, &size).await?;
-        if current.uid != run.plan.uid {
-            return Err(Halt::Failed(FailureReason::EnsembleGone));
-        }
-        let Some(declared) = current.declared else { return Err(conflict()) };
-        if is_done(declared) {
-            return Ok(());
-        }
-        if !guards_passed {
-            guard::recheck(run).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.set_owner_size(&namespace, &size, members, &current.resource_version, false).await {
-            Ok(()) => return Ok(()),
-            // Read the object again: the conflict matters only if the size changed.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+    run.apply(&mut Resize { size, members, is_done }).await
+}
+
+struct Resize<F> {
+    size: OwnerSize,
+    members: u16,
+    is_done: F,
+}
+
+impl<F: Fn(u16) -> bool + Send + Sync> Write for Resize<F> {
+    type Current = String;
+
+    fn object(&self) -> String {
+        self.size.object.clone()
     }
-    Err(conflict())
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
+        let current = read_size(run, &self.size).await?;
+        run.ensure_same_ensemble(&current.uid)?;
+        Ok(current.declared.map_or(Found::Changed, |declared| Found::applied_if((self.is_done)(declared), current.resource_version)))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        guard::recheck(run).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+        cluster.set_owner_size(namespace, &self.size, self.members, &version, false).await
+    }
 }
 
 /// Returns the object that declares the size, as last observed.

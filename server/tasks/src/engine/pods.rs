@@ -8,7 +8,7 @@ mod direct;
 mod rollout;
 
 pub(super) use direct::{is_up_to_date, skip_restart, verify_new_pod};
-use menagerie_kubernetes::{LivePodTemplate, WriteError};
+use menagerie_kubernetes::{Cluster, LivePodTemplate, WriteError};
 use menagerie_model::{
     actions::{
         intent::Intent,
@@ -17,17 +17,22 @@ use menagerie_model::{
     operations::{Condition, FailureReason},
 };
 
-use super::{conditions::check, guard, halt::Halt, last_known_good, run::Run};
-pub(super) use rollout::await_pods;
+use super::{
+    conditions::check,
+    guard,
+    halt::Halt,
+    last_known_good,
+    run::Run,
+    write::{Found, Write},
+};
 
-/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the changed fields.
-const MAX_ATTEMPTS: usize = 8;
+pub(super) use rollout::await_pods;
 
 /// Writes the planned template and waits until new pods would use it. A pod deleted earlier would come back with the old template.
 pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), Halt> {
     let changes = changes(run);
     last_known_good::record(run).await?;
-    apply_changes(run, object, &changes).await?;
+    run.apply(&mut ChangeTemplate { object, changes: &changes }).await?;
     loop {
         let current = read_template(run, object).await?;
         let met = all_applied(&changes, &current.values) && current.is_effective;
@@ -41,34 +46,33 @@ pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), H
     }
 }
 
-/// Rechecks the guards and writes the changes, unless they are already applied.
-async fn apply_changes(run: &mut Run<'_>, object: &PodObject, changes: &[PodChange]) -> Result<(), Halt> {
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let conflict = || Halt::Failed(FailureReason::Conflict { object: object.title() });
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read_template(run, object).await?;
-        if all_applied(changes, &current.values) {
-            return Ok(());
-        }
-        // Don't overwrite a concurrent change: the user who confirmed the plan hasn't seen it.
-        if changes.iter().any(|change| !change.is_applied(&current.values) && !change.is_untouched(&current.values)) {
-            return Err(conflict());
-        }
-        if !guards_passed {
-            guard::recheck(run).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.write_pod_template(&namespace, object, &current, changes, false).await {
-            Ok(()) => return Ok(()),
-            // Read the object again: the conflict matters only if these fields changed.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+struct ChangeTemplate<'a> {
+    object: &'a PodObject,
+    changes: &'a [PodChange],
+}
+
+impl Write for ChangeTemplate<'_> {
+    type Current = LivePodTemplate;
+
+    fn object(&self) -> String {
+        self.object.title()
     }
-    Err(conflict())
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<LivePodTemplate>, Halt> {
+        let current = read_template(run, self.object).await?;
+        if self.changes.iter().any(|change| !change.is_applied(&current.values) && !change.is_untouched(&current.values)) {
+            return Ok(Found::Changed);
+        }
+        Ok(Found::applied_if(all_applied(self.changes, &current.values), current))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        guard::recheck(run).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LivePodTemplate) -> Result<(), WriteError> {
+        cluster.write_pod_template(namespace, self.object, &current, self.changes, false).await
+    }
 }
 
 async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodTemplate, Halt> {

@@ -3,41 +3,55 @@
 //! The StatefulSet then names that image again within one reconciliation. Replacing the pod that can't start is a separate step
 //! (`restart`).
 
-use menagerie_kubernetes::{ImageTarget, WriteError};
+use menagerie_kubernetes::{Cluster, ImageTarget, WriteError};
 use menagerie_model::{
     kubernetes::image::may_stand_for,
     operations::{Condition, FailureReason},
 };
 
-use super::{conditions::check, guard, halt::Halt, run::Run, upgrade::image_target};
-
-/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
-const MAX_ATTEMPTS: usize = 8;
+use super::{
+    conditions::check,
+    guard,
+    halt::Halt,
+    run::Run,
+    upgrade::{self, image_target},
+    write::{Found, Write},
+};
 
 /// Writes the image, unless it is already set.
 pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let target = image_target(run).await?;
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = run.with_retry(|| cluster.fetch_image(&namespace, &target, image)).await?;
-        let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
-        if current.is_written {
-            return run.save_checks(vec![check(Condition::ImageWritten, true, image, run.services.clock.now())]).await;
-        }
-        if !guards_passed {
-            guard::ensure_allowed(run).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.set_image(&namespace, &target, (image, ""), &current.resource_version, false).await {
-            // Either way, read the object again to see which image it has.
-            Ok(()) | Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+    run.apply(&mut RestoreImage { target, image }).await?;
+    run.save_checks(vec![check(Condition::ImageWritten, true, image, run.services.clock.now())]).await
+}
+
+struct RestoreImage<'a> {
+    target: ImageTarget,
+    image: &'a str,
+}
+
+impl Write for RestoreImage<'_> {
+    type Current = String;
+
+    const IS_READ_BACK: bool = true;
+
+    fn object(&self) -> String {
+        self.target.title()
     }
-    Err(Halt::Failed(FailureReason::Conflict { object: target.title() }))
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
+        let current = upgrade::read(run, &self.target, self.image).await?;
+        run.ensure_same_ensemble(&current.uid)?;
+        Ok(Found::applied_if(current.is_written, current.resource_version))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        guard::ensure_allowed(run).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+        cluster.set_image(namespace, &self.target, (self.image, ""), &version, false).await
+    }
 }
 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.

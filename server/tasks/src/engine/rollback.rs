@@ -3,7 +3,7 @@
 //! Restores the earlier pod template and settings, and replaces the pods that couldn't start with the newer ones. Never touches a serving
 //! member.
 
-use menagerie_kubernetes::WriteError;
+use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     actions::{
         restart::PlannedPod,
@@ -12,14 +12,20 @@ use menagerie_model::{
     operations::{Condition, FailureReason},
 };
 
-use super::{conditions::check, guard, halt::Halt, run::Run, scale::stateful_set, settings, snapshot::Snapshot};
-
-/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the template.
-const MAX_ATTEMPTS: usize = 8;
+use super::{
+    conditions::check,
+    guard,
+    halt::Halt,
+    run::Run,
+    scale::stateful_set,
+    settings,
+    snapshot::Snapshot,
+    write::{Found, Write},
+};
 
 /// Restores the template of this revision, unless it is already the newest, and waits until new pods would use it.
 pub(super) async fn restore_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
-    write_template(run, revision).await?;
+    run.apply(&mut RestoreTemplate { set: stateful_set(run), revision }).await?;
     run.wait_until(0, |snapshot| {
         let newest = snapshot.observed.last_known_good.newest.clone().unwrap_or_default();
         vec![check(Condition::TemplateWritten, is_newest(snapshot, revision), newest, snapshot.at)]
@@ -31,30 +37,35 @@ fn is_newest(snapshot: &Snapshot, revision: &str) -> bool {
     snapshot.observed.last_known_good.newest.as_deref() == Some(revision)
 }
 
-async fn write_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let set = stateful_set(run);
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?;
-        let current = current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
-        if run.snapshot().await?.is_some_and(|snapshot| is_newest(&snapshot, revision)) {
-            return Ok(());
-        }
-        if !guards_passed {
-            guard::ensure_allowed(run).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.restore_template(&namespace, &set, revision, &current.resource_version, false).await {
-            Ok(()) => return Ok(()),
-            // Probably just a status update, so read the object again.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+struct RestoreTemplate<'a> {
+    set: String,
+    revision: &'a str,
+}
+
+impl Write for RestoreTemplate<'_> {
+    type Current = String;
+
+    fn object(&self) -> String {
+        format!("StatefulSet {}", self.set)
     }
-    Err(Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {set}") }))
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
+        let cluster = run.cluster()?;
+        let namespace = run.name.namespace.clone();
+        let current =
+            run.with_retry(|| cluster.fetch_replicas(&namespace, &self.set)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        run.ensure_same_ensemble(&current.uid)?;
+        let is_applied = run.snapshot().await?.is_some_and(|snapshot| is_newest(&snapshot, self.revision));
+        Ok(Found::applied_if(is_applied, current.resource_version))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        guard::ensure_allowed(run).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+        cluster.restore_template(namespace, &self.set, self.revision, &version, false).await
+    }
 }
 
 /// Restores the earlier settings, and removes the annotations that record the newer ones.

@@ -3,6 +3,7 @@
 
 mod volume;
 
+use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     MyId,
     operations::{Check, Condition, FailureReason},
@@ -16,11 +17,10 @@ use super::{
     run::Run,
     snapshot::{LeaderCounts, Snapshot, serving_srvr},
     votes,
+    write::{Found, Write},
 };
-pub(super) use volume::delete_volume;
 
-/// The limit on attempts to write `spec.replicas`. While pods come and go, status updates cause conflicts that are unrelated to the spec.
-const MAX_ATTEMPTS: usize = 8;
+pub(super) use volume::delete_volume;
 
 /// Starts the next member, which joins without a vote, and waits until the leader counts it as synced.
 ///
@@ -93,30 +93,44 @@ fn non_voters_synced(snapshot: &Snapshot) -> Check {
 }
 
 /// Changes `spec.replicas` from `from` to `to`, unless it already satisfies `is_done`. Any other value is a conflicting change.
-async fn write_replicas(run: &mut Run<'_>, from: u16, to: u16, is_done: impl Fn(u16) -> bool) -> Result<(), Halt> {
-    let cluster = run.cluster()?;
-    let name = run.name.clone();
-    let set = stateful_set(run);
-    let conflict = || Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {}/{set}", name.namespace) });
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read_replicas(run).await?;
-        if current.uid != run.plan.uid {
-            return Err(Halt::Failed(FailureReason::EnsembleGone));
-        }
-        if is_done(current.replicas) {
-            return Ok(());
-        }
-        if current.replicas != from {
-            return Err(conflict());
-        }
-        match cluster.set_replicas(&name.namespace, &set, to, &current.resource_version, false).await {
-            Ok(()) => return Ok(()),
-            // Read the object again: the conflict matters only if the spec changed.
-            Err(menagerie_kubernetes::WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+async fn write_replicas(run: &mut Run<'_>, from: u16, to: u16, is_done: impl Fn(u16) -> bool + Send + Sync) -> Result<(), Halt> {
+    let mut write = SetReplicas { namespace: run.name.namespace.clone(), set: stateful_set(run), from, to, is_done };
+    run.apply(&mut write).await
+}
+
+struct SetReplicas<F> {
+    namespace: String,
+    set: String,
+    from: u16,
+    to: u16,
+    is_done: F,
+}
+
+impl<F: Fn(u16) -> bool + Send + Sync> Write for SetReplicas<F> {
+    type Current = String;
+
+    fn object(&self) -> String {
+        format!("StatefulSet {}/{}", self.namespace, self.set)
     }
-    Err(conflict())
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
+        let current = read_replicas(run).await?;
+        run.ensure_same_ensemble(&current.uid)?;
+        Ok(match current.replicas {
+            replicas if (self.is_done)(replicas) => Found::Applied,
+            replicas if replicas == self.from => Found::Pending(current.resource_version),
+            _ => Found::Changed,
+        })
+    }
+
+    /// The steps check their guards themselves.
+    async fn guard(&self, _: &mut Run<'_>) -> Result<(), Halt> {
+        Ok(())
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+        cluster.set_replicas(namespace, &self.set, self.to, &version, false).await
+    }
 }
 
 async fn read_replicas(run: &mut Run<'_>) -> Result<menagerie_kubernetes::LiveReplicas, Halt> {

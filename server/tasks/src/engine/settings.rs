@@ -9,7 +9,7 @@
 
 pub(super) mod trial;
 
-use menagerie_kubernetes::{LiveSettings, WriteError, metrics_switch};
+use menagerie_kubernetes::{Cluster, LiveSettings, WriteError, metrics_switch};
 use menagerie_model::{
     Timestamp,
     actions::{
@@ -29,10 +29,8 @@ use super::{
     run::Run,
     scale::stateful_set,
     wait::{idle_owner, idle_owner_check},
+    write::{Found, Write},
 };
-
-/// The limit on write attempts. Operators write back defaults and status, which causes conflicts that are unrelated to these settings.
-const MAX_ATTEMPTS: usize = 8;
 
 /// Writes the planned settings, and waits until they are in the ConfigMap that members read.
 pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
@@ -48,7 +46,7 @@ pub(super) async fn require_restart(run: &mut Run<'_>, object: &SettingsObject) 
 
 /// Writes these changes and waits for the ConfigMap, without recording the time of the write.
 pub(super) async fn write_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
-    apply_changes(run, object, changes).await?;
+    run.apply(&mut ChangeSettings { object, changes }).await?;
     if let Some(is_on) = metrics_switch(changes) {
         let cluster = run.cluster()?;
         let name = run.name.clone();
@@ -89,30 +87,34 @@ async fn find_idle_owner(
         .or(suspected.filter(|problem| since.seconds_until(snapshot.at) >= problem.grace_period_s()).map(|problem| (problem, since))))
 }
 
-/// Rechecks the guards and writes the changes, unless they are already applied.
-async fn apply_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read(run, object).await?;
-        if current.has_applied(changes, object.source) {
-            return Ok(());
-        }
-        ensure_untouched(&current, object, changes)?;
-        if !guards_passed {
-            prepare_write(run, changes).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.write_settings(&namespace, object, &current, changes, false).await {
-            Ok(()) => return Ok(()),
-            // Read the object again: the conflict matters only if these settings changed.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+struct ChangeSettings<'a> {
+    object: &'a SettingsObject,
+    changes: &'a [SettingChange],
+}
+
+impl Write for ChangeSettings<'_> {
+    type Current = LiveSettings;
+
+    fn object(&self) -> String {
+        self.object.title()
     }
-    Err(conflict(object))
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<LiveSettings>, Halt> {
+        let current = read(run, self.object).await?;
+        if current.has_applied(self.changes, self.object.source) {
+            return Ok(Found::Applied);
+        }
+        ensure_untouched(&current, self.object, self.changes)?;
+        Ok(Found::Pending(current))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        prepare_write(run, self.changes).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LiveSettings) -> Result<(), WriteError> {
+        cluster.write_settings(namespace, self.object, &current, self.changes, false).await
+    }
 }
 
 /// Fails on a concurrent change, which must not be overwritten: the user who confirmed the plan hasn't seen it.

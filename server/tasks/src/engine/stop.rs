@@ -2,16 +2,21 @@
 //!
 //! Then waits for the pods and, after a stop, verifies every claim. Waiting for the members to serve again is a separate step (`create`).
 
-use menagerie_kubernetes::{LiveStopState, StopCommand, StopTarget, WriteError};
+use menagerie_kubernetes::{Cluster, LiveStopState, StopCommand, StopTarget, WriteError};
 use menagerie_model::{
     ensemble::member::Volume,
     operations::{Check, Condition, FailureReason},
 };
 
-use super::{conditions::check, data_loss, guard, halt::Halt, last_known_good, run::Run, snapshot::Snapshot};
-
-/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the replica count.
-const MAX_ATTEMPTS: usize = 8;
+use super::{
+    conditions::check,
+    data_loss, guard,
+    halt::Halt,
+    last_known_good,
+    run::Run,
+    snapshot::Snapshot,
+    write::{Found, Write},
+};
 
 /// Stops all members, and waits until their pods are gone while their claims remain.
 pub(super) async fn stop_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
@@ -53,39 +58,51 @@ fn volumes_retained(snapshot: &Snapshot, members: u16) -> Check {
 pub(super) async fn write(
     run: &mut Run<'_>,
     command: &StopCommand,
-    is_done: impl Fn(&LiveStopState) -> bool,
-    is_as_planned: impl Fn(&LiveStopState) -> bool,
+    is_done: impl Fn(&LiveStopState) -> bool + Send + Sync,
+    is_as_planned: impl Fn(&LiveStopState) -> bool + Send + Sync,
 ) -> Result<(), Halt> {
     let target = find_target(run).await?;
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let conflict = || Halt::Failed(FailureReason::Conflict { object: target.title() });
-    // Nothing may keep a trial from stopping its member again.
-    let mut guards_passed = matches!(command, StopCommand::Trial { is_running: false, .. });
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read(run, &target).await?;
-        if current.uid != run.plan.uid {
-            return Err(Halt::Failed(FailureReason::EnsembleGone));
+    run.apply(&mut SetStopState { target, command, is_done, is_as_planned }).await
+}
+
+struct SetStopState<'a, D, P> {
+    target: StopTarget,
+    command: &'a StopCommand,
+    is_done: D,
+    is_as_planned: P,
+}
+
+impl<D, P> Write for SetStopState<'_, D, P>
+where
+    D: Fn(&LiveStopState) -> bool + Send + Sync,
+    P: Fn(&LiveStopState) -> bool + Send + Sync,
+{
+    type Current = String;
+
+    fn object(&self) -> String {
+        self.target.title()
+    }
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
+        let current = read(run, &self.target).await?;
+        run.ensure_same_ensemble(&current.uid)?;
+        if (self.is_done)(&current) {
+            return Ok(Found::Applied);
         }
-        if is_done(&current) {
-            return Ok(());
-        }
-        if !is_as_planned(&current) {
-            return Err(conflict());
-        }
-        if !guards_passed {
-            guard::ensure_allowed(run).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.set_stop_state(&namespace, &target, command, &current.resource_version, false).await {
-            Ok(()) => return Ok(()),
-            // Read the object again: the conflict matters only if the replica count changed.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
+        Ok(if (self.is_as_planned)(&current) { Found::Pending(current.resource_version) } else { Found::Changed })
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        match self.command {
+            // Nothing may keep a trial from stopping its member again.
+            StopCommand::Trial { is_running: false, .. } => Ok(()),
+            _ => guard::ensure_allowed(run).await,
         }
     }
-    Err(conflict())
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+        cluster.set_stop_state(namespace, &self.target, self.command, &version, false).await
+    }
 }
 
 async fn find_target(run: &mut Run<'_>) -> Result<StopTarget, Halt> {

@@ -3,7 +3,7 @@
 //! The trigger is written once, even if another engine resumes the operation. If the owner doesn't begin within a minute, the trigger is
 //! removed and the step fails. Progress is judged by the pods and members, because an operator's status doesn't report restarts.
 
-use menagerie_kubernetes::{LiveTrigger, RestartRequest, WriteError};
+use menagerie_kubernetes::{Cluster, LiveTrigger, RestartRequest, WriteError};
 use menagerie_model::{
     Member, Timestamp,
     actions::restart::{PlannedPod, RestartTrigger},
@@ -17,17 +17,16 @@ use super::{
     halt::Halt,
     run::Run,
     snapshot::{Snapshot, serving_srvr},
+    write::{Found, Write},
 };
 
-/// The limit on write attempts. Operators update their status constantly, which causes conflicts that are unrelated to the trigger.
-const MAX_ATTEMPTS: usize = 8;
 /// How long the owner has to begin. A working operator begins within a second, and the pravega operator reconciles everything every 30 s.
 const START_TIMEOUT_S: i64 = 60;
 
 /// Writes the trigger, unless this operation already has, and waits until a pod or a revision has changed.
 pub(super) async fn trigger(run: &mut Run<'_>, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Result<(), Halt> {
     let request = RestartRequest { id: run.id.0.clone(), at: run.requested_at };
-    write(run, trigger, &request).await?;
+    run.apply(&mut SetTrigger { trigger, request: &request }).await?;
     let written = check(Condition::TriggerWritten, true, trigger.object(), run.services.clock.now());
     // If a previous engine wrote the trigger, its saved check has the time.
     let saved = &run.progress.steps[run.step_index].checks;
@@ -87,29 +86,30 @@ fn pods_replaced(snapshot: &Snapshot, pods: &[PlannedPod], required: usize) -> C
     check(Condition::PodsReplaced, count >= required, format!("{count} of {}", pods.len()), snapshot.at)
 }
 
-/// Rechecks the guards and writes the trigger, unless it is already set.
-async fn write(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<(), Halt> {
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read(run, trigger, request).await?;
-        if current.is_written {
-            return Ok(());
-        }
-        if !guards_passed {
-            guard::await_pass(run, Target::NoMember).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.set_trigger(&namespace, trigger, request, &current, false).await {
-            Ok(()) => return Ok(()),
-            // Read the object again: the conflict matters only if a restart was requested, and the read shows that.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
+struct SetTrigger<'a> {
+    trigger: &'a RestartTrigger,
+    request: &'a RestartRequest,
+}
+
+impl Write for SetTrigger<'_> {
+    type Current = LiveTrigger;
+
+    fn object(&self) -> String {
+        self.trigger.object()
     }
-    Err(Halt::Failed(FailureReason::Conflict { object: trigger.object() }))
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<LiveTrigger>, Halt> {
+        let current = read(run, self.trigger, self.request).await?;
+        Ok(Found::applied_if(current.is_written, current))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        guard::await_pass(run, Target::NoMember).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LiveTrigger) -> Result<(), WriteError> {
+        cluster.set_trigger(namespace, self.trigger, self.request, &current, false).await
+    }
 }
 
 async fn read(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<LiveTrigger, Halt> {

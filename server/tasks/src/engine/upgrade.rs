@@ -3,7 +3,7 @@
 //! With Menagerie's layout, each member is restarted in its own step (`restart`). If the pravega operator replaces the pods, `rollout`
 //! watches them.
 
-use menagerie_kubernetes::{ImageTarget, LiveImage, WriteError};
+use menagerie_kubernetes::{Cluster, ImageTarget, LiveImage, WriteError};
 use menagerie_model::{
     Member,
     actions::{deployment::DeploymentFact, intent::Intent},
@@ -21,10 +21,9 @@ use super::{
     last_known_good,
     run::Run,
     snapshot::{Snapshot, serving_srvr},
+    write::{Found, Write},
 };
 
-/// The limit on write attempts. Frequent status updates cause conflicts that are unrelated to the image.
-const MAX_ATTEMPTS: usize = 8;
 /// The kubelet's reasons for an image pull that it retries forever, or not at all. `ErrImagePull` alone may be transient.
 pub(super) const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
 
@@ -119,33 +118,38 @@ pub(super) async fn image_target(run: &mut Run<'_>) -> Result<ImageTarget, Halt>
 
 async fn write(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<(), Halt> {
     let Intent::Upgrade { version, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(FailureReason::EnsembleGone)) };
-    let cluster = run.cluster()?;
-    let namespace = run.name.namespace.clone();
-    let mut guards_passed = false;
-    for _ in 0..MAX_ATTEMPTS {
-        let current = read(run, target, image).await?;
-        if current.uid != run.plan.uid {
-            return Err(Halt::Failed(FailureReason::EnsembleGone));
-        }
-        if current.is_written {
-            return Ok(());
-        }
-        if !guards_passed {
-            guard::recheck(run).await?;
-            guards_passed = true;
-            continue;
-        }
-        match cluster.set_image(&namespace, target, (image, &version), &current.resource_version, false).await {
-            Ok(()) => return Ok(()),
-            // Probably just a status update, so read the object again.
-            Err(WriteError::Conflict { .. }) => run.tick().await?,
-            Err(error) => run.wait_to_retry(error).await?,
-        }
-    }
-    Err(Halt::Failed(FailureReason::Conflict { object: target.title() }))
+    run.apply(&mut SetImage { target, image, release: version }).await
 }
 
-async fn read(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<LiveImage, Halt> {
+struct SetImage<'a> {
+    target: &'a ImageTarget,
+    image: &'a str,
+    release: String,
+}
+
+impl Write for SetImage<'_> {
+    type Current = String;
+
+    fn object(&self) -> String {
+        self.target.title()
+    }
+
+    async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
+        let current = read(run, self.target, self.image).await?;
+        run.ensure_same_ensemble(&current.uid)?;
+        Ok(Found::applied_if(current.is_written, current.resource_version))
+    }
+
+    async fn guard(&self, run: &mut Run<'_>) -> Result<(), Halt> {
+        guard::recheck(run).await
+    }
+
+    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+        cluster.set_image(namespace, self.target, (self.image, &self.release), &version, false).await
+    }
+}
+
+pub(super) async fn read(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<LiveImage, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.fetch_image(&namespace, target, image)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))

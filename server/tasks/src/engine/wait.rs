@@ -55,6 +55,7 @@ impl Run<'_> {
     /// Waits until all checks from `evaluate` have been met for `steady_s` seconds. A non-zero period is raised to the time that ZooKeeper
     /// needs to notice a partition.
     pub async fn wait_until(&mut self, steady_s: u16, mut evaluate: impl FnMut(&Snapshot) -> Vec<Check>) -> Result<(), Halt> {
+        // Only once: a read that gets no response takes longer than many rounds.
         let steady_s = self.steady_period_s(steady_s).await;
         let mut met_since: Option<Instant> = None;
         loop {
@@ -230,7 +231,10 @@ impl Run<'_> {
         let values = match cluster.rendered_settings(&self.name.namespace, &object).await {
             Ok(values) => values,
             Err(WriteError::Unreachable { .. }) => return None,
-            Err(_) => None,
+            Err(error) => {
+                tracing::warn!(error = %error, "could not read the sync limit, so the configured steady period applies");
+                None
+            }
         };
         Some(values.and_then(|values| sync_limit_s(&values, |key| object.source.default(key))).unwrap_or(0))
     }

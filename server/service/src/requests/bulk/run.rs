@@ -23,10 +23,10 @@ use serde_json::json;
 
 use super::not_bulk;
 use crate::requests::{
-        RequestService, event,
-        preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
-        review::to_cause,
-    };
+    RequestService, event,
+    preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
+    review::to_cause,
+};
 
 /// How often running operations are read.
 const POLL_MS: i64 = 1_000;
