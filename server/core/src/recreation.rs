@@ -1,5 +1,7 @@
 //! The record that keeps an ensemble's identity when Menagerie recreates its StatefulSet.
 
+use std::time::Duration;
+
 use menagerie_model::{EnsembleName, OperationId, Timestamp};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,3 +19,6 @@ pub struct Recreation {
     /// `None` until the new StatefulSet exists.
     pub new_uid: Option<String>,
 }
+
+/// How often a replica reads the records while an operation may be recreating a StatefulSet, or after a failure.
+pub const REFRESH_INTERVAL: Duration = Duration::from_secs(1);

@@ -38,7 +38,7 @@ use tokio::sync::watch;
 
 use super::ensemble::ownership::may_see_deleted;
 
-pub use self::exact::{RestoreMember, Saved, Staged, Upload, read_keys};
+pub use self::exact::{Upload, read_keys};
 
 const HOUR_MS: i64 = 3_600_000;
 

@@ -37,12 +37,6 @@ impl Services {
         self.clusters.find(name).ok_or_else(not_found)
     }
 
-    /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
-    pub fn stateful_set(&self, name: &EnsembleName) -> String {
-        let observed = self.state.observed(name);
-        observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
-    }
-
     /// Returns the ensemble's open operation, from the cache.
     pub(crate) fn running_operation(&self, name: &EnsembleName) -> Option<OperationId> {
         self.open_operations.borrow().as_ref().and_then(|open| open.get(name).map(|row| row.id.clone()))

@@ -357,6 +357,12 @@ impl FleetState {
         self.read(|ensembles| ensembles.get(name).map(|entry| entry.observed.clone()))
     }
 
+    /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
+    pub fn stateful_set(&self, name: &EnsembleName) -> String {
+        let observed = self.observed(name);
+        observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
+    }
+
     /// Returns the Kubernetes objects of all ensembles.
     pub fn all_observed(&self) -> Vec<Arc<ObservedEnsemble>> {
         self.read(|ensembles| ensembles.values().map(|entry| entry.observed.clone()).collect())

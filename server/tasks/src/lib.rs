@@ -1,6 +1,6 @@
 //! The server's background tasks: watching clusters, polling members, running operations, alerting, recording history and housekeeping.
 //!
-//! [`start`] spawns them all. [`probe::Prober`] polls members, and [`engine`] runs operations. Each task is a supervised, cancellable loop
+//! [`start`] spawns them all. [`probe::Prober`] polls members. `menagerie_engine` runs operations. Each task is a supervised, cancellable loop
 //! that takes no requests, and each full pass is idempotent. This crate must not depend on the HTTP layer or the pages.
 
 // Proving that a rehearsal's future is `Send` descends through planning, down to the HTTP client.
@@ -10,7 +10,6 @@ mod access;
 pub mod alerts;
 pub mod backups;
 mod clusters;
-pub mod engine;
 pub mod ensemble;
 pub mod fleet;
 pub mod opensaola;
@@ -69,7 +68,7 @@ async fn run_database_tasks(services: Services, stop: CancellationToken) {
         prepare::ensure_first_admin(&services, &stop),
         clusters::added::run(services.clone(), stop.clone()),
         ensemble::agreement::run(services.clone(), stop.clone()),
-        engine::run(services.clone(), stop.clone()),
+        operations::engine::run(services.clone(), stop.clone()),
         operations::run(services.clone(), stop.clone()),
         ensemble::recreations::run(services.clone(), stop.clone()),
         opensaola::run(services.clone(), stop.clone()),

@@ -2,6 +2,8 @@
 //!
 //! The cache is `None` while Postgres is unavailable. Actions are then refused, but reads still work.
 
+pub(crate) mod engine;
+
 use std::{collections::HashMap, mem::replace, sync::Arc, time::Duration};
 
 use menagerie_core::error::Error;

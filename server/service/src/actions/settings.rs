@@ -111,7 +111,7 @@ impl ActionService {
     /// Returns `None` if Menagerie can neither change the settings nor hand out values for them.
     async fn current_settings(&self, name: &EnsembleName) -> Result<Option<Current>> {
         let status = self.status_of(name)?;
-        if let Some(object) = SettingsObject::for_ensemble(&status, &self.stateful_set(name)) {
+        if let Some(object) = SettingsObject::for_ensemble(&status, &self.state.stateful_set(name)) {
             let values = self.read_settings(name, &object).await?.values;
             return Ok(Some(Current { source: object.source, title: object.title(), values }));
         }

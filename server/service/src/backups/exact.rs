@@ -55,11 +55,7 @@ use uuid::Uuid;
 use super::{BackupService, Download, blocked, file::unreadable};
 use crate::{ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
 
-pub use self::{
-    restore::{RestoreMember, Saved},
-    stage::Staged,
-    upload::Upload,
-};
+pub use self::upload::Upload;
 
 /// Each read of a backup takes a core, and up to 256 MiB.
 const PARALLEL_READS: usize = 2;

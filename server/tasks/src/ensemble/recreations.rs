@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_core::error::Result;
+use menagerie_core::{error::Result, recreation::REFRESH_INTERVAL};
 use menagerie_model::actions::ActionKind;
 use menagerie_service::Services;
 use tokio::time::{Instant, sleep};
@@ -11,8 +11,6 @@ use tracing::debug;
 
 use crate::{clusters::watch, prepare};
 
-/// The interval while an operation may be recreating a StatefulSet, or after a failure.
-pub(crate) const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Applies the records before any task acts on an ensemble's UID. The watches may have listed the ensembles without them.

@@ -23,7 +23,7 @@ impl ActionService {
         let Ok(status) = self.status_of(name) else { return Vec::new() };
         match pods_change(plan, &status) {
             Some(change) if status.is_native() => {
-                cluster.check_changed_pods(&name.namespace, &self.stateful_set(name), &change).await.unwrap_or_else(unchecked)
+                cluster.check_changed_pods(&name.namespace, &self.state.stateful_set(name), &change).await.unwrap_or_else(unchecked)
             }
             Some(_) => unchecked(),
             None => Vec::new(),

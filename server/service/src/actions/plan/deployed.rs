@@ -24,7 +24,7 @@ impl ActionService {
         }
         let cluster = self.cluster(&name.cluster)?;
         let read = async {
-            let live = match cluster.fetch_deployment(&name.namespace, &self.stateful_set(name)).await? {
+            let live = match cluster.fetch_deployment(&name.namespace, &self.state.stateful_set(name)).await? {
                 Ok(live) => live,
                 Err(fact) => return Ok(Err(fact)),
             };

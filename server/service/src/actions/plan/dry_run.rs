@@ -79,7 +79,7 @@ impl ActionService {
                 }
             }
             Some(FirstWrite::TemplateRollback(revision)) => {
-                cluster.restore_template(&name.namespace, &self.stateful_set(name), &revision, &plan.observed_version, true).await
+                cluster.restore_template(&name.namespace, &self.state.stateful_set(name), &revision, &plan.observed_version, true).await
             }
             Some(FirstWrite::Settings(object, changes)) => match cluster.settings(&name.namespace, &object).await {
                 Ok(Some(live)) => {

@@ -108,7 +108,7 @@ impl ActionService {
     async fn untried_settings(&self, name: &EnsembleName) -> Result<Vec<SettingChange>> {
         let (status, observed) = self.ensemble_state(name)?;
         let recorded = &observed.last_known_good.settings;
-        match SettingsObject::for_ensemble(&status, &self.stateful_set(name)) {
+        match SettingsObject::for_ensemble(&status, &self.state.stateful_set(name)) {
             Some(object) if object.source == SettingsSource::ConfigMap && !recorded.is_empty() => {
                 self.settings_rollback(&status, &object, recorded).await
             }

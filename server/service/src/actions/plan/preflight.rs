@@ -60,7 +60,7 @@ impl ActionService {
         let Some(cluster) = self.clusters.find(&observed.name.cluster) else { return };
         let set_with_new_claims = plan.steps.iter().find_map(|planned| match &planned.step {
             Step::ReplaceMember { lost } => lost.pod.rsplit_once('-').map(|(set, _)| set.to_owned()),
-            Step::StartMember { .. } | Step::GrowByOwner { .. } => Some(self.stateful_set(&observed.name)),
+            Step::StartMember { .. } | Step::GrowByOwner { .. } => Some(self.state.stateful_set(&observed.name)),
             _ => None,
         });
         if let Some(set) = set_with_new_claims {
@@ -93,7 +93,7 @@ impl ActionService {
     /// Blocks the plan if the ensemble's Lease has another holder. An unreadable Lease doesn't block it.
     async fn lease_guard(&self, name: &EnsembleName) -> Option<Guard> {
         let cluster = self.clusters.find(&name.cluster)?;
-        match cluster.lease_state(&name.namespace, &self.stateful_set(name), self.clock.now()).await {
+        match cluster.lease_state(&name.namespace, &self.state.stateful_set(name), self.clock.now()).await {
             Ok(LeaseState::HeldByOther { holder, .. }) => Some(Guard::blocks(GuardFact::LeaseHeldByOther { holder })),
             _ => None,
         }

@@ -100,7 +100,7 @@ impl ActionService {
 
     /// Reads the settings that the members of one of Menagerie's own ensembles start with.
     pub async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
-        let Some(object) = SettingsObject::for_ensemble(&*self.status_of(name)?, &self.stateful_set(name)) else {
+        let Some(object) = SettingsObject::for_ensemble(&*self.status_of(name)?, &self.state.stateful_set(name)) else {
             return Ok(SettingValues::new());
         };
         let settings = self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;

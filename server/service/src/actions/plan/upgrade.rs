@@ -50,7 +50,7 @@ impl ActionService {
         if !observed.startup.has_sasl_in_fips_mode {
             return Ok(false);
         }
-        let Some(object) = SettingsObject::for_ensemble(&status, &self.stateful_set(name)) else { return Ok(true) };
+        let Some(object) = SettingsObject::for_ensemble(&status, &self.state.stateful_set(name)) else { return Ok(true) };
         let is_off = self.cluster(&name.cluster)?.is_fips_mode_off(&name.namespace, &object).await;
         Ok(ignore_refusal(name, is_off)? != Some(true))
     }

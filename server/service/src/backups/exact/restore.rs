@@ -9,6 +9,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_datadir::has_reached;
+use menagerie_engine::services::{RestoreMember, Saved};
 use menagerie_kubernetes::StagedFiles;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb, Zxid,
@@ -38,29 +39,13 @@ use crate::backups::{BackupService, blocked};
 /// How long a plan waits for a volume to be read.
 const INSPECTION_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A member whose files are replaced.
-#[derive(Clone)]
-pub struct RestoreMember {
-    pub myid: MyId,
-    pub files: StagedFiles,
+pub(super) fn own_files(member: &RestoreMember) -> MemberFiles {
+    MemberFiles { container: member.files.container.clone(), directories: member.files.directories.clone() }
 }
 
-impl RestoreMember {
-    pub(super) fn own_files(&self) -> MemberFiles {
-        MemberFiles { container: self.files.container.clone(), directories: self.files.directories.clone() }
-    }
-
-    async fn last_write(&self) -> Result<Option<LastWrite>, FileError> {
-        let files = self.own_files();
-        Ok(blocking::run(move |runtime| last_write(&mut files.into_volume(runtime))).await?.map(|(zxid, at)| LastWrite { zxid, at }))
-    }
-}
-
-/// The result of saving the data on the volumes.
-pub struct Saved {
-    /// Whether a backup has the newest write, or there was none, and no member had other data. Otherwise the files must stay on the volumes.
-    pub is_complete: bool,
-    pub evidence: String,
+async fn read_last_write(member: &RestoreMember) -> Result<Option<LastWrite>, FileError> {
+    let files = own_files(member);
+    Ok(blocking::run(move |runtime| last_write(&mut files.into_volume(runtime))).await?.map(|(zxid, at)| LastWrite { zxid, at }))
 }
 
 impl BackupService {
@@ -116,7 +101,7 @@ impl BackupService {
     async fn inspect_volumes(&self, name: &EnsembleName) -> Vec<(MyId, VolumeContent)> {
         let members = if self.lacks_exec(name) { Vec::new() } else { self.restore_members(name, 0) };
         let inspect = async |member: RestoreMember| {
-            let content = match timeout(INSPECTION_TIMEOUT, member.last_write()).await {
+            let content = match timeout(INSPECTION_TIMEOUT, read_last_write(&member)).await {
                 Ok(Ok(last)) => last.map_or(VolumeContent::Empty, VolumeContent::Data),
                 _ => VolumeContent::Unread,
             };
@@ -204,11 +189,11 @@ impl BackupService {
     ///
     /// Takes a member that has diverged only if no other has data.
     pub async fn save_before_restore(&self, name: &EnsembleName, members: &[RestoreMember]) -> Result<Saved> {
-        let lasts = try_join_all(members.iter().map(RestoreMember::last_write)).await;
+        let lasts = try_join_all(members.iter().map(read_last_write)).await;
         let lasts = lasts.map_err(|error| Error::internal("could not read a volume").with_source(error))?;
         let difference = self.state.evidence_of(name, &self.status_of(name)?.uid).difference;
         let candidates = members.iter().zip(lasts).filter_map(|(member, last)| {
-            Some((member.myid, Candidate { source: Source::Member(member.own_files()), last_write: last?.zxid }))
+            Some((member.myid, Candidate { source: Source::Member(own_files(member)), last_write: last?.zxid }))
         });
         let mut with_data = trusted_copies(candidates, |myid| difference.names(myid));
         with_data.sort_by_key(|candidate| std::cmp::Reverse(candidate.last_write));

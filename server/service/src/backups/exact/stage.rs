@@ -9,6 +9,7 @@ use futures::{
 use menagerie_backup::{Error as FileError, Files, fingerprint_snapshot};
 use menagerie_core::error::{Error, Result};
 use menagerie_datadir::FileName;
+use menagerie_engine::services::{RestoreMember, Staged};
 use menagerie_kubernetes::LoadResult;
 use menagerie_model::{
     EnsembleName, MyId, Zxid,
@@ -19,7 +20,7 @@ use tokio_util::task::AbortOnDropHandle;
 use super::{
     blocking,
     point::read_error,
-    restore::{RestoreMember, missing_space, require_space},
+    restore::{missing_space, own_files, require_space},
 };
 use crate::backups::BackupService;
 
@@ -50,14 +51,6 @@ impl VolumeWriter {
             None => Ok(()),
         }
     }
-}
-
-/// The result of putting a backup's files on the volumes.
-pub enum Staged {
-    /// ZooKeeper in this pod has loaded them. Their last zxid is in an epoch of its own.
-    Loaded { pod: String, zxid: Zxid, znodes: u64 },
-    /// Another attempt would end the same way.
-    Refused(RestoreFact),
 }
 
 impl BackupService {
@@ -127,9 +120,9 @@ impl BackupService {
         let failed = |error: FileError| Error::internal("could not read the restored tree").with_source(error);
         let mut written = None;
         for member in members {
-            let Ok(listed) = member.own_files().list().await else { continue };
+            let Ok(listed) = own_files(member).list().await else { continue };
             written =
-                Files::from(listed).snapshots.into_iter().find(|(zxid, _)| *zxid == staged).map(|(_, file)| (member.own_files(), file));
+                Files::from(listed).snapshots.into_iter().find(|(zxid, _)| *zxid == staged).map(|(_, file)| (own_files(member), file));
             if written.is_some() {
                 break;
             }

@@ -1,0 +1,149 @@
+//! The operation engine: leases an operation, runs its steps, records their evidence and finishes it.
+//!
+//! It never decides which steps an operation has. It changes nothing without a stored record, or without holding the lease.
+//!
+//! This crate must not depend on the services, the messages or the types of pages.
+
+mod adopt;
+mod cluster_lease;
+mod conditions;
+mod contact;
+mod create;
+mod data_loss;
+mod delete;
+mod deployment;
+mod eviction;
+mod expand_volumes;
+mod guard;
+mod halt;
+mod heartbeat;
+mod last_known_good;
+mod margin;
+mod observers;
+mod operator_scale;
+mod outage;
+mod outcome;
+mod password;
+mod pods;
+mod preflight;
+mod recreate;
+mod repair;
+mod replace;
+mod restart;
+mod restore;
+mod rollback;
+mod rollout;
+mod run;
+mod scale;
+mod security;
+pub mod services;
+mod settings;
+mod snapshot;
+mod stop;
+mod trigger;
+mod upgrade;
+mod votes;
+mod wait;
+mod write;
+
+use std::{sync::Arc, time::Duration};
+
+use menagerie_core::{clock::Clock, config::Config, span};
+use menagerie_kubernetes::Clusters;
+use menagerie_model::Operation;
+use menagerie_state::{FleetState, metrics::Metrics};
+use menagerie_store::Store;
+use tokio::{sync::Notify, task::JoinSet, time::timeout};
+use tokio_util::sync::CancellationToken;
+use tracing::{Instrument, error, info, warn};
+
+use self::{halt::Halt, run::Run, services::Services};
+
+/// How often to look for operations left by dead replicas. Local requests wake the loop immediately.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// The limit per replica. Operations spend nearly all their time waiting.
+const MAX_CONCURRENT_OPERATIONS: usize = 32;
+
+/// The connections and state that operations run on.
+pub struct Engine {
+    pub config: Config,
+    pub clock: Clock,
+    pub store: Store,
+    pub clusters: Clusters,
+    pub state: Arc<FleetState>,
+    pub metrics: Arc<Metrics>,
+    /// Notified when an operation is requested, changes or ends.
+    pub wake: Arc<Notify>,
+    pub services: Box<dyn Services>,
+}
+
+impl Engine {
+    /// Runs operations until cancelled, then lets their current checks finish and releases the leases.
+    pub async fn run(self, stop: CancellationToken) {
+        let engine = Arc::new(self);
+        let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
+        let mut running = JoinSet::new();
+        while !stop.is_cancelled() {
+            while running.len() < MAX_CONCURRENT_OPERATIONS {
+                let Some(operation) = lease_next(&engine, &holder).await else { break };
+                let span = span::operation(&operation.row.id, &operation.row.ensemble);
+                running.spawn(execute(engine.clone(), holder.clone(), operation, stop.clone()).instrument(span));
+            }
+            tokio::select! {
+                () = stop.cancelled() => {}
+                Some(result) = running.join_next(), if !running.is_empty() => log_join_error(result),
+                _ = timeout(POLL_INTERVAL, engine.wake.notified()) => {}
+            }
+        }
+        while let Some(result) = running.join_next().await {
+            log_join_error(result);
+        }
+    }
+
+    fn notify_operations_changed(&self) {
+        self.wake.notify_waiters();
+    }
+}
+
+async fn lease_next(engine: &Engine, holder: &str) -> Option<Operation> {
+    let duration = heartbeat::lease_duration(engine);
+    // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would appear to be gone.
+    let ready_clusters: Vec<String> =
+        engine.clusters.iter().filter(|cluster| cluster.state().ready).map(|cluster| cluster.name().to_owned()).collect();
+    match engine.store.lease_next(holder, engine.clock.now(), duration, &ready_clusters).await {
+        Ok(leased) => leased,
+        Err(error) if error.is_unavailable() => None,
+        Err(error) => {
+            error!(error = %menagerie_core::error::Error::from(error).chain(), "could not lease the next operation");
+            None
+        }
+    }
+}
+
+/// Runs a leased operation, concurrently with its heartbeats.
+///
+/// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
+async fn execute(engine: Arc<Engine>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
+    let id = operation.row.id.clone();
+    let name = operation.row.ensemble.clone();
+    info!(operation.id = %id, ensemble.name = %name, "running {} on `{name}`", operation.row.action.key());
+    let mut run = Run::new(&engine, &holder, operation, &stop);
+    let halt = tokio::select! {
+        biased;
+        () = heartbeat::renew_until_lost(&engine, &holder, &id) => Halt::LeaseLost,
+        () = cluster_lease::renew_until_lost(&engine, &name, &id) => Halt::LeaseLost,
+        halt = run.finish() => halt,
+    };
+    match &halt {
+        Halt::LeaseLost => warn!(operation.id = %id, "lost the lease of operation {id}: this replica stops working on it"),
+        halt => info!(operation.id = %id, ensemble.name = %name, "operation {id} {halt}"),
+    }
+    engine.notify_operations_changed();
+}
+
+fn log_join_error(result: Result<(), tokio::task::JoinError>) {
+    if let Err(error) = result {
+        // The lease will expire, and an engine will resume from the recorded steps.
+        error!(error = %error, "an operation's task ended unexpectedly");
+    }
+}

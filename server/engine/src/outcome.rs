@@ -1,0 +1,79 @@
+//! Records how the work on an operation stopped. Completed work is never reported as failed just because recording it was delayed.
+
+use menagerie_model::operations::{OperationState, StepState};
+use menagerie_store::{Lease, OperationOutcome};
+use tokio::time::sleep;
+use tracing::warn;
+
+use super::{
+    halt::Halt,
+    run::{RETRY_DELAY, Run},
+};
+
+impl Run<'_> {
+    /// Retries until the outcome is recorded or the lease is lost. In the latter case, the next engine finds every step as it is.
+    pub async fn record_outcome(&mut self, halt: Halt) -> Halt {
+        let now = self.engine.clock.now();
+        if let Some(record) = self.progress.steps.get_mut(self.step_index) {
+            match &halt {
+                Halt::Failed(_) => {
+                    record.state = StepState::Failed;
+                    record.ended_at = Some(now);
+                }
+                Halt::Aborted if record.state == StepState::Running => {
+                    record.state = StepState::Failed;
+                    record.ended_at = Some(now);
+                }
+                // The step will restart with its checks. Its evidence so far stays on the page.
+                Halt::Blocked(_) => record.state = StepState::Waiting,
+                _ => {}
+            }
+        }
+        if !matches!(halt, Halt::LeaseLost | Halt::ShuttingDown)
+            && let Err(halt) = self.save().await
+        {
+            return halt;
+        }
+        loop {
+            match self.write_outcome(&halt).await {
+                Ok(Lease::Held { .. }) => {
+                    self.count_outcome(&halt);
+                    return halt;
+                }
+                Ok(Lease::Lost) => return Halt::LeaseLost,
+                Err(error) => warn!(operation.id = %self.id, error = %error, "could not record how operation {} stopped", self.id),
+            }
+            sleep(RETRY_DELAY).await;
+        }
+    }
+
+    fn count_outcome(&self, halt: &Halt) {
+        let state = match halt {
+            Halt::Succeeded => OperationState::Succeeded,
+            Halt::Failed(_) => OperationState::Failed,
+            Halt::Aborted => OperationState::Aborted,
+            Halt::Paused | Halt::Blocked(_) | Halt::ShuttingDown | Halt::LeaseLost => return,
+        };
+        self.engine.metrics.record_operation_end(self.plan.intent.action(), state);
+    }
+
+    async fn write_outcome(&mut self, halt: &Halt) -> menagerie_store::Result<Lease> {
+        let store = &self.engine.store;
+        let now = self.engine.clock.now();
+        let outcome = match halt {
+            Halt::LeaseLost => return Ok(Lease::Lost),
+            Halt::ShuttingDown => {
+                // One attempt is enough, because a lease that isn't released expires.
+                store.save_progress(&self.id, self.holder, &self.progress).await.ok();
+                store.release_lease(&self.id, self.holder).await.ok();
+                return Ok(Lease::Held { control_request: None });
+            }
+            Halt::Paused => return store.pause_operation(&self.id, self.holder, None).await,
+            Halt::Blocked(failure) => return store.pause_operation(&self.id, self.holder, Some(failure)).await,
+            Halt::Succeeded => OperationOutcome::Succeeded,
+            Halt::Aborted => OperationOutcome::Aborted,
+            Halt::Failed(failure) => OperationOutcome::Failed(failure.clone()),
+        };
+        store.finish(&self.id, self.holder, &outcome, &self.progress, now).await
+    }
+}

@@ -1,0 +1,76 @@
+//! A snapshot of an ensemble's in-memory state: its objects from the watch, and its members from their latest polls.
+
+use std::sync::Arc;
+
+use menagerie_core::observed::ObservedEnsemble;
+use menagerie_model::{
+    EnsembleStatus, Member, MyId, Timestamp,
+    ensemble::{
+        finding::Finding,
+        member::{Mntr, PodFacts, Srvr},
+    },
+};
+
+use super::Engine;
+
+/// An ensemble's state at one moment.
+pub(super) struct Snapshot {
+    pub status: Arc<EnsembleStatus>,
+    pub observed: Arc<ObservedEnsemble>,
+    pub at: Timestamp,
+}
+
+impl Snapshot {
+    /// Takes a snapshot. Returns `None` if the ensemble isn't in memory.
+    pub fn take(engine: &Engine, name: &menagerie_model::EnsembleName) -> Option<Self> {
+        let row = engine.state.statuses.find(name)?;
+        let observed = engine.state.observed(name)?;
+        Some(Self { status: row.status, observed, at: engine.clock.now() })
+    }
+
+    pub fn member(&self, myid: MyId) -> Option<&Member> {
+        self.status.members.iter().find(|member| member.myid == myid)
+    }
+
+    pub fn pod(&self, pod: &str) -> Option<&PodFacts> {
+        self.status.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_deref())
+    }
+
+    /// Returns the leader, or `None` if there is none or two members claim to lead.
+    pub fn leader(&self) -> Option<&Member> {
+        let has_two_leaders = self.status.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
+        self.status.leader.filter(|_| !has_two_leaders).and_then(|index| self.status.members.get(usize::from(index)))
+    }
+
+    /// Returns the leader's follower counts. They are stale if they predate the last state change of any voter, including the leader.
+    pub fn leader_counts(&self) -> LeaderCounts<'_> {
+        let voters = self.status.members.iter().filter(|member| member.votes());
+        let changed_at = voters.filter_map(|voter| voter.since).max();
+        match self.leader().map(|leader| leader.mntr.as_deref()) {
+            Some(Some(observation)) if changed_at.is_none_or(|changed| observation.at >= changed) => {
+                LeaderCounts::Current(&observation.value)
+            }
+            Some(Some(_)) => LeaderCounts::Stale,
+            Some(None) | None => LeaderCounts::Unavailable,
+        }
+    }
+
+    /// Returns the number of voters, and how many of them are serving.
+    pub fn voters(&self) -> (u16, u16) {
+        (self.status.quorum.voters, self.status.quorum.serving)
+    }
+}
+
+/// The leader's report on its followers.
+pub(super) enum LeaderCounts<'a> {
+    Current(&'a Mntr),
+    /// The report predates the latest state change.
+    Stale,
+    /// There is no leader, or it can't be queried.
+    Unavailable,
+}
+
+/// Returns the member's `srvr` response if it is currently serving.
+pub(super) fn serving_srvr(member: &Member) -> Option<&Srvr> {
+    member.srvr.as_ref().filter(|_| member.state.is_serving()).map(|observation| &observation.value)
+}

@@ -1,0 +1,147 @@
+//! Runs the engine on the services.
+
+use async_trait::async_trait;
+use menagerie_core::{error::Result, observed::ObservedEnsemble};
+use menagerie_engine::{
+    Engine,
+    services::{RestoreMember, Saved, Staged},
+};
+use menagerie_kubernetes::{
+    Cluster, LiveLogin, WriteError,
+    adoption::{Conversion, LiveSet},
+};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Member, MyId, OperationId, Zxid,
+    actions::{adoption::AdoptionFact, intent::Intent, restore::LastWrite, settings::SettingValues},
+    backups::{Backup, exact::Contents},
+    ensemble::security::Security,
+    plan::{GuardFact, Step, preflight::Preflight},
+};
+use menagerie_planner::replace::MemberResources;
+use menagerie_service::Services;
+use menagerie_zookeeper::session::Hosts;
+use secrecy::SecretString;
+use tokio_util::sync::CancellationToken;
+
+use crate::ensemble::committed_config;
+
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
+    let engine = Engine {
+        config: services.config.clone(),
+        clock: services.clock,
+        store: services.store.clone(),
+        clusters: services.clusters.clone(),
+        state: services.state.clone(),
+        metrics: services.metrics.clone(),
+        wake: services.operations_wake.clone(),
+        services: Box::new(EngineServices(services)),
+    };
+    engine.run(stop).await;
+}
+
+struct EngineServices(Services);
+
+#[async_trait]
+impl menagerie_engine::services::Services for EngineServices {
+    async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
+        self.0.znodes().hosts_of(name).await
+    }
+
+    async fn refresh_committed_config(&self, name: &EnsembleName) {
+        committed_config::refresh(&self.0, name).await;
+    }
+
+    fn blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
+        self.0.actions().blocker(status, observed, intent)
+    }
+
+    fn outage_blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent, step: &Step) -> Option<GuardFact> {
+        self.0.actions().outage_blocker(status, observed, intent, step)
+    }
+
+    fn can_skip_back_off(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, member: &Member) -> bool {
+        self.0.actions().can_skip_back_off(status, observed, member)
+    }
+
+    async fn preflight_blocker(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
+        self.0.actions().preflight_blocker(observed, intent, pod).await
+    }
+
+    async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
+        self.0.actions().run_preflight(observed, intent, pods).await
+    }
+
+    async fn convert(
+        &self,
+        cluster: &Cluster,
+        status: &EnsembleStatus,
+        live: &LiveSet,
+        image: &str,
+    ) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
+        self.0.actions().convert(cluster, status, live, image).await
+    }
+
+    async fn member_resources(&self, name: &EnsembleName, myid: MyId) -> Result<MemberResources> {
+        self.0.actions().member_resources(name, myid).await
+    }
+
+    async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
+        self.0.actions().own_settings(name).await
+    }
+
+    async fn platform_login(&self, cluster: &Cluster, name: &EnsembleName) -> Result<LiveLogin, WriteError> {
+        self.0.actions().platform_login(cluster, name).await
+    }
+
+    async fn pods_accepting(&self, name: &EnsembleName, user: &str, password: &SecretString) -> Vec<String> {
+        self.0.actions().pods_accepting(name, user, password).await
+    }
+
+    async fn verify_access(&self, name: &EnsembleName, member: &Member, before: &Security, security: &Security) -> Vec<(String, bool)> {
+        self.0.znodes().verify_access(name, member, before, security).await
+    }
+
+    async fn compare_members(&self, name: &EnsembleName) -> Result<()> {
+        self.0.ensembles().compare_members(name).await
+    }
+
+    async fn compare_members_briefly(&self, name: &EnsembleName) {
+        self.0.ensembles().compare_members_briefly(name).await;
+    }
+
+    async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup> {
+        self.0.backups().back_up_for_operation(name).await
+    }
+
+    async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
+        self.0.backups().export_member(name, pod, operation).await
+    }
+
+    fn restore_members(&self, name: &EnsembleName, id: i64) -> Vec<RestoreMember> {
+        self.0.backups().restore_members(name, id)
+    }
+
+    async fn verify_restore(&self, name: &EnsembleName, intent: &Intent) -> Result<(String, Contents)> {
+        self.0.backups().verify_restore(name, intent).await
+    }
+
+    async fn save_before_restore(&self, name: &EnsembleName, members: &[RestoreMember]) -> Result<Saved> {
+        self.0.backups().save_before_restore(name, members).await
+    }
+
+    async fn check_recovery_source(&self, name: &EnsembleName, promised: Option<LastWrite>) -> Result<()> {
+        self.0.backups().check_recovery_source(name, promised).await
+    }
+
+    async fn stage_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], voters: &[MyId]) -> Result<Staged> {
+        self.0.backups().stage_restore(name, intent, members, voters).await
+    }
+
+    async fn compare_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], staged: Zxid) -> Result<String> {
+        self.0.backups().compare_restore(name, intent, members, staged).await
+    }
+
+    async fn back_up_after_restore(&self, name: &EnsembleName) -> Result<()> {
+        self.0.backups().back_up_after_restore(name).await
+    }
+}
