@@ -42,7 +42,7 @@ first_admin = {{ name = 'admin', password_file = '{folder}/password' }}
 session = {{ secure_cookie = false }}
 limits = {{ per_second = 1000, burst = 10000 }}
 operation = {{ steady_s = 4, watch_s = 2 }}
-log = {{ format = 'text', filter = 'warn,menagerie_tasks::engine=info,menagerie_tasks::crash_log=debug' }}
+log = {{ format = 'text', filter = 'warn,menagerie_engine=info,menagerie_tasks::ensemble::crash_log=debug' }}
 backup = {{ folder = '{folder}/backups', ensembles = [] }}
 [[clusters]]
 name = '{CLUSTER}'

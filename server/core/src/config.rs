@@ -292,7 +292,7 @@ pub struct LogConfig {
     /// `json` or `text`. The [manual](../install/server.md#the-log) describes the fields.
     pub format: LogFormat,
     /// A [filter](https://docs.rs/tracing-subscriber/latest/tracing_subscriber/filter/struct.EnvFilter.html) by the `target` of a log line,
-    /// such as `menagerie_tasks::engine=debug`. `server=debug` covers all of Menagerie, and the module paths of earlier releases still
+    /// such as `menagerie_engine=debug`. `server=debug` covers all of Menagerie, and the module paths of earlier releases still
     /// select their messages.
     pub filter: String,
     /// Whether [audit rows](../monitoring/receivers.md) are written to standard output as JSON lines.
