@@ -38,7 +38,7 @@ crates() {
 }
 
 # exhaustive: the ignored unit tests, which search millions of states. Optimized, in a profile of their own.
-exhaustive() { cargo test --profile exhaustive -p menagerie-model --lib -- --ignored; }
+exhaustive() { cargo test --profile exhaustive -p menagerie-model -p menagerie-planner --lib -- --ignored; }
 
 run_part() {
   case $1 in

@@ -7,7 +7,7 @@ use menagerie_model::{
     plan::Step,
 };
 
-use super::{conflict, ensure_untouched, read, record_write_time, require_restart, write, write_changes};
+use super::{ensure_untouched, read, record_write_time, require_restart, write, write_changes};
 use crate::{
     halt::Halt,
     run::Run,

@@ -28,6 +28,23 @@ fn frameworks_stay_in_their_layers() {
     }
 }
 
+/// So a new field on a page doesn't rebuild them.
+#[test]
+fn engine_and_adapters_know_no_pages() {
+    let mut above_view = vec!["app/view".to_owned()];
+    let mut next = 0;
+    while let Some(folder) = above_view.get(next) {
+        let package = folder.split_once('/').map_or(folder.clone(), |(_, name)| format!("menagerie-{name}"));
+        let new: Vec<_> = dependents(&package).into_iter().filter(|dependent| !above_view.contains(dependent)).collect();
+        above_view.extend(new);
+        next += 1;
+    }
+    assert!(above_view.contains(&"server/tasks".to_owned()), "{above_view:?}");
+    for name in ["engine", "planner", "state", "core", "kubernetes", "zookeeper", "store", "integrations", "backup"] {
+        assert!(!above_view.contains(&format!("server/{name}")), "{name} depends on the types of pages");
+    }
+}
+
 /// Returns the lines of code below `path` that contain one of the patterns, each with its file.
 fn lines_with(path: &Path, patterns: &[&str]) -> Vec<String> {
     if path.is_dir() {
@@ -41,8 +58,16 @@ fn lines_with(path: &Path, patterns: &[&str]) -> Vec<String> {
 /// The server crate needs the adapters to start up, but its handlers must go through the services, which authorize.
 #[test]
 fn handlers_use_no_adapter() {
-    let adapters =
-        ["menagerie_store", "menagerie_kubernetes", "menagerie_zookeeper", "menagerie_state", "menagerie_integrations", "menagerie_tasks"];
+    let adapters = [
+        "menagerie_store",
+        "menagerie_kubernetes",
+        "menagerie_zookeeper",
+        "menagerie_state",
+        "menagerie_integrations",
+        "menagerie_notify",
+        "menagerie_engine",
+        "menagerie_tasks",
+    ];
     for handlers in ["server/src/http", "server/api/src", "server/middleware/src"] {
         assert_eq!(lines_with(&repository().join(handlers), &adapters), [""; 0]);
     }
@@ -55,7 +80,9 @@ fn model_and_state_perform_no_io() {
     // Exempt the test that writes the chart's alert rules.
     lines.retain(|line| !line.contains("metrics/chart.rs"));
     assert_eq!(lines, [""; 0]);
-    assert_eq!(lines_with(&repository().join("app/model/src"), &["web_sys", "cfg(feature", "now_utc", "SystemTime"]), [""; 0]);
+    for pure in ["app/model/src", "app/view/src", "server/planner/src"] {
+        assert_eq!(lines_with(&repository().join(pure), &["web_sys", "cfg(feature", "now_utc", "SystemTime"]), [""; 0]);
+    }
 }
 
 #[test]
