@@ -53,7 +53,7 @@ pub use operation_state::OperationBadge;
 pub use overview_charts::OverviewCharts;
 pub use page_title::PageTitle;
 pub use palette::{PaletteState, palette_results};
-pub use plan::{BulkPlanView, PlanForm, PlanPreview, PlanView, diff_line, values_to_deploy};
+pub use plan::{BulkPlanView, Confirming, PlanForm, PlanPreview, PlanView, diff_line, plan_page, use_confirming, values_to_deploy};
 pub use policy_checks::PolicyChecks;
 pub use quorum_bar::{LargeQuorumBar, MemberCell, QuorumBarView};
 pub use reason_field::ReasonField;

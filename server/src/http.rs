@@ -31,7 +31,7 @@ use menagerie_api::{
     handler::{get, post},
 };
 use menagerie_middleware::Middleware;
-use menagerie_model::actions::SimpleAction;
+use menagerie_model::actions::ActionKind;
 use menagerie_routes as routes;
 
 pub use state::AppState;
@@ -46,17 +46,6 @@ pub fn router(state: AppState) -> Router {
         .route("/events/ensembles/{cluster}/{namespace}/{name}", get(events::ensemble))
         .route("/events/operations/{id}", get(events::operation))
         .route("/events/znodes/{cluster}/{namespace}/{name}", get(events::znode))
-        .route("/ensembles/{cluster}/{namespace}/{name}/restart", post(forms::restart))
-        .route("/ensembles/{cluster}/{namespace}/{name}/scale", post(forms::scale))
-        .route("/ensembles/{cluster}/{namespace}/{name}/delete", post(forms::delete))
-        .route("/ensembles/{cluster}/{namespace}/{name}/replace", post(forms::replace))
-        .route("/ensembles/{cluster}/{namespace}/{name}/expand-volumes", post(forms::expand_volumes))
-        .route("/ensembles/{cluster}/{namespace}/{name}/restore", post(forms::restore))
-        .route("/ensembles/{cluster}/{namespace}/{name}/recover", post(forms::recover))
-        .route("/ensembles/{cluster}/{namespace}/{name}/security", post(forms::security))
-        .route("/ensembles/{cluster}/{namespace}/{name}/upgrade", post(forms::upgrade))
-        .route("/ensembles/{cluster}/{namespace}/{name}/configure", post(forms::configure))
-        .route("/ensembles/{cluster}/{namespace}/{name}/pod-template", post(forms::pod_template))
         .route("/ensembles/{cluster}/{namespace}/{name}/package", post(opensaola::update))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(znodes::change_znode).layer(znode_body_limit))
         .route(
@@ -125,7 +114,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/password", post(access::change_password))
         .route("/access/tokens", post(access::create_token))
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))
-        .merge(simple_action_router())
+        .merge(action_router())
         .merge(ui::pages(&state))
         .merge(menagerie_api::router(&state.services).with_state(state.services.clone()));
     let public = Router::new()
@@ -152,16 +141,17 @@ pub fn router(state: AppState) -> Router {
     if routes::base().is_empty() { router } else { base::mount(router) }
 }
 
-/// Returns each action without parameters, with the route that its form posts to.
-pub fn simple_action_routes() -> impl Iterator<Item = (String, SimpleAction)> {
-    SimpleAction::all()
-        .map(|action| (format!("/ensembles/{{cluster}}/{{namespace}}/{{name}}/{}", action.kind().descriptor().segment), action))
+/// Returns each action on an existing ensemble, with the route that its form posts to.
+pub fn action_routes() -> impl Iterator<Item = (String, ActionKind)> {
+    ActionKind::MENU
+        .into_iter()
+        .map(|action| (format!("/ensembles/{{cluster}}/{{namespace}}/{{name}}/{}", action.descriptor().segment), action))
 }
 
-fn simple_action_router() -> Router<AppState> {
+fn action_router() -> Router<AppState> {
     let mut router: Router<AppState> = Router::new();
-    for (path, action) in simple_action_routes() {
-        router = router.route(&path, post(forms::simple_action).layer(Extension(action)));
+    for (path, action) in action_routes() {
+        router = router.route(&path, post(forms::action).layer(Extension(action)));
     }
     router
 }

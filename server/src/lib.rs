@@ -10,8 +10,6 @@ pub mod http;
 pub mod local;
 pub mod serve;
 
-use std::sync::Arc;
-
 use axum::Router;
 use menagerie_core::{
     clock::Clock,
@@ -21,16 +19,8 @@ use menagerie_core::{
 };
 use menagerie_integrations::oidc::OidcProvider;
 use menagerie_kubernetes::Clusters;
-use menagerie_service::{
-    Services, Setup,
-    access::{Credentials, account::Accounts},
-    alerts::receiver::ReceiverCache,
-    stream::Streams,
-};
-use menagerie_state::{FleetState, metrics::Metrics};
+use menagerie_service::{Services, Setup, access::account::Accounts};
 use menagerie_store::Store;
-use menagerie_zookeeper::ZnodeCaches;
-use tokio::sync::{Notify, watch};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// A running server: its router and the services behind it.

@@ -128,33 +128,24 @@ impl ActionKind {
             // Both replace every znode, whatever its ACL.
             Self::Restore => Descriptor { deletes_data: true, ..Descriptor::new("restore", Verb::Admin, AuditAction::Restore) },
             Self::Recover => Descriptor { deletes_data: true, ..Descriptor::new("recover", Verb::Admin, AuditAction::Recover) },
-            Self::Stop => Descriptor {
-                simple: Some(SimpleAction { intent: &Intent::Stop, needs_typed_name: true }),
-                ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop)
-            },
+            Self::Stop => Descriptor { intent: Some(&Intent::Stop), ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop) },
             Self::Start => Descriptor {
-                simple: Some(SimpleAction { intent: &Intent::Start, needs_typed_name: false }),
+                intent: Some(&Intent::Start),
                 applies_to: AppliesTo::Stopped,
                 has_button: true,
                 ..Descriptor::new("start", Verb::Start, AuditAction::Start)
             },
             // A user who may upgrade may also roll back a failed upgrade.
-            Self::Repair => Descriptor {
-                simple: Some(SimpleAction { intent: &Intent::Repair, needs_typed_name: false }),
-                ..Descriptor::new("repair", Verb::Upgrade, AuditAction::Repair)
-            },
+            Self::Repair => Descriptor { intent: Some(&Intent::Repair), ..Descriptor::new("repair", Verb::Upgrade, AuditAction::Repair) },
             // A user who may remove members with their volumes may also rebuild one.
             Self::Replace => Descriptor { deletes_data: true, ..Descriptor::new("replace", Verb::Scale, AuditAction::Replace) },
             // A user who may add members with their volumes may also add storage.
             Self::ExpandVolumes => Descriptor::new("expand-volumes", Verb::Scale, AuditAction::ExpandVolumes),
             // Menagerie gains a super-user, and with it every znode that ACLs have kept from it.
-            Self::Adopt => Descriptor {
-                simple: Some(SimpleAction { intent: &Intent::Adopt, needs_typed_name: true }),
-                ..Descriptor::new("adopt", Verb::Admin, AuditAction::Adopt)
-            },
+            Self::Adopt => Descriptor { intent: Some(&Intent::Adopt), ..Descriptor::new("adopt", Verb::Admin, AuditAction::Adopt) },
             // As with a repair, the operator on call must be able to end an outage.
             Self::UndoAdoption => Descriptor {
-                simple: Some(SimpleAction { intent: &Intent::UndoAdoption, needs_typed_name: false }),
+                intent: Some(&Intent::UndoAdoption),
                 ..Descriptor::new("undo-adoption", Verb::Upgrade, AuditAction::UndoAdoption)
             },
         }
@@ -183,6 +174,10 @@ impl ActionKind {
         key.parse().ok()
     }
 
+    pub fn without_parameters() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(|action| action.descriptor().intent.is_some())
+    }
+
     pub fn from_segment(segment: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|action| action.descriptor().segment == segment)
     }
@@ -196,8 +191,8 @@ pub struct Descriptor {
     /// The verb needed to plan, request and control it.
     pub verb: Verb,
     pub audit_action: AuditAction,
-    /// `None` if it takes parameters, and so has its own page and form handler.
-    pub simple: Option<SimpleAction>,
+    /// The intent of an action without parameters. All of those share one page and one server function.
+    pub intent: Option<&'static Intent>,
     pub applies_to: AppliesTo,
     /// Whether it has a button in the ensemble's header. The others go into a menu, so that the header fits on one line.
     pub has_button: bool,
@@ -207,7 +202,7 @@ pub struct Descriptor {
 
 impl Descriptor {
     const fn new(segment: &'static str, verb: Verb, audit_action: AuditAction) -> Self {
-        Self { segment, verb, audit_action, simple: None, applies_to: AppliesTo::Running, has_button: false, deletes_data: false }
+        Self { segment, verb, audit_action, intent: None, applies_to: AppliesTo::Running, has_button: false, deletes_data: false }
     }
 }
 
@@ -220,24 +215,6 @@ pub enum AppliesTo {
     Any,
 }
 
-/// An action without parameters. All of them share one page, one server function and one form handler.
-#[derive(Clone, Copy, Debug)]
-pub struct SimpleAction {
-    pub intent: &'static Intent,
-    /// Whether the user must type the ensemble's name into the form.
-    pub needs_typed_name: bool,
-}
-
-impl SimpleAction {
-    pub fn all() -> impl Iterator<Item = Self> {
-        ActionKind::ALL.into_iter().filter_map(|action| action.descriptor().simple)
-    }
-
-    pub const fn kind(self) -> ActionKind {
-        self.intent.action()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -248,7 +225,7 @@ mod tests {
             let descriptor = action.descriptor();
             assert_eq!(descriptor.segment, action.key().replace('_', "-"));
             assert_eq!(descriptor.audit_action.key(), action.key());
-            assert!(descriptor.simple.is_none_or(|simple| simple.kind() == action), "{action:?}");
+            assert!(descriptor.intent.is_none_or(|intent| intent.action() == action), "{action:?}");
         }
     }
 

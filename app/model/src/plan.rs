@@ -104,6 +104,17 @@ impl Plan {
         Some(lines.iter().flat_map(|(DiffLine::Same(line) | DiffLine::Added(line) | DiffLine::Removed(line))| [line, "\n"]).collect())
     }
 
+    /// Returns the name that a form must confirm it with, if any: that of a replaced member's pod, or else the ensemble's.
+    pub fn name_to_type(&self) -> Option<&str> {
+        if !matches!(self.intent, Intent::Replace { .. }) {
+            return self.intent.needs_typed_name(&self.now).then_some(&self.ensemble.name);
+        }
+        self.steps.iter().find_map(|planned| match &planned.step {
+            Step::ReplaceMember { lost } => Some(lost.pod.as_str()),
+            _ => None,
+        })
+    }
+
     /// Returns the typical duration of all steps.
     pub fn estimate_s(&self) -> u32 {
         self.steps.iter().map(|planned| u32::from(planned.estimate_s)).sum()

@@ -28,7 +28,7 @@ use std::fmt;
 
 use menagerie_model::{
     EnsembleName, MyId, OperationId,
-    actions::{ActionKind, restart::RestartBy},
+    actions::{ActionKind, intent::Intent, restart::RestartBy},
     audit::AuditQuery,
     error::AppError,
     operations::{ControlRequest, query::OperationQuery},
@@ -37,7 +37,11 @@ use menagerie_model::{
 };
 use menagerie_view::{
     actions::{
-        create::CreateForm, expand_volumes::ExpandForm, pod_template::form::PodForm, security::form::SecurityForm,
+        create::CreateForm,
+        expand_volumes::ExpandForm,
+        input::{ActionInput, parse_member},
+        pod_template::form::PodForm,
+        security::form::SecurityForm,
         settings::form::ConfigureForm,
     },
     ensemble::manifest::ManifestQuery,
@@ -152,6 +156,25 @@ pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Href {
 /// Links to the plan of an action on an existing ensemble, or to the choice that precedes it.
 pub fn action(name: &EnsembleName, action: ActionKind) -> Href {
     Href(action_path(name, action))
+}
+
+/// Links to the plan for this input, or to its form with the input filled in.
+pub fn plan(name: &EnsembleName, input: &ActionInput) -> Href {
+    match input {
+        ActionInput::Intent(Intent::Delete { volumes }) => delete(name, *volumes),
+        ActionInput::Intent(Intent::Upgrade { version, .. }) => upgrade(name, version),
+        ActionInput::Intent(intent) => action(name, intent.action()),
+        ActionInput::Configure(form) => configure_with(name, form),
+        ActionInput::ExpandVolumes(form) => expand_volumes(name, form),
+        ActionInput::PodTemplate(form) => pod_template_with(name, form),
+        ActionInput::Recover(form) => recover(name, form),
+        ActionInput::Replace(form) => replace(name, parse_member(&form.member).ok()),
+        ActionInput::Restart(form) if form.member.is_empty() => restart_by(name, form.method()),
+        ActionInput::Restart(form) => Href(format!("{}?{}", restart(name).0, query::encode_pairs(&[("member", form.member.clone())]))),
+        ActionInput::Restore(form) => restore(name, form),
+        ActionInput::Scale(form) => scale_with_observers(name, &form.to, &form.observers),
+        ActionInput::Security(form) => security(name, form),
+    }
 }
 
 /// Links to the restart plan.

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use menagerie_model::actions::SimpleAction;
+use menagerie_model::actions::ActionKind;
 
 use crate::pages::Page;
 
@@ -15,7 +15,7 @@ pub const ENSEMBLE: &str = "/ensembles/:cluster/:namespace/:name";
 /// Returns the pages inside the frame, including one for each action without parameters. The first match wins.
 pub fn in_frame() -> Vec<(&'static str, Page)> {
     static ACTION_PATHS: LazyLock<Vec<String>> =
-        LazyLock::new(|| SimpleAction::all().map(|action| format!("/{}", action.kind().descriptor().segment)).collect());
+        LazyLock::new(|| ActionKind::without_parameters().map(|action| format!("/{}", action.descriptor().segment)).collect());
     let actions = ACTION_PATHS.iter().map(|path| (path.as_str(), Page::SimpleActionPlan));
     IN_FRAME.iter().copied().chain(actions).collect()
 }

@@ -5,12 +5,14 @@ mod bulk;
 mod command;
 mod confirm;
 mod drift;
+mod page;
 mod summary;
 
+pub use self::page::{Confirming, plan_page, use_confirming};
 use leptos::prelude::*;
 use menagerie_model::plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, PlannedStep, Write};
 use menagerie_routes as routes;
-use menagerie_routes::{FormError, Href};
+use menagerie_routes::Href;
 
 use self::{
     confirm::Confirm,
@@ -46,16 +48,12 @@ pub struct PlanForm {
 pub fn PlanView(
     plan: Plan,
     plan_form: PlanForm,
-    /// The error from the last submission.
-    form_error: FormError,
-    /// The reason entered so far. It survives replanning.
-    reason: RwSignal<String>,
-    /// Computes the plan again without navigating.
-    replan: Callback<()>,
+    confirming: Confirming,
     /// A choice of alternative plans, shown below the summary.
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {
+    let Confirming { reason, replan, .. } = confirming;
     use_clock().sync(plan.planned_at);
     let drift = Drift::watch(&plan);
     let is_empty = plan.steps.is_empty();
@@ -79,7 +77,7 @@ pub fn PlanView(
     view! {
         <div class="view plan-page">
             <Header plan=plan.clone() replan_url=plan_form.replan is_outdated=drift.is_outdated replan/>
-            <FormErrorNote error=form_error/>
+            <FormErrorNote error=confirming.error()/>
             <Summary plan drift/>
             {children.map(|choice| choice())}
             {body}

@@ -2,6 +2,7 @@
 
 pub mod create;
 pub mod expand_volumes;
+pub mod input;
 pub mod pages;
 pub mod pod_template;
 pub mod restore;

@@ -1,5 +1,4 @@
-//! Endpoints that create, adopt, scale, restart, upgrade, repair, restore, recover, stop, start or delete an ensemble, replace a member or
-//! expand volumes.
+//! The endpoints that create an ensemble, or act on one.
 //!
 //! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
 
@@ -13,16 +12,15 @@ use axum::{
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
-use menagerie_core::{context::RequestContext, error::Error};
+use menagerie_core::error::Error;
 use menagerie_model::{
-    EnsembleName,
     actions::{expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy},
     error::AppError,
 };
-use menagerie_service::Services;
-use menagerie_view::actions::{expand_volumes::ExpandForm, restore::RestorePointForm};
+use menagerie_view::actions::{expand_volumes::ExpandForm, input::ActionInput, restore::RestorePointForm};
 use menagerie_wire::{
-    Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, Recover, ReplaceMember, Restart, RestoreTo, ScaleTo, UpgradeTo,
+    ChangePodTemplate, ChangeSecurity, Configure, Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, Recover, ReplaceMember,
+    Restart, RestoreTo, ScaleTo, UpgradeTo,
 };
 
 use super::{
@@ -33,6 +31,7 @@ use super::{
 use crate::{
     caller::{Caller, EnsemblePath},
     problem::ApiError,
+    route::{Endpoint, route},
 };
 
 /// Creates an ensemble.
@@ -52,229 +51,111 @@ pub(super) async fn create(
     respond_submitted(&services, &cx, submitted).await
 }
 
-/// Changes the number of voters, and keeps the quorum in every step.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/scale", tag = "ensembles", operation_id = "scaleEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ScaleTo,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn scale(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(request): ApiJson<ScaleTo>,
-) -> Result<Response, ApiError> {
-    let intent = Intent::scale(request.members, request.observers);
-    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+/// Declares the endpoint of each action on an existing ensemble: its last path segment, its operation ID, its body and its input.
+macro_rules! actions {
+    ($($(#[doc = $doc:tt])+ $handler:ident($segment:tt, $id:tt, $body:ident: $Body:ident) => $input:expr;)*) => {
+        $(
+            $(#[doc = $doc])+
+            #[utoipa::path(post, path = concat!("/ensembles/{cluster}/{namespace}/{name}/", $segment), tag = "ensembles", operation_id = $id,
+                params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")),
+                request_body = $Body,
+                responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+            async fn $handler(
+                caller: Caller,
+                path: EnsemblePath,
+                ApiQuery(params): ApiQuery<ChangeParams>,
+                headers: HeaderMap,
+                ApiJson($body): ApiJson<$Body>,
+            ) -> Result<Response, ApiError> {
+                let input = ActionInput::from($input);
+                plan_or_start(caller, path, params, &headers, input, Confirm { reason: $body.reason, plan: $body.plan }).await
+            }
+        )*
+
+        pub(super) fn endpoints() -> Vec<Endpoint> {
+            use crate::actions;
+            vec![route!(actions::create), $(route!(actions::$handler)),*]
+        }
+    };
 }
 
-/// Restarts one member or all: through Menagerie, with the leader last, or through the ensemble's operator or controller.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restart", tag = "ensembles", operation_id = "restartEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Restart,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn restart(
-    Caller(services, cx): Caller,
-    EnsemblePath(ensemble): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(restart): ApiJson<Restart>,
-) -> Result<Response, ApiError> {
-    let by = RestartBy::from(restart.by);
-    if restart.member.is_some() && by != RestartBy::Menagerie {
+actions! {
+    /// Changes the number of voters, and keeps the quorum in every step.
+    scale("scale", "scaleEnsemble", body: ScaleTo) => Intent::scale(body.members, body.observers);
+
+    /// Restarts one member or all: through Menagerie, with the leader last, or through the ensemble's operator or controller.
+    restart("restart", "restartEnsemble", body: Restart) => restart_intent(&body)?;
+
+    /// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
+    delete("delete", "deleteEnsemble", body: Delete) => Intent::Delete { volumes: body.volumes };
+
+    /// Changes ZooKeeper's version, one member at a time.
+    upgrade("upgrade", "upgradeEnsemble", body: UpgradeTo) =>
+        Intent::Upgrade { version: body.version, image: String::new() };
+
+    /// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
+    repair("repair", "repairEnsemble", body: Confirm) => Intent::Repair;
+
+    /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
+    replace("replace", "replaceMember", body: ReplaceMember) => Intent::Replace { myid: body.member };
+
+    /// Expands the members' volumes while they are in use, and brings back members whose disks were full.
+    expand_volumes("expand-volumes", "expandVolumes", body: ExpandVolumes) =>
+        ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
+
+    /// Replaces all data of one of Menagerie's own ensembles with that of an exact backup, or of a time in its shipped logs.
+    ///
+    /// The present data is saved first. The caller must also administer the source.
+    restore("restore", "restoreEnsemble", body: RestoreTo) =>
+        RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: String::new() };
+
+    /// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most recent volume or exact backup.
+    recover("recover", "recoverEnsemble", body: Recover) => Intent::Recover { lost: body.lost };
+
+    /// Changes TLS, SASL users or passwords, in rounds of restarts that keep the quorum.
+    change_security("security", "changeSecurity", body: ChangeSecurity) => body.to_form();
+
+    /// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or continues an interrupted adoption.
+    adopt("adopt", "adoptEnsemble", body: Confirm) => Intent::Adopt;
+
+    /// Takes an unfinished adoption back: restores the original pod template, and restarts the members that were converted.
+    undo_adoption("undo-adoption", "undoAdoption", body: Confirm) => Intent::UndoAdoption;
+
+    /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
+    stop("stop", "stopEnsemble", body: Confirm) => Intent::Stop;
+
+    /// Starts a stopped ensemble with its previous number of members.
+    start("start", "startEnsemble", body: Confirm) => Intent::Start;
+
+    /// Changes settings and restarts the members one at a time to apply them.
+    configure("configure", "configureEnsemble", body: Configure) => settings::to_form(&body)?;
+
+    /// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
+    change_pod_template("pod-template", "changePodTemplate", body: ChangePodTemplate) => pod_template::to_form(&body)?;
+}
+
+fn restart_intent(body: &Restart) -> Result<Intent, Error> {
+    let by = RestartBy::from(body.by);
+    if body.member.is_some() && by != RestartBy::Menagerie {
         let reason = "Only the method `panel` can restart a single member.".into();
-        return Err(Error::new(AppError::BadParameter { name: "member".into(), reason }, "could not accept a restart").into());
+        return Err(Error::new(AppError::BadParameter { name: "member".into(), reason }, "could not accept a restart"));
     }
-    let intent = Intent::restart(by, restart.member);
-    plan_or_start(&services, cx, &ensemble, intent, params, &headers, Confirm { reason: restart.reason, plan: restart.plan }).await
-}
-
-/// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/delete", tag = "ensembles", operation_id = "deleteEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Delete,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn delete(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(delete): ApiJson<Delete>,
-) -> Result<Response, ApiError> {
-    let intent = Intent::Delete { volumes: delete.volumes };
-    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: delete.reason, plan: delete.plan }).await
-}
-
-/// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/repair", tag = "ensembles", operation_id = "repairEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn repair(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(confirm): ApiJson<Confirm>,
-) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &name, Intent::Repair, params, &headers, confirm).await
-}
-
-/// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/replace", tag = "ensembles", operation_id = "replaceMember",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ReplaceMember,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn replace(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(replace): ApiJson<ReplaceMember>,
-) -> Result<Response, ApiError> {
-    let intent = Intent::Replace { myid: replace.member };
-    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: replace.reason, plan: replace.plan }).await
-}
-
-/// Expands the members' volumes while they are in use, and brings back members whose disks were full.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/expand-volumes", tag = "ensembles", operation_id = "expandVolumes",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = ExpandVolumes,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn expand_volumes(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(body): ApiJson<ExpandVolumes>,
-) -> Result<Response, ApiError> {
-    check_if_match(&services, &cx, &name, &headers).await?;
-    let cx = params.apply(cx)?;
-    let form = ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
-    if params.dry_run {
-        return Ok(Json(Plan::from(services.actions().plan_expand_volumes(&cx, &name, &form).await?)).into_response());
-    }
-    let submitted = services.actions().request_expand_volumes(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
-    respond_submitted(&services, &cx, submitted).await
-}
-
-/// Replaces all data of one of Menagerie's own ensembles with that of an exact backup, or of a time in its shipped logs.
-///
-/// The present data is saved first. The caller must also administer the source.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/restore", tag = "ensembles", operation_id = "restoreEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = RestoreTo,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn restore(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(body): ApiJson<RestoreTo>,
-) -> Result<Response, ApiError> {
-    check_if_match(&services, &cx, &name, &headers).await?;
-    let cx = params.apply(cx)?;
-    let form = RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: String::new() };
-    if params.dry_run {
-        return Ok(Json(Plan::from(services.actions().plan_restore(&cx, &name, &form).await?)).into_response());
-    }
-    let submitted = services.actions().request_restore(&cx, &name, &form, None, &body.reason, body.plan.as_deref()).await?;
-    respond_submitted(&services, &cx, submitted).await
-}
-
-/// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most recent volume or exact backup.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/recover", tag = "ensembles", operation_id = "recoverEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Recover,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn recover(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(body): ApiJson<Recover>,
-) -> Result<Response, ApiError> {
-    let intent = Intent::Recover { lost: body.lost };
-    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: body.reason, plan: body.plan }).await
-}
-
-/// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or continues an interrupted adoption.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/adopt", tag = "ensembles", operation_id = "adoptEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn adopt(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(confirm): ApiJson<Confirm>,
-) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &name, Intent::Adopt, params, &headers, confirm).await
-}
-
-/// Takes an unfinished adoption back: restores the original pod template, and restarts the members that were converted.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/undo-adoption", tag = "ensembles", operation_id = "undoAdoption",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn undo_adoption(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(confirm): ApiJson<Confirm>,
-) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &name, Intent::UndoAdoption, params, &headers, confirm).await
-}
-
-/// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/stop", tag = "ensembles", operation_id = "stopEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn stop(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(confirm): ApiJson<Confirm>,
-) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &name, Intent::Stop, params, &headers, confirm).await
-}
-
-/// Starts a stopped ensemble with its previous number of members.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/start", tag = "ensembles", operation_id = "startEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Confirm,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn start(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(confirm): ApiJson<Confirm>,
-) -> Result<Response, ApiError> {
-    plan_or_start(&services, cx, &name, Intent::Start, params, &headers, confirm).await
-}
-
-/// Changes ZooKeeper's version, one member at a time.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/upgrade", tag = "ensembles", operation_id = "upgradeEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = UpgradeTo,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(super) async fn upgrade(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(request): ApiJson<UpgradeTo>,
-) -> Result<Response, ApiError> {
-    let intent = Intent::Upgrade { version: request.version, image: String::new() };
-    plan_or_start(&services, cx, &name, intent, params, &headers, Confirm { reason: request.reason, plan: request.plan }).await
+    Ok(Intent::restart(by, body.member))
 }
 
 async fn plan_or_start(
-    services: &Services,
-    cx: RequestContext,
-    name: &EnsembleName,
-    intent: Intent,
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
     params: ChangeParams,
     headers: &HeaderMap,
+    input: ActionInput,
     confirm: Confirm,
 ) -> Result<Response, ApiError> {
-    check_if_match(services, &cx, name, headers).await?;
+    check_if_match(&services, &cx, &name, headers).await?;
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.actions().plan(&cx, name, &intent).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_input(&cx, &name, input).await?)).into_response());
     }
-    let submitted = services.operations().request(&cx, name, intent, &confirm.reason, confirm.plan.as_deref()).await?;
-    respond_submitted(services, &cx, submitted).await
+    let submitted = services.operations().request(&cx, &name, input, &confirm.reason, confirm.plan.as_deref()).await?;
+    respond_submitted(&services, &cx, submitted).await
 }

@@ -57,7 +57,7 @@ const ROOT: &str = "/api/v1";
 
 /// Returns the endpoints that have the default body limit.
 fn endpoints() -> Vec<Endpoint> {
-    vec![
+    let mut endpoints = vec![
         route!(access::me),
         route!(clusters::list),
         route!(clusters::get_create_options),
@@ -136,25 +136,8 @@ fn endpoints() -> Vec<Endpoint> {
         route!(requests::bulk::resume),
         route!(requests::bulk::abort),
         route!(requests::override_schedule),
-        route!(actions::create),
-        route!(actions::scale),
-        route!(actions::restart),
-        route!(actions::delete),
-        route!(actions::upgrade),
-        route!(actions::repair),
-        route!(actions::replace),
-        route!(actions::expand_volumes),
-        route!(actions::restore),
-        route!(actions::recover),
         route!(actions::security::get_security),
-        route!(actions::security::change_security),
-        route!(actions::adopt),
-        route!(actions::undo_adoption),
-        route!(actions::stop),
-        route!(actions::start),
-        route!(actions::settings::configure),
         route!(actions::pod_template::get),
-        route!(actions::pod_template::change),
         route!(fleet::objects::change),
         route!(fleet::findings::accept),
         route!(fleet::findings::reopen),
@@ -225,7 +208,9 @@ fn endpoints() -> Vec<Endpoint> {
         route!(ensemble::status_links::create),
         route!(ensemble::status_links::revoke),
         route!(fleet::what_if::get),
-    ]
+    ];
+    endpoints.extend(actions::endpoints());
+    endpoints
 }
 
 /// Returns the endpoints that accept a znode's data.

@@ -1,50 +1,135 @@
-//! Arguments of the subcommands that change an ensemble.
+//! The subcommands that change an ensemble.
 
 pub(crate) mod create;
 pub(crate) mod security;
+mod submit;
+
+use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand, ValueEnum};
-use menagerie_wire::RestartStrategy;
+use menagerie_wire::{self as wire, FieldValue, RestartStrategy, SettingValue};
 
-use super::{Create, Security, requests::Schedule};
+use self::{create::Create, security::Security, submit::Submitter};
+use super::{Failure, Output, client::ApiClient, requests::Schedule, zone};
 
-/// A change to plan.
+/// A change to start, or to plan.
 #[derive(Subcommand, Debug)]
 pub enum Change {
     /// Create an ensemble.
     Create(Create),
     /// Change the number of voters.
     Scale(Scale),
-    /// Restart all members.
+    /// Restart all members, leader last.
     Restart(Restart),
-    /// Stop all members.
-    Stop(Stop),
+    /// Stop all members and keep the volumes. The ensemble is unavailable until it is started.
+    Stop(Simple),
     /// Start a stopped ensemble.
-    Start(Start),
-    /// Delete an ensemble.
+    Start(Simple),
+    /// Delete an ensemble. Its volumes are kept unless --volumes is given.
     Delete(Delete),
     /// Upgrade ZooKeeper.
     Upgrade(Upgrade),
-    /// Repair after a failed change.
-    Repair(Repair),
-    /// Replace a lost member.
+    /// Roll back a change that failed at its first member to what the healthy members run.
+    Repair(Simple),
+    /// Replace a permanently lost member. The new member syncs its data from the others.
     Replace(Replace),
-    /// Expand the members' volumes.
+    /// Expand the members' volumes while they are in use.
     ExpandVolumes(ExpandVolumes),
-    /// Restore from an exact backup.
+    /// Replace all data with that of an exact backup, or of a second in its shipped logs. The present data is saved first.
     Restore(Restore),
-    /// Recover from a lost quorum.
+    /// Rebuild an ensemble that has lost its quorum for good, from the most recent volume or exact backup.
     Recover(Recover),
-    /// Change TLS, SASL users or passwords.
+    /// Change TLS, SASL users or passwords, in rounds of restarts.
     Security(Security),
     /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
-    Adopt(Adopt),
+    Adopt(Simple),
     /// Take an unfinished adoption back.
-    UndoAdoption(Adopt),
-    /// Change settings.
+    UndoAdoption(Simple),
+    /// Change settings and restart the members, leader last.
     Configure(Configure),
-    /// Change the pod template.
+    /// Change the pod template and recreate all pods.
     PodTemplate(PodTemplate),
+}
+
+impl Change {
+    /// Starts the change, or shows its plan.
+    pub(super) async fn submit(&self, client: &ApiClient, output: Output, is_dry_run: bool) -> Result<(), Failure> {
+        let actions = Submitter { client, output, is_dry_run };
+        match self {
+            Self::Create(args) => {
+                let (reason, plan) = actions.confirmation(&args.confirm);
+                actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, &args.confirm).await
+            }
+            Self::Scale(args) => {
+                let body = |reason, plan| wire::ScaleTo { members: args.members, observers: args.observers, reason, plan };
+                actions.submit(&args.ensemble, "scale", &args.confirm, body).await
+            }
+            Self::Restart(args) => {
+                let body = |reason, plan| wire::Restart { by: args.by.into(), member: args.member, reason, plan };
+                actions.submit(&args.ensemble, "restart", &args.confirm, body).await
+            }
+            Self::Stop(args) => actions.submit_simple(args, "stop").await,
+            Self::Start(args) => actions.submit_simple(args, "start").await,
+            Self::Delete(args) => {
+                let body = |reason, plan| wire::Delete { volumes: args.volumes, reason, plan };
+                actions.submit(&args.ensemble, "delete", &args.confirm, body).await
+            }
+            Self::Upgrade(args) => {
+                let body = |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
+                actions.submit(&args.ensemble, "upgrade", &args.confirm, body).await
+            }
+            Self::Repair(args) => actions.submit_simple(args, "repair").await,
+            Self::Adopt(args) => actions.submit_simple(args, "adopt").await,
+            Self::UndoAdoption(args) => actions.submit_simple(args, "undo-adoption").await,
+            Self::Replace(args) => {
+                let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
+                actions.submit(&args.ensemble, "replace", &args.confirm, body).await
+            }
+            Self::ExpandVolumes(args) => {
+                let body = |reason, plan| wire::ExpandVolumes { storage: args.storage.clone(), log: args.log, reason, plan };
+                actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
+            }
+            Self::Restore(args) => {
+                zone::note_if_assumed(&args.to);
+                let body = |reason, plan| wire::RestoreTo {
+                    source: args.from.clone().unwrap_or_default(),
+                    time: args.to.clone(),
+                    backup: args.backup.clone().unwrap_or_default(),
+                    reason,
+                    plan,
+                };
+                actions.submit(&args.ensemble, "restore", &args.confirm, body).await
+            }
+            Self::Recover(args) => {
+                actions
+                    .submit(&args.ensemble, "recover", &args.confirm, |reason, plan| wire::Recover {
+                        lost: args.lost.clone(),
+                        reason,
+                        plan,
+                    })
+                    .await
+            }
+            Self::Security(args) => actions.submit(&args.ensemble, "security", &args.confirm, |reason, plan| args.body(reason, plan)).await,
+            Self::Configure(args) => {
+                let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
+                actions.submit(&args.ensemble, "configure", &args.confirm, body).await
+            }
+            Self::PodTemplate(args) => {
+                let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
+                actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
+            }
+        }
+    }
+}
+
+fn setting_values(args: &Configure) -> BTreeMap<String, SettingValue> {
+    args.settings.iter().map(|(key, value)| (key.clone(), value.clone().map_or(SettingValue::Default, SettingValue::Text))).collect()
+}
+
+/// Expands `\n` in the values, because line breaks are awkward to type in a shell.
+fn field_values(args: &PodTemplate) -> BTreeMap<String, FieldValue> {
+    let unescape = |value: &str| FieldValue::Text(value.replace("\\n", "\n"));
+    args.fields.iter().map(|(key, value)| (key.clone(), value.as_deref().map_or(FieldValue::Nothing, unescape))).collect()
 }
 
 /// Arguments of `scale`.
@@ -99,18 +184,9 @@ impl From<RestartMethod> for RestartStrategy {
     }
 }
 
-/// Arguments of `stop`.
+/// Arguments of an action without parameters.
 #[derive(Args, Debug)]
-pub struct Stop {
-    /// `cluster/namespace/name`.
-    pub ensemble: String,
-    #[command(flatten)]
-    pub confirm: Confirm,
-}
-
-/// Arguments of `start`.
-#[derive(Args, Debug)]
-pub struct Start {
+pub struct Simple {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     #[command(flatten)]
@@ -136,24 +212,6 @@ pub struct Upgrade {
     pub ensemble: String,
     /// One of the configured versions.
     pub version: String,
-    #[command(flatten)]
-    pub confirm: Confirm,
-}
-
-/// Arguments of `repair`.
-#[derive(Args, Debug)]
-pub struct Repair {
-    /// `cluster/namespace/name`.
-    pub ensemble: String,
-    #[command(flatten)]
-    pub confirm: Confirm,
-}
-
-/// Arguments of `adopt` and `undo-adoption`.
-#[derive(Args, Debug)]
-pub struct Adopt {
-    /// `cluster/namespace/name`.
-    pub ensemble: String,
     #[command(flatten)]
     pub confirm: Confirm,
 }

@@ -27,12 +27,7 @@ mod zone;
 use std::path::PathBuf;
 
 pub use access::Roles;
-pub use actions::create::Create;
-pub use actions::security::Security;
-pub use actions::{
-    Adopt, Change, Configure, Confirm, Delete, ExpandVolumes, PodTemplate, Recover, Repair, Replace, Restart, Restore, Scale, Start, Stop,
-    Upgrade,
-};
+pub use actions::{Change, Confirm};
 pub use alerts::ReceiverCommand;
 pub use backups::Backups;
 use clap::{Args, Subcommand, ValueEnum};
@@ -95,49 +90,17 @@ pub enum ClientCommand {
     /// Show what a change would do, without doing it.
     #[command(subcommand)]
     Plan(Change),
-    /// Create an ensemble.
-    Create(Create),
-    /// Change the number of voters.
-    Scale(Scale),
-    /// Restart all members, leader last.
-    Restart(Restart),
-    /// Stop all members and keep the volumes. The ensemble is unavailable until it is started.
-    Stop(Stop),
-    /// Start a stopped ensemble.
-    Start(Start),
-    /// Delete an ensemble. Its volumes are kept unless --volumes is given.
-    Delete(Delete),
-    /// Upgrade ZooKeeper.
-    Upgrade(Upgrade),
-    /// Roll back a change that failed at its first member to what the healthy members run.
-    Repair(Repair),
-    /// Replace a permanently lost member. The new member syncs its data from the others.
-    Replace(Replace),
-    /// Expand the members' volumes while they are in use.
-    ExpandVolumes(ExpandVolumes),
-    /// Replace all data with that of an exact backup, or of a second in its shipped logs. The present data is saved first.
-    Restore(Restore),
-    /// Rebuild an ensemble that has lost its quorum for good, from the most recent volume or exact backup.
-    Recover(Recover),
+    #[command(flatten)]
+    Change(Change),
     /// List, make, read and unpack exact backups.
     #[command(subcommand)]
     Backups(Backups),
-    /// Change TLS, SASL users or passwords, in rounds of restarts.
-    Security(Security),
-    /// Make a plain or Helm-made StatefulSet one of Menagerie's own.
-    Adopt(Adopt),
-    /// Take an unfinished adoption back.
-    UndoAdoption(Adopt),
-    /// Change settings and restart the members, leader last.
-    Configure(Configure),
     /// Manage OpenSaola packages.
     #[command(subcommand)]
     Package(Package),
     /// Manage OpenSaola MiddlewareOperators.
     #[command(subcommand)]
     Operator(Operator),
-    /// Change the pod template and recreate all pods.
-    PodTemplate(PodTemplate),
     /// Restart, upgrade or configure many ensembles: a canary first, stopping at the first failure.
     #[command(subcommand)]
     Bulk(Bulk),

@@ -1,24 +1,21 @@
 //! Runs each subcommand: sends its requests and prints the result in the chosen format.
 
-use std::{
-    collections::BTreeMap,
-    io::{IsTerminal, Write},
-};
+use std::io::{IsTerminal, Write};
 
 use menagerie_model::Language;
-use menagerie_wire::{self as wire, FieldValue, Member, Operation, Page, Plan, SettingValue};
-use serde::{Serialize, de::DeserializeOwned};
+use menagerie_wire::{self as wire, Member, Page};
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::{
-    Change, ClientArgs, ClientCommand, Configure, Confirm, Ensembles, Failure, Operations, Output, PodTemplate,
+    ClientArgs, ClientCommand, Ensembles, Failure, Operations, Output,
     client::{ApiClient, Lines, Reply},
     clusters, declared, progress,
     requests::bulk,
     self_service::teams,
     table,
     wait::wait,
-    watch, words, zone,
+    watch, words,
 };
 use crate::{alerts, opensaola, requests, znodes};
 
@@ -40,8 +37,6 @@ impl ClientCommand {
     async fn dispatch(&self, args: &ClientArgs) -> Result<(), Failure> {
         let client = ApiClient::new(args)?;
         let output = args.output;
-        let is_dry_run = matches!(self, Self::Plan(_));
-        let actions = Actions { client: &client, output, is_dry_run };
         match self {
             Self::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {
                 let filters = [("health", health), ("cluster", cluster), ("namespace", namespace), ("q", q)];
@@ -55,81 +50,9 @@ impl ClientCommand {
             }
             Self::Diagnose { ensemble } => print_lines(client.get_lines(&ensemble_path(ensemble, &["diagnosis"])?, &[]).await?).await,
             Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
-            Self::Create(args) | Self::Plan(Change::Create(args)) => {
-                let (reason, plan) = actions.confirmation(&args.confirm);
-                actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, &args.confirm).await
-            }
-            Self::Scale(args) | Self::Plan(Change::Scale(args)) => {
-                let body = |reason, plan| wire::ScaleTo { members: args.members, observers: args.observers, reason, plan };
-                actions.submit(&args.ensemble, "scale", &args.confirm, body).await
-            }
-            Self::Restart(args) | Self::Plan(Change::Restart(args)) => {
-                let body = |reason, plan| wire::Restart { by: args.by.into(), member: args.member, reason, plan };
-                actions.submit(&args.ensemble, "restart", &args.confirm, body).await
-            }
-            Self::Stop(args) | Self::Plan(Change::Stop(args)) => {
-                actions.submit(&args.ensemble, "stop", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-            }
-            Self::Start(args) | Self::Plan(Change::Start(args)) => {
-                actions.submit(&args.ensemble, "start", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-            }
-            Self::Delete(args) | Self::Plan(Change::Delete(args)) => {
-                let body = |reason, plan| wire::Delete { volumes: args.volumes, reason, plan };
-                actions.submit(&args.ensemble, "delete", &args.confirm, body).await
-            }
-            Self::Upgrade(args) | Self::Plan(Change::Upgrade(args)) => {
-                let body = |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
-                actions.submit(&args.ensemble, "upgrade", &args.confirm, body).await
-            }
-            Self::Repair(args) | Self::Plan(Change::Repair(args)) => {
-                actions.submit(&args.ensemble, "repair", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-            }
-            Self::Adopt(args) | Self::Plan(Change::Adopt(args)) => {
-                actions.submit(&args.ensemble, "adopt", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-            }
-            Self::UndoAdoption(args) | Self::Plan(Change::UndoAdoption(args)) => {
-                actions.submit(&args.ensemble, "undo-adoption", &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
-            }
-            Self::Replace(args) | Self::Plan(Change::Replace(args)) => {
-                let body = |reason, plan| wire::ReplaceMember { member: args.member, reason, plan };
-                actions.submit(&args.ensemble, "replace", &args.confirm, body).await
-            }
-            Self::ExpandVolumes(args) | Self::Plan(Change::ExpandVolumes(args)) => {
-                let body = |reason, plan| wire::ExpandVolumes { storage: args.storage.clone(), log: args.log, reason, plan };
-                actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
-            }
-            Self::Restore(args) | Self::Plan(Change::Restore(args)) => {
-                zone::note_if_assumed(&args.to);
-                let body = |reason, plan| wire::RestoreTo {
-                    source: args.from.clone().unwrap_or_default(),
-                    time: args.to.clone(),
-                    backup: args.backup.clone().unwrap_or_default(),
-                    reason,
-                    plan,
-                };
-                actions.submit(&args.ensemble, "restore", &args.confirm, body).await
-            }
-            Self::Recover(args) | Self::Plan(Change::Recover(args)) => {
-                actions
-                    .submit(&args.ensemble, "recover", &args.confirm, |reason, plan| wire::Recover {
-                        lost: args.lost.clone(),
-                        reason,
-                        plan,
-                    })
-                    .await
-            }
+            Self::Change(change) => change.submit(&client, output, false).await,
+            Self::Plan(change) => change.submit(&client, output, true).await,
             Self::Backups(command) => command.run(&client, output).await,
-            Self::Security(args) | Self::Plan(Change::Security(args)) => {
-                actions.submit(&args.ensemble, "security", &args.confirm, |reason, plan| args.body(reason, plan)).await
-            }
-            Self::Configure(args) | Self::Plan(Change::Configure(args)) => {
-                let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
-                actions.submit(&args.ensemble, "configure", &args.confirm, body).await
-            }
-            Self::PodTemplate(args) | Self::Plan(Change::PodTemplate(args)) => {
-                let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
-                actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
-            }
             Self::Package(package) => opensaola::package(&client, output, package).await,
             Self::Operator(operator) => opensaola::operator(&client, output, operator).await,
             Self::Operations(Operations::List { state }) => {
@@ -174,59 +97,6 @@ pub(super) async fn fetch_all<T: DeserializeOwned>(client: &ApiClient, path: &[&
             return Ok(items);
         }
         progress::set(format!("Listing: {} so far", items.len()));
-    }
-}
-
-fn setting_values(args: &Configure) -> BTreeMap<String, SettingValue> {
-    args.settings.iter().map(|(key, value)| (key.clone(), value.clone().map_or(SettingValue::Default, SettingValue::Text))).collect()
-}
-
-/// Expands `\n` in the values, because line breaks are awkward to type in a shell.
-fn field_values(args: &PodTemplate) -> BTreeMap<String, FieldValue> {
-    let unescape = |value: &str| FieldValue::Text(value.replace("\\n", "\n"));
-    args.fields.iter().map(|(key, value)| (key.clone(), value.as_deref().map_or(FieldValue::Nothing, unescape))).collect()
-}
-
-/// Starts ensemble actions, or shows their plans in a dry run.
-struct Actions<'a> {
-    client: &'a ApiClient,
-    output: Output,
-    is_dry_run: bool,
-}
-
-impl Actions<'_> {
-    /// Returns the reason and the plan's fingerprint. A dry run ignores both options.
-    fn confirmation(&self, confirm: &Confirm) -> (String, Option<String>) {
-        if self.is_dry_run { (String::new(), None) } else { (confirm.reason.clone(), confirm.plan.clone()) }
-    }
-
-    async fn submit<B: Serialize>(
-        &self,
-        ensemble: &str,
-        action: &str,
-        confirm: &Confirm,
-        body: impl FnOnce(String, Option<String>) -> B,
-    ) -> Result<(), Failure> {
-        let (reason, plan) = self.confirmation(confirm);
-        self.post(&ensemble_path(ensemble, &[action])?, &format!("{action} {ensemble}"), &body(reason, plan), confirm).await
-    }
-
-    async fn post(&self, path: &[&str], description: &str, body: &impl Serialize, confirm: &Confirm) -> Result<(), Failure> {
-        if self.is_dry_run {
-            let plan: Reply<Plan> = self.client.post(path, &[("dryRun", "true")], body).await?;
-            show(self.output, &plan, table::plan)?;
-            return match plan.body.verdict.as_str() {
-                "blocked" => Err(Failure::Blocked(format!("blocked by a check: {description} would be rejected"))),
-                _ => Ok(()),
-            };
-        }
-        let started = requests::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await?;
-        let Some(operation) = started else { return Ok(()) };
-        if confirm.wait {
-            wait(self.client, self.output, &operation.body.row.id).await
-        } else {
-            show(self.output, &operation, table::operation)
-        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The use cases of the actions on an ensemble.
 
 pub mod create;
+mod input;
 pub mod plan;
 pub mod pod_template;
 mod security;

@@ -11,8 +11,8 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, OperationId, Verb,
-    actions::{ActionKind, intent::Intent, size::SizeError},
+    EnsembleName, OperationId, QuorumBar, Verb,
+    actions::{ActionKind, intent::Intent},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -20,7 +20,7 @@ use menagerie_model::{
 };
 use menagerie_store::{AuditIntent, ControlOutcome, OperationList};
 use menagerie_view::{
-    actions::{create::CreateForm, pages::parse_observers},
+    actions::{create::CreateForm, input::ActionInput},
     operations::{OperationPage, OperationsPage},
     requests::page::Submitted,
 };
@@ -34,80 +34,65 @@ subject! {
     OperationService, operations
 }
 
+/// What a user sends to confirm a plan.
+#[derive(Clone, Copy, Debug)]
+pub struct Confirmation<'a> {
+    pub reason: &'a str,
+    /// The fingerprint of the plan that the user has seen. `None` accepts the current plan.
+    pub fingerprint: Option<&'a str>,
+    /// What the user has typed as the name. `None` through REST, which asks for none.
+    pub typed_name: Option<&'a str>,
+}
+
 impl OperationService {
     /// Requests the change that was planned with this fingerprint. Without a fingerprint, accepts the current plan.
     pub async fn request(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        intent: Intent,
+        input: impl Into<ActionInput>,
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
-        let action = intent.action();
-        let result = self.confirm_plan(cx, name, &intent, reason, fingerprint).await;
+        self.confirm(cx, name, input.into(), Confirmation { reason, fingerprint, typed_name: None }).await
+    }
+
+    /// Like [`Self::request`], but a form also passes the name that the user has typed.
+    pub async fn confirm(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        input: ActionInput,
+        confirmation: Confirmation<'_>,
+    ) -> Result<Submitted<OperationId>> {
+        let Confirmation { reason, fingerprint, typed_name } = confirmation;
+        let action = input.action();
+        let result = async {
+            let intent = self.actions().to_intent(cx, name, input).await?;
+            if let Some(typed_name) = typed_name {
+                self.check_typed_name(cx, name, &intent, typed_name)?;
+            }
+            self.confirm_plan(cx, name, &intent, reason, fingerprint).await
+        };
+        let result = result.await;
         self.audit_refused_request(cx, action, name, reason, result).await
     }
 
-    /// Requests scaling, after parsing the numbers of voters and observers from user input.
-    pub async fn request_scale(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        to: &str,
-        observers: &str,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        let to = SizeError::check(to).map_err(|error| invalid(Field::Members, FieldError::Members(error)));
-        let observers =
-            parse_observers(observers).map_err(|_| invalid(Field::Observers, FieldError::NotOffered { value: observers.into() }));
-        match to.and_then(|to| Ok(Intent::scale(to, observers?))) {
-            Ok(intent) => self.request(cx, name, intent, reason, fingerprint).await,
-            Err(error) => {
-                let result = match cx.authorize(Verb::Scale, name) {
-                    Ok(()) => Err(error),
-                    Err(denied) => Err(denied),
-                };
-                self.audit_refused_request(cx, ActionKind::Scale, name, reason, result).await
-            }
+    /// Fails if the intent needs a typed name, and this isn't the ensemble's. Replacing a member takes its pod's name instead.
+    fn check_typed_name(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent, typed_name: &str) -> Result<()> {
+        let status = self.state.statuses.find(name).map(|row| row.status);
+        let unknown = QuorumBar::new(Vec::new(), Vec::new());
+        if !intent.needs_typed_name(status.as_ref().map_or(&unknown, |status| &status.quorum_bar)) {
+            return Ok(());
         }
-    }
-
-    /// Requests a deletion or stop that the user confirmed by typing the ensemble's name. Replacing a member takes its pod's name instead.
-    pub async fn request_with_confirmation(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        intent: Intent,
-        confirmation: &str,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        let expected = self.expected_confirmation(name, &intent);
-        if confirmation.trim() == expected {
-            return self.request(cx, name, intent, reason, fingerprint).await;
+        let mut members = status.iter().flat_map(|status| &status.members);
+        let replaced = members.find(|member| *intent == Intent::Replace { myid: member.myid });
+        let expected = replaced.map_or(&name.name, |member| &member.pod);
+        if typed_name.trim() == expected {
+            return Ok(());
         }
-        let error = FieldError::NameMismatch { name: expected };
-        let result = match cx.authorize(intent.action().descriptor().verb, name) {
-            Ok(()) => Err(invalid(Field::Name, error)),
-            Err(denied) => Err(denied),
-        };
-        self.audit_refused_request(cx, intent.action(), name, reason, result).await
-    }
-
-    /// Returns whether scaling the ensemble from its current state must be confirmed by typing its name.
-    pub fn scale_needs_typed_name(&self, name: &EnsembleName, to: u16) -> bool {
-        self.status_of(name).is_ok_and(|status| menagerie_model::actions::size::needs_typed_name(&status.quorum_bar, to))
-    }
-
-    fn expected_confirmation(&self, name: &EnsembleName, intent: &Intent) -> String {
-        let pod = |myid| {
-            let status = self.state.statuses.find(name)?.status;
-            status.members.iter().find(|member| member.myid == myid).map(|member| member.pod.clone())
-        };
-        let member = if let Intent::Replace { myid } = intent { pod(*myid) } else { None };
-        member.unwrap_or_else(|| name.name.clone())
+        cx.authorize(intent.action().descriptor().verb, name)?;
+        Err(invalid(Field::Name, FieldError::NameMismatch { name: expected.clone() }))
     }
 
     /// Requests the creation of the ensemble that was reviewed with this fingerprint.

@@ -17,18 +17,19 @@ use menagerie_api::{
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     OperationId,
-    actions::{SimpleAction, expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy},
+    actions::{ActionKind, intent::Intent},
     error::AppError,
     operations::ControlRequest,
     requests::RequestId,
 };
 use menagerie_routes as routes;
 use menagerie_routes::{Href, SubmitForm};
+use menagerie_service::operations::Confirmation;
 use menagerie_view::{
     actions::{
         create::CreateForm,
         expand_volumes::ExpandForm,
-        pages::parse_observers,
+        input::{ActionInput, ReplaceForm, RestartForm, ScaleForm},
         pod_template::form::PodForm,
         restore::{RecoverQuery, RestorePointForm},
         security::form::SecurityForm,
@@ -36,7 +37,7 @@ use menagerie_view::{
     },
     requests::{bulk::page::BulkQuery, page::Submitted, permissions::RequestAction},
 };
-use serde::Deserialize;
+use serde::{Deserialize, de::DeserializeOwned};
 
 use self::submit::{WithSubmit, submit_context};
 
@@ -49,236 +50,47 @@ pub struct ConfirmForm {
     #[serde(default, alias = "scheduled_fingerprint")]
     fingerprint: String,
     #[serde(default)]
-    to: String,
-    #[serde(default)]
-    volumes: String,
-    #[serde(default)]
     pub(super) typed: String,
-    /// The restart method.
-    #[serde(default)]
-    by: String,
-    /// The ID of the member to replace or restart.
-    #[serde(default)]
-    member: String,
 }
 
-/// Confirms a restart.
-pub(crate) async fn restart(
+/// Confirms the plan of the action that the route provides as an extension. The body has the action's input and the confirmation.
+pub(crate) async fn action(
     Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
-) -> Response {
-    // An unknown value falls back to a restart by Menagerie, which the fingerprint of another method's plan won't match.
-    let by = RestartBy::from_key(&form.by).unwrap_or_default();
-    // An unparsable ID becomes 0, and is refused as an unknown member.
-    let member = (!form.member.is_empty()).then(|| form.member.trim().parse().unwrap_or_default());
-    let intent = Intent::restart(by, member);
-    let change = async |cx: RequestContext| services.operations().request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await;
-    let plan_url = || member.map_or_else(|| routes::restart_by(&name, by), |myid| routes::restart_member(&name, myid));
-    submit_change(&cx, &submit, change, |kind| plan_url().with_problem(kind, &form.reason)).await
-}
-
-/// Confirms the action without parameters that the route provides as an extension.
-pub(crate) async fn simple_action(
-    Caller(services, cx): Caller,
-    Extension(action): Extension<SimpleAction>,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
-) -> Response {
-    let intent = action.intent.clone();
-    let change = async |cx: RequestContext| {
-        if action.needs_typed_name {
-            services.operations().request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
-        } else {
-            services.operations().request(&cx, &name, intent, &form.reason, Some(&form.fingerprint)).await
-        }
-    };
-    submit_change(&cx, &submit, change, |kind| routes::action(&name, action.kind()).with_problem(kind, &form.reason)).await
-}
-
-/// Confirms a member replacement. The user must type the pod's name.
-pub(crate) async fn replace(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
-) -> Response {
-    // An unparsable ID becomes 0, and is refused as an unknown member.
-    let myid = form.member.trim().parse().unwrap_or_default();
-    let change = async |cx: RequestContext| {
-        services
-            .operations()
-            .request_with_confirmation(&cx, &name, Intent::Replace { myid }, &form.typed, &form.reason, Some(&form.fingerprint))
-            .await
-    };
-    submit_change(&cx, &submit, change, |kind| routes::replace(&name, Some(myid)).with_problem(kind, &form.reason)).await
-}
-
-/// The confirmation form for expanding volumes.
-#[derive(Deserialize)]
-pub struct ConfirmExpansion {
-    #[serde(default)]
-    storage: String,
-    #[serde(default)]
-    volume: VolumePurpose,
-    #[serde(flatten)]
-    form: ConfirmForm,
-}
-
-pub(crate) async fn expand_volumes(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(ConfirmExpansion { storage, volume, form }, submit): WithSubmit<ConfirmExpansion>,
-) -> Response {
-    let input = ExpandForm::for_review(volume, &storage);
-    let change = async |cx: RequestContext| {
-        services.actions().request_expand_volumes(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await
-    };
-    submit_change(&cx, &submit, change, |kind| routes::expand_volumes(&name, &input).with_problem(kind, &form.reason)).await
-}
-
-/// The confirmation form for a restore or a recovery, with the choices that led to its plan.
-#[derive(Deserialize)]
-pub struct ConfirmRestore<T> {
-    #[serde(flatten)]
-    input: T,
-    #[serde(flatten)]
-    form: ConfirmForm,
-}
-
-/// Confirms a restore from an exact backup. The user must type the ensemble's name.
-pub(crate) async fn restore(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(ConfirmRestore { input, form }, submit): WithSubmit<ConfirmRestore<RestorePointForm>>,
-) -> Response {
-    let input = RestorePointForm { review: "yes".into(), ..input };
-    let change = async |cx: RequestContext| {
-        services.actions().request_restore(&cx, &name, &input, Some(&form.typed), &form.reason, Some(&form.fingerprint)).await
-    };
-    submit_change(&cx, &submit, change, |kind| routes::restore(&name, &input).with_problem(kind, &form.reason)).await
-}
-
-/// Confirms a recovery. The user must type the ensemble's name.
-pub(crate) async fn recover(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(ConfirmRestore { input, form }, submit): WithSubmit<ConfirmRestore<RecoverQuery>>,
-) -> Response {
-    let intent = Intent::Recover { lost: input.members() };
-    let change = async |cx: RequestContext| {
-        services.operations().request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
-    };
-    submit_change(&cx, &submit, change, |kind| routes::recover(&name, &input).with_problem(kind, &form.reason)).await
-}
-
-/// The confirmation form for a change to TLS or SASL.
-#[derive(Deserialize)]
-pub struct ConfirmSecurity {
-    #[serde(flatten)]
-    input: SecurityForm,
-    #[serde(flatten)]
-    form: ConfirmForm,
-}
-
-pub(crate) async fn security(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(ConfirmSecurity { input, form }, submit): WithSubmit<ConfirmSecurity>,
-) -> Response {
-    let change =
-        async |cx: RequestContext| services.actions().request_security(&cx, &name, &input, &form.reason, Some(&form.fingerprint)).await;
-    submit_change(&cx, &submit, change, |kind| routes::security(&name, &input).with_problem(kind, &form.reason)).await
-}
-
-/// Confirms a deletion. The user must type the ensemble's name.
-pub(crate) async fn delete(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(form, submit): WithSubmit<ConfirmForm>,
-) -> Response {
-    let volumes = form.volumes == routes::DELETE_VOLUMES;
-    let intent = Intent::Delete { volumes };
-    let change = async |cx: RequestContext| {
-        services.operations().request_with_confirmation(&cx, &name, intent, &form.typed, &form.reason, Some(&form.fingerprint)).await
-    };
-    submit_change(&cx, &submit, change, |kind| routes::delete(&name, volumes).with_problem(kind, &form.reason)).await
-}
-
-/// The confirmation form for scaling. Scaling down also requires typing the ensemble's name.
-#[derive(Deserialize)]
-pub struct ConfirmScale {
-    #[serde(default)]
-    typed: String,
-    #[serde(default)]
-    observers: String,
-    #[serde(flatten)]
-    form: ConfirmForm,
-}
-
-/// Confirms scaling.
-pub(crate) async fn scale(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(ConfirmScale { typed, observers, form }, submit): WithSubmit<ConfirmScale>,
-) -> Response {
-    let change = async |cx: RequestContext| match (form.to.trim().parse(), parse_observers(&observers)) {
-        (Ok(to), Ok(observers)) if services.operations().scale_needs_typed_name(&name, to) => {
-            services
-                .operations()
-                .request_with_confirmation(&cx, &name, Intent::scale(to, observers), &typed, &form.reason, Some(&form.fingerprint))
-                .await
-        }
-        _ => services.operations().request_scale(&cx, &name, &form.to, &observers, &form.reason, Some(&form.fingerprint)).await,
-    };
-    submit_change(&cx, &submit, change, |kind| routes::scale_with_observers(&name, &form.to, &observers).with_problem(kind, &form.reason))
-        .await
-}
-
-/// The confirmation form for an upgrade.
-#[derive(Deserialize)]
-pub struct ConfirmUpgrade {
-    #[serde(default)]
-    version: String,
-    #[serde(flatten)]
-    confirm: ConfirmForm,
-}
-
-/// Confirms an upgrade.
-pub(crate) async fn upgrade(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(ConfirmUpgrade { version, confirm }, submit): WithSubmit<ConfirmUpgrade>,
-) -> Response {
-    let intent = Intent::Upgrade { version: version.clone(), image: String::new() };
-    let change =
-        async |cx: RequestContext| services.operations().request(&cx, &name, intent, &confirm.reason, Some(&confirm.fingerprint)).await;
-    submit_change(&cx, &submit, change, |kind| routes::upgrade(&name, &version).with_problem(kind, &confirm.reason)).await
-}
-
-/// Confirms a settings change. The request contains both the settings form and the confirmation.
-pub(crate) async fn configure(
-    Caller(services, cx): Caller,
+    Extension(action): Extension<ActionKind>,
     EnsemblePath(name): EnsemblePath,
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
     let fingerprint = plan_fingerprint(&pairs);
-    let form = ConfigureForm::from_pairs(pairs);
-    let change = async |cx: RequestContext| services.actions().request_configure(&cx, &name, &form, &reason, Some(&fingerprint)).await;
-    submit_change(&cx, &submit, change, |kind| routes::configure_with(&name, &form).with_problem(kind, &reason)).await
+    let typed_name = form_field(&pairs, "typed");
+    let Some(input) = read_input(action, pairs) else { return problem(&AppError::BadRequest) };
+    let plan_url = routes::plan(&name, &input);
+    let confirmation = Confirmation { reason: &reason, fingerprint: Some(&fingerprint), typed_name: Some(&typed_name) };
+    let change = async |cx: RequestContext| services.operations().confirm(&cx, &name, input, confirmation).await;
+    submit_change(&cx, &submit, change, |kind| plan_url.with_problem(kind, &reason)).await
 }
 
-/// Confirms a pod template change. The request contains both the template form and the confirmation.
-pub(crate) async fn pod_template(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
-) -> Response {
-    let reason = form_field(&pairs, "reason");
-    let fingerprint = plan_fingerprint(&pairs);
-    let form = PodForm::from_pairs(pairs);
-    let change = async |cx: RequestContext| services.actions().request_pod_template(&cx, &name, &form, &reason, Some(&fingerprint)).await;
-    submit_change(&cx, &submit, change, |kind| routes::pod_template_with(&name, &form).with_problem(kind, &reason)).await
+/// Returns `None` for a body that none of the pages sends.
+fn read_input(action: ActionKind, pairs: Vec<(String, String)>) -> Option<ActionInput> {
+    Some(match action {
+        ActionKind::Configure => ConfigureForm::from_pairs(pairs).into(),
+        ActionKind::Delete => Intent::Delete { volumes: form_field(&pairs, "volumes") == routes::DELETE_VOLUMES }.into(),
+        ActionKind::ExpandVolumes => ExpandForm { review: "yes".into(), ..read_form(&pairs)? }.into(),
+        ActionKind::PodTemplate => PodForm::from_pairs(pairs).into(),
+        ActionKind::Recover => read_form::<RecoverQuery>(&pairs)?.into(),
+        ActionKind::Replace => read_form::<ReplaceForm>(&pairs)?.into(),
+        ActionKind::Restart => read_form::<RestartForm>(&pairs)?.into(),
+        ActionKind::Restore => RestorePointForm { review: "yes".into(), ..read_form(&pairs)? }.into(),
+        ActionKind::Scale => read_form::<ScaleForm>(&pairs)?.into(),
+        ActionKind::Security => read_form::<SecurityForm>(&pairs)?.into(),
+        ActionKind::Upgrade => Intent::Upgrade { version: form_field(&pairs, "version"), image: String::new() }.into(),
+        without_parameters => without_parameters.descriptor().intent?.clone().into(),
+    })
+}
+
+fn read_form<T: DeserializeOwned>(pairs: &[(String, String)]) -> Option<T> {
+    let read = serde_urlencoded::from_str(&serde_urlencoded::to_string(pairs).ok()?);
+    read.inspect_err(|error| tracing::debug!(%error, "could not read a form")).ok()
 }
 
 /// The form of the review page: the new ensemble's fields and the confirmation.

@@ -1,7 +1,5 @@
 //! Liveness (`/healthz`) and readiness (`/readyz`) endpoints.
 
-use std::sync::Arc;
-
 use axum::{extract::State, http::StatusCode};
 use menagerie_service::Services;
 

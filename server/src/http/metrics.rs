@@ -2,8 +2,6 @@
 //!
 //! It exposes ensemble names without authentication, so it is off until an address is configured, and the main listener never serves it.
 
-use std::sync::Arc;
-
 use axum::{Router, extract::State, http::header, response::IntoResponse, routing::get};
 use menagerie_service::Services;
 use prometheus_client::encoding::prometheus_text::CONTENT_TYPE;

@@ -4,8 +4,6 @@
 
 mod operator;
 
-use std::sync::Arc;
-
 use axum::{
     Extension, Form,
     body::Body,

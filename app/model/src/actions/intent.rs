@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::restart::RestartBy;
 use crate::{
-    EnsembleName, MyId, Timestamp,
+    EnsembleName, MyId, QuorumBar, Timestamp,
     actions::{
         ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange, security::SecurityChange,
         settings::SettingChange,
@@ -88,6 +88,25 @@ pub enum Intent {
 }
 
 impl Intent {
+    /// Returns whether a form must confirm it with a typed name, because it stops the ensemble or gives data up. `now` has its members.
+    pub fn needs_typed_name(&self, now: &QuorumBar) -> bool {
+        match self {
+            Self::Delete { .. } | Self::Stop | Self::Replace { .. } | Self::Restore { .. } | Self::Recover { .. } | Self::Adopt => true,
+            Self::Scale { to } | Self::ScaleWithObservers { to, .. } => super::size::needs_typed_name(now, *to),
+            Self::Create(_)
+            | Self::Restart { .. }
+            | Self::RestartMember { .. }
+            | Self::Upgrade { .. }
+            | Self::Configure { .. }
+            | Self::PodTemplate { .. }
+            | Self::Security(_)
+            | Self::ExpandVolumes { .. }
+            | Self::Start
+            | Self::Repair
+            | Self::UndoAdoption => false,
+        }
+    }
+
     /// A restart performed by Menagerie.
     pub const RESTART: Intent = Intent::Restart { by: RestartBy::Menagerie };
 

@@ -12,10 +12,10 @@ use menagerie_view::actions::{pages::ConfigurePage, settings::form::ConfigureFor
 use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;
 use crate::{
-    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{Confirming, PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
     i18n::{messages, punctuation},
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_query},
     ui::{FormErrorNote, Loaded, Panel},
 };
 
@@ -23,13 +23,10 @@ use crate::{
 pub fn Configure() -> impl IntoView {
     let name = use_ensemble_name();
     let pairs = use_query::<Vec<(String, String)>>();
-    let form_error = use_form_error();
     let request = move || (name.get(), ConfigureForm::from_pairs(pairs.get()));
     let page = server_fns::page_resource(request, |(name, form)| server_fns::get_configure(name, form));
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
-    let replan = Callback::new(move |()| page.refetch());
-    let body = move |page: ConfigurePage| view! { <Body page form_error=form_error.get_untracked() reason replan/> };
+    let confirming = use_confirming(page);
+    let body = move |page: ConfigurePage| view! { <Body page confirming/> };
     view! {
         <PageTitle text=move || format!("{} {}", messages().shell.configure, name.get().name)/>
         <Loaded resource=page now=|page: &ConfigurePage| Some(page.read_at) view=body/>
@@ -37,22 +34,19 @@ pub fn Configure() -> impl IntoView {
 }
 
 #[component]
-fn Body(page: ConfigurePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
+fn Body(page: ConfigurePage, confirming: Confirming) -> impl IntoView {
     if let Some(fact) = &page.blocked_by {
         return blocked_action(&page.ensemble, ActionKind::Configure, fact, None);
     }
-    let Some(plan) = page.plan else { return view! { <EditForm page form_error/> }.into_any() };
+    let Some(plan) = page.plan else { return view! { <EditForm page form_error=confirming.error()/> }.into_any() };
     let name = page.ensemble;
     let form = page.form;
     let edit = ConfigureForm { review: String::new(), ..form.clone() };
     let plan_form = PlanForm {
-        action: routes::configure(&name),
-        replan: routes::configure_with(&name, &form),
         cancel: if plan.steps.is_empty() { routes::ensemble(&name) } else { routes::configure_with(&name, &edit) },
-        confirm_name: None,
-        hidden: form.pairs(),
+        ..PlanForm::new(&plan, routes::configure_with(&name, &form), form.pairs())
     };
-    view! { <PlanView plan plan_form form_error reason replan/> }.into_any()
+    view! { <PlanView plan plan_form confirming/> }.into_any()
 }
 
 #[component]

@@ -25,10 +25,10 @@ use menagerie_view::{
 
 use self::{form::FormFields, sizes::healthy_bar};
 use crate::{
-    components::{LargeQuorumBar, PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{Confirming, LargeQuorumBar, PageTitle, PlanForm, PlanView, use_confirming},
     i18n::{messages, punctuation},
     server_fns,
-    state::{subscribe_layout, use_form_error, use_query},
+    state::{subscribe_layout, use_query},
     ui::{Empty, FormErrorNote, IconName, Loaded, Panel},
 };
 
@@ -38,12 +38,9 @@ pub(crate) use self::{errors::ErrorSummary, form::field_error};
 pub fn Create() -> impl IntoView {
     let text = &messages().create;
     let form = use_query::<CreateForm>();
-    let form_error = use_form_error();
     let page = server_fns::page_resource(move || form.get(), server_fns::get_create);
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
-    let replan = Callback::new(move |()| page.refetch());
-    let body = move |page: CreatePage| view! { <Body page form_error=form_error.get_untracked() reason replan/> };
+    let confirming = use_confirming(page);
+    let body = move |page: CreatePage| view! { <Body page confirming/> };
     view! {
         <PageTitle text=text.title/>
         <Loaded resource=page now=|page: &CreatePage| page.plan.as_ref().map(|plan| plan.planned_at) view=body/>
@@ -51,7 +48,7 @@ pub fn Create() -> impl IntoView {
 }
 
 #[component]
-fn Body(page: CreatePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
+fn Body(page: CreatePage, confirming: Confirming) -> impl IntoView {
     let text = &messages().create;
     if page.offer.clusters.is_empty() {
         subscribe_layout();
@@ -67,9 +64,9 @@ fn Body(page: CreatePage, form_error: FormError, reason: RwSignal<String>, repla
                 cancel: routes::create(&edit),
                 hidden: hidden_fields(&page.form),
             };
-            view! { <PlanView plan plan_form form_error reason replan/> }.into_any()
+            view! { <PlanView plan plan_form confirming/> }.into_any()
         }
-        None => view! { <EditForm page form_error/> }.into_any(),
+        None => view! { <EditForm page form_error=confirming.error()/> }.into_any(),
     }
 }
 

@@ -12,12 +12,12 @@ use menagerie_routes as routes;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    adaptations::reactive,
-    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
+    adaptations::{erased, reactive},
+    components::{PageTitle, PlanForm, plan_page},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Loaded, Panel},
+    state::{use_ensemble_name, use_query},
+    ui::Panel,
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,26 +62,16 @@ pub fn Delete() -> impl IntoView {
 #[component]
 fn DeletePlan(choice: Option<bool>) -> impl IntoView {
     let name = use_ensemble_name();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let plan = server_fns::page_resource(move || name.get(), move |name| plan_choice(name, choice));
-    let replan = Callback::new(move |()| plan.refetch());
-    let body = move |plan: Plan| {
+    let parts = move |plan: &Plan| {
         let volumes = matches!(plan.intent, Intent::Delete { volumes: true });
         let is_forced = volumes && choice.is_none();
         let volumes_param = if volumes { routes::DELETE_VOLUMES } else { "" };
-        let plan_form = PlanForm {
-            action: routes::delete(&plan.ensemble, false),
-            replan: routes::delete_choice(&plan.ensemble, volumes),
-            cancel: routes::ensemble(&plan.ensemble),
-            hidden: vec![("volumes", volumes_param.to_owned())],
-            confirm_name: Some(plan.ensemble.name.clone()),
-        };
+        let plan_form = PlanForm::new(plan, routes::delete_choice(&plan.ensemble, volumes), vec![("volumes", volumes_param.to_owned())]);
         let choice = view! { <VolumeChoice plan=plan.clone() is_forced/> };
-        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choice}</PlanView> }
+        (plan_form, Some(erased(choice)))
     };
-    view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
+    plan_page(plan, parts)
 }
 
 /// Links to the two plans: one keeps the volumes, the other deletes them.

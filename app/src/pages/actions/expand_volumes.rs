@@ -10,10 +10,10 @@ use menagerie_view::actions::expand_volumes::{ExpandForm, ExpandPage};
 
 use crate::{
     adaptations::erased,
-    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_query},
     ui::{Field, Loaded, Panel},
 };
 
@@ -23,24 +23,22 @@ const ACTION: ActionKind = ActionKind::ExpandVolumes;
 pub fn ExpandVolumes() -> impl IntoView {
     let name = use_ensemble_name();
     let form = use_query::<ExpandForm>();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let page = server_fns::page_resource(move || (name.get(), form.get()), |(name, form)| server_fns::get_expand_volumes(name, form));
-    let replan = Callback::new(move |()| page.refetch());
+    let confirming = use_confirming(page);
     let body = move |mut page: ExpandPage| {
         if let Some(fact) = &page.blocked_by {
             return blocked_action(&page.name, ACTION, fact, None);
         }
         let Some(plan) = page.plan.take() else { return size_form(page) };
         let plan_form = PlanForm {
-            action: routes::action(&page.name, ACTION),
-            replan: routes::expand_volumes(&page.name, &page.form),
             cancel: routes::expand_volumes(&page.name, &ExpandForm { review: String::new(), ..page.form.clone() }),
-            confirm_name: None,
-            hidden: vec![("volume", page.form.volume.key().to_owned()), ("storage", page.form.storage)],
+            ..PlanForm::new(
+                &plan,
+                routes::expand_volumes(&page.name, &page.form),
+                vec![("volume", page.form.volume.key().to_owned()), ("storage", page.form.storage)],
+            )
         };
-        erased(view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> })
+        erased(view! { <PlanView plan plan_form confirming/> })
     };
     view! {
         <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)/>

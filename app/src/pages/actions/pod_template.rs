@@ -15,10 +15,10 @@ use menagerie_view::actions::{
 use self::fields::Fields;
 use super::create::ErrorSummary;
 use crate::{
-    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{Confirming, PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_query},
     ui::{FormErrorNote, Loaded, Panel},
 };
 
@@ -26,13 +26,10 @@ use crate::{
 pub fn PodTemplate() -> impl IntoView {
     let name = use_ensemble_name();
     let pairs = use_query::<Vec<(String, String)>>();
-    let form_error = use_form_error();
     let request = move || (name.get(), PodForm::from_pairs(pairs.get()));
     let page = server_fns::page_resource(request, |(name, form)| server_fns::get_pod_template(name, form));
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
-    let replan = Callback::new(move |()| page.refetch());
-    let body = move |page: PodTemplatePage| view! { <Body page form_error=form_error.get_untracked() reason replan/> };
+    let confirming = use_confirming(page);
+    let body = move |page: PodTemplatePage| view! { <Body page confirming/> };
     view! {
         <PageTitle text=move || format!("{} {}", messages().shell.pod_template, name.get().name)/>
         <Loaded resource=page now=|page: &PodTemplatePage| Some(page.read_at) view=body/>
@@ -40,22 +37,19 @@ pub fn PodTemplate() -> impl IntoView {
 }
 
 #[component]
-fn Body(page: PodTemplatePage, form_error: FormError, reason: RwSignal<String>, replan: Callback<()>) -> impl IntoView {
+fn Body(page: PodTemplatePage, confirming: Confirming) -> impl IntoView {
     if let Some(fact) = &page.blocked_by {
         return blocked_action(&page.ensemble, ActionKind::PodTemplate, fact, None);
     }
-    let Some(plan) = page.plan else { return view! { <EditForm page form_error/> }.into_any() };
+    let Some(plan) = page.plan else { return view! { <EditForm page form_error=confirming.error()/> }.into_any() };
     let name = page.ensemble;
     let form = page.form;
     let edit = PodForm { review: String::new(), ..form.clone() };
     let plan_form = PlanForm {
-        action: routes::pod_template(&name),
-        replan: routes::pod_template_with(&name, &form),
         cancel: if plan.steps.is_empty() { routes::ensemble(&name) } else { routes::pod_template_with(&name, &edit) },
-        confirm_name: None,
-        hidden: form.pairs(),
+        ..PlanForm::new(&plan, routes::pod_template_with(&name, &form), form.pairs())
     };
-    view! { <PlanView plan plan_form form_error reason replan/> }.into_any()
+    view! { <PlanView plan plan_form confirming/> }.into_any()
 }
 
 #[component]

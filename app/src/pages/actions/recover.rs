@@ -11,11 +11,10 @@ use menagerie_view::actions::restore::RecoverQuery;
 
 use crate::{
     adaptations::erased,
-    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{PageTitle, PlanForm, plan_page},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
-    ui::Loaded,
+    state::{use_ensemble_name, use_query},
 };
 
 const ACTION: ActionKind = ActionKind::Recover;
@@ -24,27 +23,17 @@ const ACTION: ActionKind = ActionKind::Recover;
 pub fn Recover() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<RecoverQuery>();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let plan = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::plan_recover(name, query));
-    let replan = Callback::new(move |()| plan.refetch());
-    let body = move |plan: Plan| {
+    let parts = move |plan: &Plan| {
         let lost = if let Intent::Recover { lost } = &plan.intent { lost.clone() } else { Vec::new() };
         let query = RecoverQuery::new(&lost);
-        let choices = choices(&plan, &lost);
-        let plan_form = PlanForm {
-            action: routes::action(&plan.ensemble, ACTION),
-            replan: routes::recover(&plan.ensemble, &query),
-            cancel: routes::ensemble(&plan.ensemble),
-            confirm_name: Some(plan.ensemble.name.clone()),
-            hidden: vec![("lost", query.lost)],
-        };
-        erased(view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choices}</PlanView> })
+        let choices = choices(plan, &lost);
+        let plan_form = PlanForm::new(plan, routes::recover(&plan.ensemble, &query), vec![("lost", query.lost)]);
+        (plan_form, choices)
     };
     view! {
         <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)/>
-        <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/>
+        {plan_page(plan, parts)}
     }
 }
 

@@ -5,31 +5,24 @@ use leptos::{either::Either, prelude::*};
 use menagerie_model::{
     Member, MyId,
     actions::ActionKind,
-    plan::{GuardFact, Plan, Step},
+    plan::{GuardFact, Plan},
 };
 use menagerie_routes as routes;
-use menagerie_view::ensemble::page::EnsembleSummary;
-use serde::{Deserialize, Serialize};
+use menagerie_view::{actions::input::ReplaceForm, ensemble::page::EnsembleSummary};
 
 use crate::{
     adaptations::reactive,
-    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{PageTitle, PlanForm, blocked_action, plan_page},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_query},
     ui::{Loaded, Panel},
 };
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-struct ReplaceQuery {
-    member: String,
-}
 
 #[component]
 pub fn Replace() -> impl IntoView {
     let name = use_ensemble_name();
-    let query = use_query::<ReplaceQuery>();
+    let query = use_query::<ReplaceForm>();
     let body = move || match query.get().member.trim().parse::<MyId>() {
         Ok(myid) => Either::Left(view! { <ReplacePlan myid/> }),
         Err(_) => Either::Right(view! { <MemberChoice/> }),
@@ -43,29 +36,12 @@ pub fn Replace() -> impl IntoView {
 #[component]
 fn ReplacePlan(myid: MyId) -> impl IntoView {
     let name = use_ensemble_name();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_replace(name, myid));
-    let replan = Callback::new(move |()| plan.refetch());
-    let body = move |plan: Plan| {
-        let plan_form = PlanForm {
-            action: routes::replace(&plan.ensemble, None),
-            replan: routes::replace(&plan.ensemble, Some(myid)),
-            cancel: routes::ensemble(&plan.ensemble),
-            confirm_name: replaced_pod(&plan),
-            hidden: vec![("member", myid.to_string())],
-        };
-        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> }
+    let parts = move |plan: &Plan| {
+        let plan_form = PlanForm::new(plan, routes::replace(&plan.ensemble, Some(myid)), vec![("member", myid.to_string())]);
+        (plan_form, None)
     };
-    view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
-}
-
-fn replaced_pod(plan: &Plan) -> Option<String> {
-    plan.steps.iter().find_map(|planned| match &planned.step {
-        Step::ReplaceMember { lost } => Some(lost.pod.clone()),
-        _ => None,
-    })
+    plan_page(plan, parts)
 }
 
 /// The choice of the member to replace. A serving member can be selected only if the members' data differs.

@@ -5,39 +5,32 @@ use menagerie_model::{
     EnsembleName, MyId,
     actions::restart::{RestartBy, RestartMethod},
     ensemble::driver::DriverKind,
+    error::AppError,
+    form_field::InvalidField,
     plan::GuardFact,
 };
 use menagerie_routes as routes;
-use menagerie_view::actions::pages::RestartPage;
-use serde::{Deserialize, Serialize};
+use menagerie_view::actions::{input::RestartForm, pages::RestartPage};
 
 use crate::{
-    adaptations::reactive,
-    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
+    adaptations::{erased, reactive},
+    components::{PageTitle, PlanForm, PlanView, use_confirming},
     i18n::{messages, punctuation},
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Icon, IconName, Loaded},
+    state::{use_ensemble_name, use_query},
+    ui::{Icon, IconName, Loaded, Problem},
 };
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-struct RestartQuery {
-    /// The restart method. If it is empty, Menagerie restarts the members itself.
-    by: String,
-    /// The ID of the only member to restart.
-    member: String,
-}
 
 #[component]
 pub fn Restart() -> impl IntoView {
     let name = use_ensemble_name();
-    let query = use_query::<RestartQuery>();
+    let query = use_query::<RestartForm>();
     let body = move || {
-        let query = query.get();
-        // An unparsable ID becomes 0, an unknown member. It must not widen the plan to all members.
-        let member = (!query.member.is_empty()).then(|| query.member.trim().parse::<MyId>().unwrap_or_default());
-        view! { <RestartPlan by=RestartBy::from_key(&query.by).unwrap_or_default() member/> }
+        let form = query.get();
+        match form.member() {
+            Ok(member) => erased(view! { <RestartPlan by=form.method() member/> }),
+            Err(InvalidField { field, error }) => erased(view! { <Problem error=AppError::Invalid { field, error }/> }),
+        }
     };
     view! {
         <PageTitle text=move || format!("{} {}", messages().shell.restart, name.get().name)/>
@@ -48,22 +41,17 @@ pub fn Restart() -> impl IntoView {
 #[component]
 fn RestartPlan(by: RestartBy, member: Option<MyId>) -> impl IntoView {
     let name = use_ensemble_name();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_restart(name, by, member));
-    let replan = Callback::new(move |()| page.refetch());
+    let confirming = use_confirming(page);
     let body = move |RestartPage { driver, plan, methods }: RestartPage| {
-        let plan_form = PlanForm {
-            action: routes::restart(&plan.ensemble),
-            replan: member.map_or_else(|| routes::restart_by(&plan.ensemble, by), |myid| routes::restart_member(&plan.ensemble, myid)),
-            cancel: routes::ensemble(&plan.ensemble),
-            confirm_name: None,
-            hidden: vec![member.map_or_else(|| ("by", by.key().to_owned()), |myid| ("member", myid.to_string()))],
-        };
+        let plan_form = PlanForm::new(
+            &plan,
+            member.map_or_else(|| routes::restart_by(&plan.ensemble, by), |myid| routes::restart_member(&plan.ensemble, myid)),
+            vec![member.map_or_else(|| ("by", by.key().to_owned()), |myid| ("member", myid.to_string()))],
+        );
         let methods = if plan.blocker().is_some_and(GuardFact::is_permanent) { Vec::new() } else { methods };
         let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods/> };
-        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan>{choice}</PlanView> }
+        view! { <PlanView plan plan_form confirming>{choice}</PlanView> }
     };
     view! { <Loaded resource=page now=|page: &RestartPage| Some(page.plan.planned_at) view=body/> }
 }

@@ -7,10 +7,10 @@ use menagerie_view::actions::restore::{RestorePage, RestorePointForm};
 
 use crate::{
     adaptations::erased,
-    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_query},
     ui::{Field, Loaded, Note, Panel, Shape},
 };
 
@@ -20,24 +20,22 @@ const ACTION: ActionKind = ActionKind::Restore;
 pub fn Restore() -> impl IntoView {
     let name = use_ensemble_name();
     let form = use_query::<RestorePointForm>();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let page = server_fns::page_resource(move || (name.get(), form.get()), |(name, form)| server_fns::get_restore(name, form));
-    let replan = Callback::new(move |()| page.refetch());
+    let confirming = use_confirming(page);
     let body = move |mut page: RestorePage| {
         if let Some(fact) = &page.blocked_by {
             return blocked_action(&page.name, ACTION, fact, None);
         }
         let Some(plan) = page.plan.take() else { return time_form(page) };
         let plan_form = PlanForm {
-            action: routes::action(&page.name, ACTION),
-            replan: routes::restore(&page.name, &page.form),
             cancel: routes::restore(&page.name, &RestorePointForm { review: String::new(), ..page.form.clone() }),
-            confirm_name: Some(page.name.name),
-            hidden: vec![("source", page.form.source), ("time", page.form.time), ("backup", page.form.backup)],
+            ..PlanForm::new(
+                &plan,
+                routes::restore(&page.name, &page.form),
+                vec![("source", page.form.source), ("time", page.form.time), ("backup", page.form.backup)],
+            )
         };
-        erased(view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> })
+        erased(view! { <PlanView plan plan_form confirming/> })
     };
     view! {
         <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)/>

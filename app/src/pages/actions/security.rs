@@ -20,10 +20,10 @@ use menagerie_view::actions::security::{SecurityPage, form::SecurityForm};
 use super::create::ErrorSummary;
 use crate::{
     adaptations::erased,
-    components::{PageTitle, PlanForm, PlanView, blocked_action, provide_submit_input},
+    components::{PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_query},
     ui::{FormErrorNote, Loaded, Note, Panel, Shape},
 };
 
@@ -35,16 +35,13 @@ const ACTION: ActionKind = ActionKind::Security;
 pub fn Security() -> impl IntoView {
     let name = use_ensemble_name();
     let form = use_query::<SecurityForm>();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let page = server_fns::page_resource(move || (name.get(), form.get()), |(name, form)| server_fns::get_security(name, form));
-    let replan = Callback::new(move |()| page.refetch());
+    let confirming = use_confirming(page);
     let body = move |mut page: SecurityPage| {
         if let Some(fact @ GuardFact::Security(SecurityFact::Unsupported)) = &page.blocked_by {
             return blocked_action(&page.name, ACTION, fact, None);
         }
-        let Some(plan) = page.plan.take() else { return overview(page, form_error.get_untracked()) };
+        let Some(plan) = page.plan.take() else { return overview(page, confirming.error()) };
         // The buttons of the users' table aren't fields of the form.
         let edit = SecurityForm {
             remove_users: String::new(),
@@ -54,13 +51,10 @@ pub fn Security() -> impl IntoView {
             ..page.form.clone()
         };
         let plan_form = PlanForm {
-            action: routes::action(&page.name, ACTION),
-            replan: routes::security(&page.name, &page.form),
             cancel: routes::security(&page.name, &edit),
-            confirm_name: None,
-            hidden: page.form.pairs(),
+            ..PlanForm::new(&plan, routes::security(&page.name, &page.form), page.form.pairs())
         };
-        erased(view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> })
+        erased(view! { <PlanView plan plan_form confirming/> })
     };
     view! {
         <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)/>

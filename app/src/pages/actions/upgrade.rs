@@ -10,11 +10,10 @@ use serde::{Deserialize, Serialize};
 use self::choice::VersionChoice;
 use crate::{
     adaptations::reactive,
-    components::{PageTitle, PlanForm, PlanView, provide_submit_input},
+    components::{PageTitle, PlanForm, plan_page},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
-    ui::Loaded,
+    state::{use_ensemble_name, use_query},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -40,21 +39,11 @@ pub fn Upgrade() -> impl IntoView {
 #[component]
 fn UpgradePlan(version: String) -> impl IntoView {
     let name = use_ensemble_name();
-    let form_error = use_form_error();
-    let reason = RwSignal::new(form_error.read_untracked().reason.clone());
-    provide_submit_input();
     let target = version.clone();
     let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_upgrade(name, target.clone()));
-    let replan = Callback::new(move |()| plan.refetch());
-    let body = move |plan: Plan| {
-        let plan_form = PlanForm {
-            confirm_name: None,
-            action: routes::upgrade(&plan.ensemble, ""),
-            replan: routes::upgrade(&plan.ensemble, &version),
-            cancel: routes::ensemble(&plan.ensemble),
-            hidden: vec![("version", version.clone())],
-        };
-        view! { <PlanView plan plan_form form_error=form_error.get_untracked() reason replan/> }
+    let parts = move |plan: &Plan| {
+        let plan_form = PlanForm::new(plan, routes::upgrade(&plan.ensemble, &version), vec![("version", version.clone())]);
+        (plan_form, None)
     };
-    view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> }
+    plan_page(plan, parts)
 }

@@ -2,10 +2,12 @@
 
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Zxid,
+    form_field::InvalidField,
     plan::{GuardFact, Plan},
 };
 use serde::{Deserialize, Serialize};
 
+use super::input::parse_member;
 use crate::backups::page::RestoreRange;
 
 /// The form of a restore, as typed.
@@ -58,8 +60,7 @@ impl RecoverQuery {
         Self { lost: lost.iter().map(MyId::to_string).collect::<Vec<_>>().join(",") }
     }
 
-    /// Returns the IDs. One that can't be parsed becomes 0, which a plan refuses as an unknown member.
-    pub fn members(&self) -> Vec<MyId> {
-        self.lost.split(',').map(str::trim).filter(|id| !id.is_empty()).map(|id| id.parse().unwrap_or(0)).collect()
+    pub fn members(&self) -> Result<Vec<MyId>, InvalidField> {
+        self.lost.split(',').map(str::trim).filter(|id| !id.is_empty()).map(parse_member).collect()
     }
 }

@@ -2,22 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use axum::{
-    Json,
-    http::HeaderMap,
-    response::{IntoResponse, Response},
-};
+use axum::Json;
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{actions::settings::SettingKey, error::AppError};
 use menagerie_view::actions::settings::form::{ConfigureForm, SettingInput};
-use menagerie_wire::{Configure, Operation, Plan, SettingValue, Settings};
+use menagerie_wire::{Configure, SettingValue, Settings};
 
-use super::change_options::{ChangeParams, check_if_match};
 use crate::{
     caller::{Caller, EnsemblePath},
-    extract::{ApiJson, ApiQuery},
     problem::ApiError,
-    requests::respond_submitted,
 };
 
 pub(crate) fn to_inputs(settings: &BTreeMap<String, SettingValue>) -> Result<Vec<SettingInput>> {
@@ -33,7 +26,7 @@ pub(crate) fn to_inputs(settings: &BTreeMap<String, SettingValue>) -> Result<Vec
     settings.iter().map(to_input).collect()
 }
 
-fn to_form(body: &Configure) -> Result<ConfigureForm> {
+pub(super) fn to_form(body: &Configure) -> Result<ConfigureForm> {
     let later = if body.later { "yes" } else { "" };
     Ok(ConfigureForm { inputs: to_inputs(&body.settings)?, later: later.into(), review: "yes".into() })
 }
@@ -49,25 +42,4 @@ fn unknown_setting(name: &str) -> Error {
     params(EnsemblePath), responses((status = 200, body = Settings)))]
 pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Settings>, ApiError> {
     Ok(Json(services.actions().get_settings(&cx, &name).await?.into()))
-}
-
-/// Changes settings and restarts the members one at a time to apply them.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/configure", tag = "ensembles", operation_id = "configureEnsemble",
-    params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")), request_body = Configure,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
-pub(crate) async fn configure(
-    Caller(services, cx): Caller,
-    EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
-    headers: HeaderMap,
-    ApiJson(body): ApiJson<Configure>,
-) -> Result<Response, ApiError> {
-    let form = to_form(&body)?;
-    check_if_match(&services, &cx, &name, &headers).await?;
-    let cx = params.apply(cx)?;
-    if params.dry_run {
-        return Ok(Json(Plan::from(services.actions().plan_configure(&cx, &name, &form).await?)).into_response());
-    }
-    let submitted = services.actions().request_configure(&cx, &name, &form, &body.reason, body.plan.as_deref()).await?;
-    respond_submitted(&services, &cx, submitted).await
 }

@@ -6,7 +6,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{LivePodTemplate, WriteError};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, OperationId, Permission, Verb,
+    EnsembleName, EnsembleStatus, Permission, Verb,
     actions::{
         ActionKind,
         intent::Intent,
@@ -14,14 +14,10 @@ use menagerie_model::{
     },
     error::AppError,
     form_field::InvalidField,
-    plan::Plan,
 };
-use menagerie_view::{
-    actions::{
-        pages::PodTemplatePage,
-        pod_template::{CurrentPodField, CurrentVolume, form::PodForm},
-    },
-    requests::page::Submitted,
+use menagerie_view::actions::{
+    pages::PodTemplatePage,
+    pod_template::{CurrentPodField, CurrentVolume, form::PodForm},
 };
 
 use super::ActionService;
@@ -49,32 +45,7 @@ impl ActionService {
         Ok(page)
     }
 
-    /// Plans the change from a complete form. Fails with the first validation error.
-    pub async fn plan_pod_template(&self, cx: &RequestContext, name: &EnsembleName, form: &PodForm) -> Result<Plan> {
-        cx.authorize(Verb::Configure, name)?;
-        let changes = self.pod_template_changes(name, form).await?;
-        self.plan(cx, name, &Intent::PodTemplate { changes }).await
-    }
-
-    /// Requests the pod template change that was reviewed with this fingerprint.
-    pub async fn request_pod_template(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        form: &PodForm,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        let result = async {
-            cx.authorize(Verb::Configure, name)?;
-            let changes = self.pod_template_changes(name, form).await?;
-            self.operations().confirm_plan(cx, name, &Intent::PodTemplate { changes }, reason, fingerprint).await
-        };
-        let result = result.await;
-        self.operations().audit_refused_request(cx, ActionKind::PodTemplate, name, reason, result).await
-    }
-
-    async fn pod_template_changes(&self, name: &EnsembleName, form: &PodForm) -> Result<Vec<PodChange>> {
+    pub(super) async fn pod_template_changes(&self, name: &EnsembleName, form: &PodForm) -> Result<Vec<PodChange>> {
         let Some((object, _)) = self.pod_object(name)? else { return Ok(Vec::new()) };
         let live = self.fetch_pod_template(name, &object).await?;
         form.changes(object.source, &live.values, &live.unsupported).map_err(|errors| {

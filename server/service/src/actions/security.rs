@@ -7,7 +7,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, OperationId, Timestamp, Verb,
+    EnsembleName, Timestamp, Verb,
     actions::{ActionKind, intent::Intent, security::SecurityFact},
     audit::AuditAction,
     ensemble::{
@@ -15,19 +15,14 @@ use menagerie_model::{
         security::{CertificateSource, Security},
     },
     error::AppError,
-    form_field::InvalidField,
-    plan::{GuardFact, Plan},
+    plan::GuardFact,
 };
 use menagerie_planner::security;
 use menagerie_store::AuditOutcome;
-use menagerie_view::{
-    actions::security::{SecurityOverview, SecurityPage, form::SecurityForm},
-    requests::page::Submitted,
-};
+use menagerie_view::actions::security::{SecurityOverview, SecurityPage, form::SecurityForm};
 use serde_json::json;
 
 use super::ActionService;
-use crate::operations::invalid;
 
 const ACTION: ActionKind = ActionKind::Security;
 
@@ -63,26 +58,6 @@ impl ActionService {
             }
         }
         Ok(overview)
-    }
-
-    /// Plans the change, or fails with the form's first error.
-    pub async fn plan_security(&self, cx: &RequestContext, name: &EnsembleName, form: &SecurityForm) -> Result<Plan> {
-        self.plan(cx, name, &parse_form(cx, name, form)?).await
-    }
-
-    /// Requests the change that was reviewed with this fingerprint.
-    pub async fn request_security(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        form: &SecurityForm,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        match parse_form(cx, name, form) {
-            Ok(intent) => self.operations().request(cx, name, intent, reason, fingerprint).await,
-            Err(error) => self.operations().audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
-        }
     }
 
     fn security_blocker(&self, name: &EnsembleName) -> Result<Option<GuardFact>> {
@@ -122,12 +97,4 @@ impl ActionService {
 /// Leaves a third of the lifetime, in case Menagerie is down or lacks access.
 const fn renewal_time(validity: Validity) -> Timestamp {
     validity.from.plus_ms((validity.until.ms() - validity.from.ms()) / 3 * 2)
-}
-
-fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &SecurityForm) -> Result<Intent> {
-    cx.authorize(ACTION.descriptor().verb, name)?;
-    form.to_change().map(|change| Intent::Security(Box::new(change))).map_err(|errors| match errors.into_iter().next() {
-        Some(InvalidField { field, error }) => invalid(field, error),
-        None => Error::new(AppError::BadRequest, "could not accept the security form"),
-    })
 }

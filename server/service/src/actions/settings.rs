@@ -6,7 +6,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{LiveSettings, WriteError};
 use menagerie_model::{
-    EnsembleName, OperationId, Permission, Verb,
+    EnsembleName, Permission, Verb,
     actions::{
         ActionKind,
         intent::Intent,
@@ -14,14 +14,10 @@ use menagerie_model::{
     },
     error::AppError,
     form_field::InvalidField,
-    plan::Plan,
 };
-use menagerie_view::{
-    actions::{
-        pages::ConfigurePage,
-        settings::{CurrentSetting, form::ConfigureForm},
-    },
-    requests::page::Submitted,
+use menagerie_view::actions::{
+    pages::ConfigurePage,
+    settings::{CurrentSetting, form::ConfigureForm},
 };
 
 use super::ActionService;
@@ -58,32 +54,7 @@ impl ActionService {
         Ok(page)
     }
 
-    /// Plans the change from a complete form. Fails with the first validation error.
-    pub async fn plan_configure(&self, cx: &RequestContext, name: &EnsembleName, form: &ConfigureForm) -> Result<Plan> {
-        cx.authorize(Verb::Configure, name)?;
-        let intent = self.configure_intent(name, form).await?;
-        self.plan(cx, name, &intent).await
-    }
-
-    /// Requests the settings change that was reviewed with this fingerprint.
-    pub async fn request_configure(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        form: &ConfigureForm,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        let result = async {
-            cx.authorize(Verb::Configure, name)?;
-            let intent = self.configure_intent(name, form).await?;
-            self.operations().confirm_plan(cx, name, &intent, reason, fingerprint).await
-        };
-        let result = result.await;
-        self.operations().audit_refused_request(cx, ActionKind::Configure, name, reason, result).await
-    }
-
-    async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
+    pub(super) async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
         let later = form.defers_restart();
         let Some(current) = self.current_settings(name).await? else { return Ok(Intent::Configure { changes: Vec::new(), later }) };
         let changes = form.changes(current.source, &current.values).map_err(|errors| {

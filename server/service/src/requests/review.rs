@@ -96,10 +96,8 @@ impl RequestService {
     pub(super) async fn plan_again(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         match intent {
             Intent::Create(spec) => self.plan_creation_again(cx, name, spec).await,
-            Intent::Configure { changes, later } => {
-                self.actions().plan_configure(cx, name, &ConfigureForm::from_changes(changes, *later)).await
-            }
-            Intent::PodTemplate { changes } => self.actions().plan_pod_template(cx, name, &PodForm::from_changes(changes)).await,
+            Intent::Configure { changes, later } => self.actions().plan_input(cx, name, ConfigureForm::from_changes(changes, *later)).await,
+            Intent::PodTemplate { changes } => self.actions().plan_input(cx, name, PodForm::from_changes(changes)).await,
             intent => self.actions().plan(cx, name, intent).await,
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! A feed compares the current state with what it last sent, so nothing is sent twice and a missed notification only causes a delay.
 
-use std::{convert::Infallible, sync::Arc, time::Duration};
+use std::{convert::Infallible, time::Duration};
 
 use axum::response::{
     IntoResponse, Response,

@@ -1,6 +1,6 @@
 //! The event feeds of operation pages. They send the complete page whenever it changes.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::context::RequestContext;
 use menagerie_model::{OperationId, operations::query::OperationQuery};

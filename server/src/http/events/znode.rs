@@ -1,6 +1,6 @@
 //! The event feed of a znode page: its znodes and the ensemble's status. The watches end with the stream.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::context::RequestContext;
 use menagerie_model::{

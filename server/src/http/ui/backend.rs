@@ -1,6 +1,6 @@
 //! Implements the pages' `Backend` trait by calling the services as one user.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use app::{
     response::set_status,
@@ -315,8 +315,8 @@ impl Backend for UserBackend {
         self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Delete { volumes }).await)
     }
     async fn plan_simple_action(&self, name: EnsembleName, action: ActionKind) -> Result<Plan, AppError> {
-        let action = action.descriptor().simple.ok_or(AppError::NoPage)?;
-        self.map_error(self.services.actions().plan(&self.cx, &name, action.intent).await)
+        let intent = action.descriptor().intent.ok_or(AppError::NoPage)?;
+        self.map_error(self.services.actions().plan(&self.cx, &name, intent).await)
     }
     async fn get_expand_volumes(&self, name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError> {
         self.map_error(self.services.actions().get_expand_volumes(&self.cx, &name, form).await)
@@ -331,7 +331,7 @@ impl Backend for UserBackend {
     }
 
     async fn plan_recover(&self, name: EnsembleName, query: RecoverQuery) -> Result<Plan, AppError> {
-        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Recover { lost: query.members() }).await)
+        self.map_error(self.services.actions().plan_input(&self.cx, &name, query).await)
     }
 
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {

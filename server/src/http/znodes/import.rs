@@ -3,7 +3,7 @@
 //! The file is uploaded once. The preview page embeds its content as text, so the import can be confirmed on any replica and without
 //! scripts.
 
-use std::{collections::HashSet, sync::Arc};
+use std::collections::HashSet;
 
 use axum::{
     Extension,

@@ -59,7 +59,7 @@ async fn wait_for_review(services: &Services, name: &EnsembleName, form: &Config
 /// Reviews the form and confirms its plan.
 pub async fn start_configure(services: &Services, name: &EnsembleName, form: &ConfigureForm) -> OperationId {
     let confirm =
-        async |plan: Plan| services.actions().request_configure(&admin(), name, form, "slow disks", Some(&plan.fingerprint)).await;
+        async |plan: Plan| services.operations().request(&admin(), name, form.clone(), "slow disks", Some(&plan.fingerprint)).await;
     confirm_with_retry(async || wait_for_review(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
@@ -97,8 +97,8 @@ async fn configure_restarts_each_member_leader_last() {
     let plan = wait_for_review(services, &name, &form).await;
     assert_eq!(plan.writes[0].object, format!("ConfigMap {}/zk-start", name.namespace));
     let id = services
-        .actions()
-        .request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint))
+        .operations()
+        .request(&admin(), &name, form.clone(), "slow disks", Some(&plan.fingerprint))
         .await
         .expect("the request is accepted")
         .started()
@@ -167,8 +167,8 @@ async fn configure_validates_fields_and_can_defer_restart() {
             .any(|guard| guard.outcome == GuardOutcome::Warns && guard.fact == GuardFact::Settings(SettingsFact::OldUntilRestart))
     );
     let id = services
-        .actions()
-        .request_configure(&admin(), &name, &form, "before the next restart", Some(&plan.fingerprint))
+        .operations()
+        .request(&admin(), &name, form.clone(), "before the next restart", Some(&plan.fingerprint))
         .await
         .unwrap()
         .started()
@@ -204,7 +204,7 @@ async fn configure_does_not_overwrite_concurrent_edit() {
     let manual_edit = Patch::Merge(json!({"data": {"zoo.cfg": text}}));
     config_maps.patch("zk-start", &PatchParams::default(), &manual_edit).await.expect("the manual edit is applied");
 
-    let error = services.actions().request_configure(&admin(), &name, &form, "slow disks", Some(&plan.fingerprint)).await.unwrap_err();
+    let error = services.operations().request(&admin(), &name, form.clone(), "slow disks", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(error.kind, menagerie_model::error::AppError::PlanOutdated);
     let new_plan = wait_for_review(services, &name, &form).await;
     let change = SettingChange { key: SettingKey::SyncLimit, before: Some("20".into()), after: Some("12".into()) };
@@ -268,7 +268,7 @@ async fn application_settings_take_effect_on_older_ensemble_and_keep_its_data() 
         (SettingKey::MaxSessionTimeout, "9000", SettingRisk::SessionTimeoutsCross { min_ms: 10_000, max_ms: 9_000 }),
     ] {
         let is_blocked = async || {
-            let plan = services.actions().plan_configure(&admin(), &name, &settings_form(&[(key, value)], false)).await.unwrap();
+            let plan = services.actions().plan_input(&admin(), &name, settings_form(&[(key, value)], false)).await.unwrap();
             plan.blocker() == Some(&GuardFact::Setting(risk.clone()))
         };
         wait_until("the change is blocked", 20, is_blocked).await;

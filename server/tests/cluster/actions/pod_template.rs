@@ -56,7 +56,7 @@ pub async fn wait_for_review(services: &Services, name: &EnsembleName, form: &Po
 /// Reviews the form and confirms its plan.
 pub async fn start_template_change(services: &Services, name: &EnsembleName, form: &PodForm) -> OperationId {
     let confirm =
-        async |plan: Plan| services.actions().request_pod_template(&admin(), name, form, "more heap", Some(&plan.fingerprint)).await;
+        async |plan: Plan| services.operations().request(&admin(), name, form.clone(), "more heap", Some(&plan.fingerprint)).await;
     confirm_with_retry(async || wait_for_review(services, name, form).await, confirm).await.expect("the plan is not blocked")
 }
 
@@ -235,7 +235,7 @@ async fn template_change_rejects_bad_fields_and_stale_plan() {
         .patch("zk", &PatchParams::default(), &Patch::Strategic(manual_edit))
         .await
         .expect("the manual edit is applied");
-    let error = services.actions().request_pod_template(&admin(), &name, &form, "more heap", Some(&plan.fingerprint)).await.unwrap_err();
+    let error = services.operations().request(&admin(), &name, form.clone(), "more heap", Some(&plan.fingerprint)).await.unwrap_err();
     assert_eq!(error.kind, menagerie_model::error::AppError::PlanOutdated);
     assert_eq!(ensemble.pod_uids().await, before, "nothing was restarted");
 }

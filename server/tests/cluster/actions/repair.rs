@@ -133,8 +133,8 @@ async fn repair_restores_settings_after_failed_change() {
     let settings = vec![SettingInput { key: SettingKey::InitLimit, value: "5".into() }];
     let form = ConfigureForm { inputs: settings, later: String::new(), review: "yes".into() };
     let id = services
-        .actions()
-        .request_configure(&admin(), &name, &form, "a test wants it", None)
+        .operations()
+        .request(&admin(), &name, form.clone(), "a test wants it", None)
         .await
         .expect("the plan is not blocked")
         .started()

@@ -7,7 +7,7 @@ use menagerie_model::{
     error::AppError,
     plan::GuardFact,
 };
-use menagerie_service::Services;
+use menagerie_service::{Services, operations::Confirmation};
 use menagerie_view::znodes::ZnodeQuery;
 use reqwest::StatusCode;
 use serde_json::json;
@@ -93,7 +93,12 @@ async fn replace_recovers_two_corrupt_members_of_five() {
     }
     let error = services
         .operations()
-        .request_with_confirmation(&admin(), &name, Intent::Replace { myid: 2 }, "zk", "gone", None)
+        .confirm(
+            &admin(),
+            &name,
+            Intent::Replace { myid: 2 }.into(),
+            Confirmation { reason: "gone", fingerprint: None, typed_name: Some("zk") },
+        )
         .await
         .unwrap_err()
         .kind;

@@ -6,8 +6,6 @@
 mod parameters;
 mod password;
 
-use std::sync::Arc;
-
 use kube::{
     Api,
     api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, Patch, PatchParams},
@@ -260,11 +258,8 @@ async fn check_requested_update(server: &TestServer, ensemble: &TestEnsemble) ->
 /// are rejected.
 async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
-    let template_error = services
-        .actions()
-        .plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::Annotations, "note={{ .Globe.Name }}")]))
-        .await
-        .unwrap_err();
+    let template_error =
+        services.actions().plan_input(&admin(), &name, pod_form(&[(PodKey::Annotations, "note={{ .Globe.Name }}")])).await.unwrap_err();
     let error = FieldError::Pod(PodFieldError::TemplateUnsafe { value: "{{ .Globe.Name }}".into() });
     assert_eq!(template_error.kind, AppError::Invalid { field: Field::Pod(PodKey::Annotations), error });
 
@@ -288,7 +283,7 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
         assert_eq!((&labels["team"], &labels["middleware"]), (&json!("payments"), &json!("zookeeper")), "the package's labels remain");
         assert_eq!(annotations["example.org/note"], json!("true"));
     }
-    let label_error = services.actions().plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::Labels, "")])).await.unwrap_err();
+    let label_error = services.actions().plan_input(&admin(), &name, pod_form(&[(PodKey::Labels, "")])).await.unwrap_err();
     let error = FieldError::Pod(PodFieldError::NotRemovable { line: "team=payments".into() });
     assert_eq!(label_error.kind, AppError::Invalid { field: Field::Pod(PodKey::Labels), error });
     // A list is replaced as a whole, so it can be emptied.
@@ -306,7 +301,7 @@ async fn check_settings_change(services: &Services, ensemble: &TestEnsemble) {
         review: "yes".into(),
     };
     // The package's schema drops this setting.
-    let error = services.actions().plan_configure(&admin(), &name, &form(&[(SettingKey::MaxClientCnxns, "77")])).await.unwrap_err();
+    let error = services.actions().plan_input(&admin(), &name, form(&[(SettingKey::MaxClientCnxns, "77")])).await.unwrap_err();
     let field = Field::Setting(SettingKey::MaxClientCnxns);
     assert_eq!(error.kind, AppError::Invalid { field, error: FieldError::Setting(SettingError::Ignored) });
 

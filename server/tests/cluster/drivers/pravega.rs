@@ -204,7 +204,7 @@ async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble)
         let id = pod_template::start_template_change(services, &name, form).await;
         wait_for_end(services, &id, 240).await
     };
-    let error = services.actions().plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::LogLevel, "DEBUG")])).await.unwrap_err();
+    let error = services.actions().plan_input(&admin(), &name, pod_form(&[(PodKey::LogLevel, "DEBUG")])).await.unwrap_err();
     assert!(matches!(error.kind, AppError::Invalid { field: Field::Pod(PodKey::LogLevel), .. }), "{:?}", error.kind);
 
     let before = ensemble.pod_uids().await;

@@ -163,7 +163,7 @@ pub async fn create(services: &Services, ensemble: &TestEnsemble) {
 /// StatefulSet in the operator's place. Returns the new spec.
 async fn check_pod_template_change(services: &Services, ensemble: &TestEnsemble) -> Value {
     let name = ensemble.name();
-    let error = services.actions().plan_pod_template(&admin(), &name, &pod_form(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
+    let error = services.actions().plan_input(&admin(), &name, pod_form(&[(PodKey::HeapMb, "300")])).await.unwrap_err();
     assert!(matches!(error.kind, AppError::Invalid { field: Field::Pod(PodKey::HeapMb), .. }), "{:?}", error.kind);
     let form = pod_form(&[(PodKey::Memory, "0.4Gi"), (PodKey::Labels, "team=orders"), (PodKey::Tolerations, "dedicated=zk:NoSchedule")]);
     let id = pod_template::start_template_change(services, &name, &form).await;

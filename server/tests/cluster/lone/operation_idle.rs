@@ -113,12 +113,12 @@ async fn check_changes_wait_for_operator(services: &Services, ensemble: &TestEns
     scale_operator(ensemble, 0).await;
     let settings = vec![SettingInput { key: SettingKey::MaxClientCnxns, value: "77".into() }];
     let form = ConfigureForm { inputs: settings, later: String::new(), review: "yes".into() };
-    let plan = async || services.actions().plan_configure(&admin(), &name, &form).await.expect("a plan");
+    let plan = async || services.actions().plan_input(&admin(), &name, form.clone()).await.expect("a plan");
     wait_until("the plan is not blocked", 60, async || plan().await.blocker().is_none()).await;
     let fingerprint = plan().await.fingerprint;
     let configure_id = services
-        .actions()
-        .request_configure(&admin(), &name, &form, "more clients", Some(&fingerprint))
+        .operations()
+        .request(&admin(), &name, form.clone(), "more clients", Some(&fingerprint))
         .await
         .expect("the stopped operator is not detected yet")
         .started()

@@ -12,6 +12,7 @@ use menagerie_model::{
     operations::{ControlRequest, OperationState, StepState},
     plan::{GuardFact, Step},
 };
+use menagerie_view::actions::input::ScaleForm;
 
 use crate::support::{
     ensemble::TestEnsemble,
@@ -43,7 +44,12 @@ async fn operation_locks_ensemble_and_obeys_control_requests() {
     let id = request("why not", &plan.fingerprint).await.unwrap().started().unwrap();
     assert_eq!(request("me too", &plan.fingerprint).await, Err(AppError::Busy { operation: id.clone() }));
 
-    let even_size = services.operations().request_scale(&admin(), &name, "4", "", "why not", Some("")).await.unwrap_err().kind;
+    let even_size = services
+        .operations()
+        .request(&admin(), &name, ScaleForm { to: "4".into(), ..ScaleForm::default() }, "why not", Some(""))
+        .await
+        .unwrap_err()
+        .kind;
     assert_eq!(even_size, AppError::Invalid { field: Field::Members, error: FieldError::Members(SizeError::Even) });
     let scale_plan = services.actions().plan(&admin(), &name, &Intent::Scale { to: 5 }).await.unwrap();
     assert!(scale_plan.guards.iter().any(|guard| guard.fact == GuardFact::Scale(ScaleFact::ServerListFormat { understood: false })));

@@ -2,8 +2,6 @@
 
 mod recreation;
 
-use std::sync::Arc;
-
 use menagerie_model::{
     Operation, OperationId,
     access::Scope,

@@ -3,7 +3,7 @@
 
 use leptos::server_fn::axum::server_fn_paths;
 use reqwest::Method;
-use server::http::{simple_action_routes, ui::page_routes};
+use server::http::{action_routes, ui::page_routes};
 
 use crate::support::{
     postgres::TestDatabase,
@@ -115,11 +115,11 @@ fn server_functions() -> Vec<(String, String)> {
 }
 
 fn protected_endpoints() -> Vec<(String, String)> {
-    let simple_actions = simple_action_routes().map(|(path, _)| ("POST".to_owned(), fill_parameters(&path)));
+    let actions = action_routes().map(|(path, _)| ("POST".to_owned(), fill_parameters(&path)));
     PROTECTED_ENDPOINTS
         .iter()
         .map(|(method, path)| (method.to_string(), path.to_string()))
-        .chain(simple_actions)
+        .chain(actions)
         .chain(server_functions())
         .collect()
 }

@@ -4,7 +4,7 @@
 
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    actions::SimpleAction,
+    actions::ActionKind,
     audit::AuditQuery,
     opensaola::{PackageAction, operator::OperatorAction},
     operations::query::OperationQuery,
@@ -98,7 +98,7 @@ fn every_link_matches_a_page_route() {
         credentials(&Default::default()),
         login(""),
     ];
-    urls.extend(SimpleAction::all().map(|simple| action(&name(), simple.kind())));
+    urls.extend(ActionKind::without_parameters().map(|kind| action(&name(), kind)));
     for url in &urls {
         let path = url.to_string();
         let path = path.split('?').next().unwrap_or_default();

@@ -77,7 +77,7 @@ impl ActionService {
             ActionKind::Recover => restore::recovery_blocker(context, self.backups().is_enabled()),
             ActionKind::Replace => replace::blocker(context, replace::candidate(context)?),
             ActionKind::ExpandVolumes => expand_volumes::blocker(context, &self.member_claims(context.status)),
-            _ => self.intent_blocker(context, action.descriptor().simple?.intent),
+            _ => self.intent_blocker(context, action.descriptor().intent?),
         }
     }
 

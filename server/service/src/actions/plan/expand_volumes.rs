@@ -3,23 +3,17 @@
 use menagerie_core::{context::RequestContext, error::Result, observed::ObservedEnsemble};
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Member, OperationId,
+    EnsembleName, EnsembleStatus, Health, Member,
     actions::{
         ActionKind,
         expand_volumes::{ClaimState, VolumePurpose},
-        intent::Intent,
     },
-    form_field::InvalidField,
     kubernetes::quantity::Quantity,
-    plan::Plan,
 };
 use menagerie_planner::expand_volumes::{self, DATA_TEMPLATE, ExpansionInputs, TemplateState};
-use menagerie_view::{
-    actions::expand_volumes::{ExpandForm, ExpandPage},
-    requests::page::Submitted,
-};
+use menagerie_view::actions::expand_volumes::{ExpandForm, ExpandPage};
 
-use crate::{actions::ActionService, operations::invalid};
+use crate::actions::ActionService;
 
 const ACTION: ActionKind = ActionKind::ExpandVolumes;
 
@@ -35,26 +29,6 @@ impl ActionService {
             Err(error) => page.error = Some(error),
         }
         Ok(page)
-    }
-
-    /// Plans the expansion, or fails with the form's error.
-    pub async fn plan_expand_volumes(&self, cx: &RequestContext, name: &EnsembleName, form: &ExpandForm) -> Result<Plan> {
-        self.plan(cx, name, &parse_form(cx, name, form)?).await
-    }
-
-    /// Requests the expansion that was reviewed with this fingerprint.
-    pub async fn request_expand_volumes(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        form: &ExpandForm,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        match parse_form(cx, name, form) {
-            Ok(intent) => self.operations().request(cx, name, intent, reason, fingerprint).await,
-            Err(error) => self.operations().audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
-        }
     }
 
     /// Applies [`expand_volumes::can_skip_back_off`] to a running operation's view of the ensemble.
@@ -81,11 +55,6 @@ impl ActionService {
             .filter_map(|(purpose, claim)| cluster.claim_state(&status.name.namespace, claim, purpose))
             .collect()
     }
-}
-
-fn parse_form(cx: &RequestContext, name: &EnsembleName, form: &ExpandForm) -> Result<Intent> {
-    cx.authorize(ACTION.descriptor().verb, name)?;
-    form.to_intent().map_err(|InvalidField { field, error }| invalid(field, error))
 }
 
 async fn check_template(cluster: &Cluster, name: &EnsembleName, storage: &str) -> Result<TemplateState, WriteError> {

@@ -2,7 +2,7 @@
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, OperationId, Timestamp, Zxid,
+    EnsembleName, Timestamp, Zxid,
     access::Scope,
     actions::{
         ActionKind,
@@ -10,13 +10,11 @@ use menagerie_model::{
         settings::{SettingValues, SettingsObject},
     },
     error::AppError,
-    plan::Plan,
 };
 use menagerie_planner::restore::{self, RestoreInputs};
 use menagerie_view::{
     actions::restore::{RestorePage, RestorePointForm},
     backups::page::ExactBackups,
-    requests::page::Submitted,
 };
 
 use super::inputs::ignore_refusal;
@@ -38,7 +36,7 @@ impl ActionService {
         let mut error = None;
         let mut plan = None;
         if !form.review.is_empty() {
-            match self.plan_restore(cx, name, &form).await {
+            match self.plan_input(cx, name, form.clone()).await {
                 Ok(planned) => plan = Some(planned),
                 Err(failure) if matches!(failure.kind, AppError::BadParameter { .. } | AppError::BackupBlocked { .. }) => {
                     error = Some(failure.kind)
@@ -53,29 +51,6 @@ impl ActionService {
         let backups = backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
         let blocked_by = blocker.filter(|_| plan.is_none());
         Ok(RestorePage { name: name.clone(), form, backups, ranges, error, blocked_by, plan, now: self.clock.now() })
-    }
-
-    /// Plans the restore, or fails with the form's error.
-    pub async fn plan_restore(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Plan> {
-        self.plan(cx, name, &self.parse_restore_form(cx, name, form).await?).await
-    }
-
-    /// Requests the restore that was reviewed with this fingerprint. A form also passes the name that the user has typed.
-    pub async fn request_restore(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        form: &RestorePointForm,
-        typed_name: Option<&str>,
-        reason: &str,
-        fingerprint: Option<&str>,
-    ) -> Result<Submitted<OperationId>> {
-        match self.parse_restore_form(cx, name, form).await {
-            Ok(intent) => {
-                self.operations().request_with_confirmation(cx, name, intent, typed_name.unwrap_or(&name.name), reason, fingerprint).await
-            }
-            Err(error) => self.operations().audit_refused_request(cx, ACTION, name, reason, Err(error)).await,
-        }
     }
 
     pub(super) async fn restore_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<RestoreInputs> {
@@ -107,8 +82,7 @@ impl ActionService {
         Ok(ignore_refusal(name, settings)?.flatten().unwrap_or_default())
     }
 
-    async fn parse_restore_form(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
-        cx.authorize(ACTION.descriptor().verb, name)?;
+    pub(crate) async fn restore_intent(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
         let source = parse_source(name, &form.source)?;
         if let Some(zxid) = Zxid::parse_hex(&form.time.to_ascii_lowercase()) {
             let backup = parse_time("backup", &form.backup)?.map(Timestamp::from);

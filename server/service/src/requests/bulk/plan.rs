@@ -88,7 +88,7 @@ impl RequestService {
             BulkAction::Upgrade { version } => {
                 self.actions().plan(cx, name, &Intent::Upgrade { version: version.clone(), image: String::new() }).await
             }
-            BulkAction::Configure(form) => self.actions().plan_configure(cx, name, form).await,
+            BulkAction::Configure(form) => self.actions().plan_input(cx, name, form.clone()).await,
         };
         // The whole change would wait for a person to deploy this one.
         let planned = planned.map(|mut plan| {

@@ -170,7 +170,7 @@ async fn settings_in_a_mounted_file_are_reported_until_the_members_restart() {
     let is_pending = || findings().iter().any(|finding| matches!(finding, Finding::SettingsPending { .. }));
     wait_until("the members are reported as waiting", 30, async || is_pending()).await;
     let warning = Guard::warns(DeploymentFact::ConfigMapChanged { name: "zk-config".into() });
-    assert!(services.actions().plan_configure(&admin(), &fixture.name, &form).await.unwrap().guards.contains(&warning));
+    assert!(services.actions().plan_input(&admin(), &fixture.name, form.clone()).await.unwrap().guards.contains(&warning));
     fixture.run(Intent::RESTART).await;
     assert!(!is_pending());
     let timeouts = reported(&fixture.ensemble, "configuration", "max_session_timeout").await;

@@ -6,10 +6,10 @@ use leptos::server_fn::axum::server_fn_paths;
 use menagerie_model::{
     OperationId,
     access::{Role, Scope, Verb},
-    actions::intent::Intent,
+    actions::{ActionKind, intent::Intent},
     self_service::policy::{PolicyAction, Rule},
 };
-use server::http::{simple_action_routes, ui::page_routes};
+use server::http::{action_routes, ui::page_routes};
 
 use super::{
     Dependency, REST_OPERATIONS, ROUTES,
@@ -134,7 +134,7 @@ fn matrix_lists_every_route() {
         "/login/company/leave",
     ];
     let actual: BTreeSet<String> = routes()
-        .chain(simple_action_routes().map(|(path, _)| ("POST".to_owned(), path)))
+        .chain(action_routes().map(|(path, _)| ("POST".to_owned(), path)))
         .chain(pages)
         .chain(server_fns)
         .filter(|(_, path)| !public.contains(&path.as_str()))
@@ -150,8 +150,8 @@ fn matrix_lists_every_route() {
 /// These actions share a server function, but each has its own requirement.
 #[test]
 fn matrix_plans_every_simple_action() {
-    for (_, action) in simple_action_routes() {
-        let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.kind().key());
+    for action in ActionKind::without_parameters() {
+        let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.key());
         assert!(ROUTES.iter().any(|(_, path, ..)| *path == url), "add {url} and its requirement to access_matrix.rs");
     }
 }

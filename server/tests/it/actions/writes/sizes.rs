@@ -3,7 +3,7 @@
 use kube::api::{Patch, PatchParams};
 use menagerie_model::{
     actions::intent::Intent,
-    plan::{Guard, GuardFact, preflight::PreflightFact},
+    plan::{Guard, preflight::PreflightFact},
 };
 use menagerie_zookeeper::reconfig::SuperUser;
 use serde_json::json;
