@@ -27,7 +27,7 @@ seed_decoders() {
 # seed TARGET FOLDER
 seed() {
   case $1 in
-    paths) seed_from_literals "$2" app/model/src/znode/{path,pasted}.rs ;;
+    paths) seed_from_literals "$2" app/model/src/znodes/path.rs app/view/src/znodes/pasted.rs ;;
     acls) seed_from_literals "$2" app/model/src/znodes/acl.rs app/view/src/znodes/change/acl_text.rs ;;
     import_files)
       cp -r server/tests/samples/import/. "$2"

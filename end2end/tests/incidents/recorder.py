@@ -1,4 +1,4 @@
-"""Records what an incident shows to the outside, for the quick test in server/tasks/src/crash_log/recorded.rs.
+"""Records what an incident shows to the outside, for the quick test in server/tasks/src/ensemble/crash_log/recorded.rs.
 
 It asks Kubernetes and the members itself. A recording is one JSON object per line: first what is expected, then what was seen and when.
 """

@@ -1,5 +1,5 @@
-//! Clients for external services: backup storage ([`archive::Archive`]), OpenID Connect ([`oidc::OidcProvider`]), alert receivers
-//! ([`notify::Message`]) and Prometheus ([`prometheus::Prometheus`]).
+//! Clients for external services: backup storage ([`archive::Archive`]), OpenID Connect ([`oidc::OidcProvider`]) and Prometheus
+//! ([`prometheus::Prometheus`]).
 //!
 //! Callers decide when to use them and what the results mean. This crate must not depend on the Kubernetes, ZooKeeper or Postgres clients,
 //! or on the fleet state.

@@ -1,6 +1,6 @@
 //! The server's background tasks: watching clusters, polling members, running operations, alerting, recording history and housekeeping.
 //!
-//! [`start`] spawns them all. [`probe::Prober`] polls members. `menagerie_engine` runs operations. Each task is a supervised, cancellable loop
+//! [`start`] spawns them all. [`ensemble::probe::Prober`] polls members. `menagerie_engine` runs operations. Each task is a supervised, cancellable loop
 //! that takes no requests, and each full pass is idempotent. This crate must not depend on the HTTP layer or the pages.
 
 // Proving that a rehearsal's future is `Send` descends through planning, down to the HTTP client.

@@ -141,10 +141,10 @@ fn matrix_lists_every_route() {
         .map(|(method, path)| normalize_route(&method, &path))
         .collect();
     let listed: BTreeSet<String> = ROUTES.iter().map(|(method, path, ..)| normalize_route(method, path)).collect();
-    assert_eq!(listed, actual, "add the new route and its requirement to access_matrix.rs");
+    assert_eq!(listed, actual, "add the new route and its requirement to access/matrix.rs");
     let actual: BTreeSet<String> = documented_operations().into_iter().map(|operation| operation.id).collect();
     let listed: BTreeSet<String> = REST_OPERATIONS.iter().map(|(id, ..)| id.to_string()).collect();
-    assert_eq!(listed, actual, "add the new operation and its requirement to access_matrix.rs");
+    assert_eq!(listed, actual, "add the new operation and its requirement to access/matrix.rs");
 }
 
 /// These actions share a server function, but each has its own requirement.
@@ -152,7 +152,7 @@ fn matrix_lists_every_route() {
 fn matrix_plans_every_simple_action() {
     for action in ActionKind::without_parameters() {
         let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.key());
-        assert!(ROUTES.iter().any(|(_, path, ..)| *path == url), "add {url} and its requirement to access_matrix.rs");
+        assert!(ROUTES.iter().any(|(_, path, ..)| *path == url), "add {url} and its requirement to access/matrix.rs");
     }
 }
 
