@@ -174,7 +174,10 @@ pub enum AuditAction {
 
 impl AuditAction {
     /// All actions that can be recorded.
-    pub const ALL: [Self; Self::VARIANTS.len() - 1] = variants();
+    pub const ALL: [Self; Self::VARIANTS.len() - 1] = {
+        assert!(matches!(Self::VARIANTS.last(), Some(Self::Unreadable)), "`Unreadable` must be the last variant");
+        variants()
+    };
 
     /// Returns the key used in URLs and in the database.
     pub const fn key(self) -> &'static str {
