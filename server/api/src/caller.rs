@@ -9,7 +9,7 @@ use axum::{
 use menagerie_core::context::RequestContext;
 use menagerie_model::EnsembleName;
 use menagerie_service::Services;
-use serde::Deserialize;
+use serde::{Deserialize, de::DeserializeOwned};
 use utoipa::{
     IntoParams,
     openapi::path::{Parameter, ParameterIn},
@@ -60,5 +60,17 @@ impl<S: Send + Sync> FromRequestParts<S> for EnsemblePath {
 impl IntoParams for EnsemblePath {
     fn into_params(location: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
         Segments::into_params(location)
+    }
+}
+
+/// The ensemble that the path names, and one more parameter after it.
+pub struct EnsemblePathWith<T>(pub EnsembleName, pub T);
+
+impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for EnsemblePathWith<T> {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
+        let ApiPath((cluster, namespace, name, last)) = ApiPath::<(String, String, String, T)>::from_request_parts(parts, state).await?;
+        Ok(Self(EnsembleName::new(cluster, namespace, name), last))
     }
 }

@@ -2,17 +2,16 @@
 
 use axum::{
     Extension,
-    extract::{Path, Request, State},
+    extract::{Request, State},
     http::StatusCode,
     response::Response,
 };
 use menagerie_api::{
-    caller::{Caller, EnsemblePath},
+    caller::{Caller, EnsemblePath, EnsemblePathWith},
     problem,
 };
 use menagerie_core::context::RequestContext;
 use menagerie_middleware::RequestId;
-use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
 use menagerie_view::ensemble::status_link::StatusLinkForm;
 use serde::Deserialize;
@@ -55,10 +54,6 @@ pub(crate) async fn create_link(
     }
 }
 
-pub(crate) async fn revoke_link(
-    Caller(services, cx): Caller,
-    Path((cluster, namespace, name, id)): Path<(String, String, String, String)>,
-) -> Response {
-    let name = EnsembleName::new(cluster, namespace, name);
+pub(crate) async fn revoke_link(Caller(services, cx): Caller, EnsemblePathWith(name, id): EnsemblePathWith<String>) -> Response {
     redirect(services.ensembles().revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
 }

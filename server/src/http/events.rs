@@ -18,7 +18,7 @@ use menagerie_api::{
     problem,
 };
 use menagerie_core::context::RequestContext;
-use menagerie_model::{EnsembleName, OperationId, Verb, operations::query::OperationQuery};
+use menagerie_model::{OperationId, Verb, operations::query::OperationQuery};
 use menagerie_view::{fleet::FleetQuery, znodes::ZnodeQuery};
 
 use super::AppState;
@@ -43,8 +43,7 @@ pub(crate) async fn fleet(
 }
 
 /// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just started knows none.
-pub(crate) async fn ensemble(Caller(services, cx): Caller, Path((cluster, namespace, name)): Path<(String, String, String)>) -> Response {
-    let name = EnsembleName::new(cluster, namespace, name);
+pub(crate) async fn ensemble(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
     match cx.authorize(Verb::View, &name) {
         Ok(()) => feed::stream(services.clone(), cx.clone(), EnsembleFeed::new(services, cx, name)),
         Err(error) => problem::problem(&problem::log(error, &cx.request_id)),

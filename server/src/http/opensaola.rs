@@ -13,12 +13,11 @@ use axum::{
 };
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use menagerie_api::{
-    caller::Caller,
+    caller::{Caller, EnsemblePath},
     problem::{self, problem},
 };
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::{
-    EnsembleName,
     error::AppError,
     form_field::{Field, FieldError},
     opensaola::PackageAction,
@@ -118,10 +117,9 @@ pub struct ConfirmUpdate {
 /// Updates an ensemble's package, or withdraws a requested update. Success redirects to the ensemble's page, which shows the outcome.
 pub(crate) async fn update(
     Caller(services, cx): Caller,
-    Path((cluster, namespace, name)): Path<(String, String, String)>,
+    EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmUpdate>,
 ) -> Response {
-    let name = EnsembleName::new(cluster, namespace, name);
     let confirmation = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
     let submitted = async { services.opensaola().update_package(&submit_context(&cx, &submit)?, &name, confirmation).await };
     let url = match submitted.await {

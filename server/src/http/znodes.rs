@@ -8,13 +8,13 @@ pub(super) mod import;
 use axum::{
     Extension, Form, Json,
     body::Body,
-    extract::{DefaultBodyLimit, FromRequest, Path, Request, State},
+    extract::{DefaultBodyLimit, FromRequest, Request, State},
     http::{HeaderMap, Method, StatusCode, header},
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{
     body_limit::ZNODE_FIELDS_LIMIT,
-    caller::{Caller, EnsemblePath},
+    caller::{Caller, EnsemblePath, EnsemblePathWith},
     problem::{self, problem},
 };
 use menagerie_core::{context::RequestContext, error::Result};
@@ -56,11 +56,10 @@ pub struct RejectedForm {
 pub(crate) async fn change_znode(
     State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
-    Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
+    EnsemblePathWith(name, action): EnsemblePathWith<String>,
     request: Request,
 ) -> Response {
     let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
-    let name = EnsembleName::new(cluster, namespace, name);
     let (mut parts, body) = request.into_parts();
     let (form, file) = match read_form(Request::from_parts(parts.clone(), body)).await {
         Ok(parsed) => parsed,
@@ -125,10 +124,9 @@ pub(crate) async fn copy_compared_znodes(
 
 pub(crate) async fn undo_znode_change(
     Caller(services, cx): Caller,
-    Path((cluster, namespace, name, number)): Path<(String, String, String, i64)>,
+    EnsemblePathWith(name, number): EnsemblePathWith<i64>,
     headers: HeaderMap,
 ) -> Response {
-    let name = EnsembleName::new(cluster, namespace, name);
     let submitted =
         async { services.znodes().undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
     match submitted.await {

@@ -1,7 +1,7 @@
 //! Endpoints for links to an ensemble's status page.
 
 use axum::{Json, http::StatusCode};
-use menagerie_model::{EnsembleName, ensemble::status_link};
+use menagerie_model::ensemble::status_link;
 use menagerie_view::ensemble::status_link::StatusLinkForm;
 use menagerie_wire::Page;
 use serde::{Deserialize, Serialize};
@@ -10,8 +10,8 @@ use utoipa::ToSchema;
 use super::single_page;
 use crate::{
     access,
-    caller::{Caller, EnsemblePath},
-    extract::{ApiJson, ApiPath},
+    caller::{Caller, EnsemblePath, EnsemblePathWith},
+    extract::ApiJson,
     problem::ApiError,
 };
 
@@ -70,8 +70,8 @@ pub(crate) async fn create(
     responses((status = 204, description = "The link was revoked.")))]
 pub(crate) async fn revoke(
     Caller(services, cx): Caller,
-    ApiPath((cluster, namespace, name, id)): ApiPath<(String, String, String, String)>,
+    EnsemblePathWith(name, id): EnsemblePathWith<String>,
 ) -> Result<StatusCode, ApiError> {
-    services.ensembles().revoke_status_link(&cx, &EnsembleName::new(cluster, namespace, name), &id).await?;
+    services.ensembles().revoke_status_link(&cx, &name, &id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

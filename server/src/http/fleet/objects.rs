@@ -1,14 +1,11 @@
 //! The form handler for ZooKeeper objects outside the listed ensembles: deletes volumes, and shows or hides StatefulSets.
 
-use axum::{
-    extract::Path,
-    response::{IntoResponse, Redirect, Response},
-};
+use axum::response::{IntoResponse, Redirect, Response};
 use menagerie_api::{
-    caller::Caller,
+    caller::{Caller, EnsemblePathWith},
     problem::{self, problem},
 };
-use menagerie_model::{EnsembleName, error::AppError};
+use menagerie_model::error::AppError;
 use menagerie_routes as routes;
 use menagerie_view::{fleet::object_action::ObjectAction, requests::page::Submitted};
 
@@ -20,11 +17,10 @@ use crate::http::forms::{
 /// Confirms an action on an object.
 pub(crate) async fn object(
     Caller(services, cx): Caller,
-    Path((cluster, namespace, name, action)): Path<(String, String, String, String)>,
+    EnsemblePathWith(name, action): EnsemblePathWith<String>,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     let Some(action) = ObjectAction::from_key(&action) else { return problem(&AppError::NoPage) };
-    let name = EnsembleName::new(cluster, namespace, name);
     let submitted =
         async { services.fleet().change_object(&submit_context(&cx, &submit)?, (&name, action), &form.reason, Some(&form.typed)).await };
     let url = match submitted.await {
