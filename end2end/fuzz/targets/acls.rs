@@ -2,7 +2,8 @@
 
 #![no_main]
 
-use menagerie_model::znode::{Acl, change::parse_acl};
+use menagerie_model::znodes::Acl;
+use menagerie_view::znodes::change::acl_text::parse_acl;
 
 const PASSWORD: &str = "hunter2!";
 

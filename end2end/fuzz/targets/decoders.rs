@@ -2,8 +2,9 @@
 
 #![no_main]
 
-use menagerie_model::znode::{DataView, DisplayMode, ZnodePath};
-use menagerie_service::znode::display;
+use menagerie_model::znodes::ZnodePath;
+use menagerie_service::znodes::display;
+use menagerie_view::znodes::{DataView, DisplayMode};
 use serde_json::Value;
 
 /// 64 KiB, plus the rest of the line that crosses the limit.

@@ -6,7 +6,7 @@ use std::io::Write;
 
 use flate2::{Compression, write::GzEncoder};
 use menagerie_core::import_file::{Limits, read};
-use menagerie_model::znode::{ZnodePath, change::ZnodeInputError};
+use menagerie_model::znodes::{ZnodePath, change::ZnodeInputError};
 use serde_json::Value;
 
 /// Small enough for the fuzzer to reach.

@@ -2,7 +2,8 @@
 
 #![no_main]
 
-use menagerie_model::znode::{MAX_PATH_BYTES, MAX_PATH_DEPTH, ZnodePath, escape_invisible, extract_path};
+use menagerie_model::znodes::{MAX_PATH_BYTES, MAX_PATH_DEPTH, ZnodePath, escape_invisible};
+use menagerie_view::znodes::pasted::extract_path;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     if let Some(path) = extract_path(text) {
