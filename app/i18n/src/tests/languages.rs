@@ -25,6 +25,7 @@ const UNTRANSLATED_TERMS: &[&str] = &[
     "Enter",
     "Esc",
     "zh-Hans",
+    "wasm32",
     "Running",
     "Bound",
     "HBase",

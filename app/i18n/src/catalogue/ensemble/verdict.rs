@@ -39,9 +39,9 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
         Headline::Stopped { since, by } => stop::headline(since, by, now),
         Headline::SingleMember => message!("Healthy; single member, no redundancy", "单成员服务；按设计只有一个投票成员"),
         Headline::CriticalVoters(voters) => {
-            message!("{health}; can't lose {}", "仍在服务；失去{}就停止写入", one_of(&voters))
+            message!("{health}; can't lose {}", "{health}；失去{}就停止写入", one_of(&voters))
         }
-        Headline::NoSpareVoter => message!("{health}; can't lose another voter", "仍在服务；再失去一个投票成员将停止服务"),
+        Headline::NoSpareVoter => message!("{health}; can't lose another voter", "{health}；再失去一个投票成员将停止服务"),
         Headline::SpareVoters(n) => {
             message!("{health}; tolerates {}", "{health}；还能再失去 {}", count!(n, ["failure", "failures"], ["个投票成员"]))
         }
