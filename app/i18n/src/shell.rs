@@ -48,7 +48,7 @@ pub struct ShellMessages {
     pub no_role: &'static str,
     /// Follows the user's first role. Takes the number of further roles.
     pub more_roles: fn(u64) -> String,
-    /// The status that a screen reader announces after a cluster's name. Empty if the cluster has no problem.
+    /// The status that a screen reader announces after a cluster's name. `None` if the cluster has no problem.
     pub cluster: fn(&ClusterState, Timestamp) -> Option<String>,
     /// Lists the read permissions that Menagerie lacks in a cluster.
     pub forbidden: fn(&str, &[Permission]) -> String,

@@ -44,7 +44,7 @@ pub struct PlanMessages {
     pub guards: &'static str,
     pub guards_note: fn(&[Guard]) -> String,
     pub guard: fn(&GuardFact) -> String,
-    /// Explains why a guard matters. Empty if that is obvious.
+    /// Explains why a guard matters. `None` if that is obvious.
     pub guard_note: fn(&GuardFact) -> Option<String>,
     pub confirm: &'static str,
     pub reason: &'static str,

@@ -22,7 +22,7 @@ use menagerie_model::{
     },
 };
 
-use super::{COMMA, OVERVIEW, SPACE, count, list};
+use super::{COMMA, OVERVIEW, SPACE, count, list_with};
 use crate::{
     ensemble::{DataLocation, Drift, EnsembleMessages, MemberColumnMessages, PodPhase, SpareVolumeMessages, is_bound, owner_chain},
     number::{bytes, thousands},
@@ -193,7 +193,7 @@ const fn source(source: Source) -> &'static str {
 }
 
 fn action_names(actions: &[ActionKind]) -> String {
-    list(&actions.iter().map(|action| (OVERVIEW.excerpts.action_title)(*action)).collect::<Vec<_>>())
+    list_with(text!(" and ", "、"), &actions.iter().map(|action| (OVERVIEW.excerpts.action_title)(*action)).collect::<Vec<_>>())
 }
 
 /// Describes how the running configuration differs from the declared one.

@@ -5,7 +5,7 @@ use menagerie_model::ensemble::operator_problem::OperatorProblem;
 pub struct OwnerMessages {
     /// The problem, as a full sentence.
     pub fact: fn(&OperatorProblem) -> String,
-    /// The recommended action. Empty if none is needed.
+    /// The recommended action. `None` if none is needed.
     pub advice: fn(&OperatorProblem) -> Option<&'static str>,
     pub chain: &'static str,
     pub chain_note: &'static str,

@@ -11,7 +11,7 @@ pub struct PackageMessages {
     pub state: &'static str,
     pub used_by: &'static str,
     pub state_label: fn(PackageState) -> &'static str,
-    /// Explains a state. Empty for an enabled package.
+    /// Explains a state. `None` for an enabled package.
     pub state_detail: fn(PackageState) -> Option<&'static str>,
     /// Warns that a failed package will disable the enabled one, whose name it takes.
     pub reinstall_warning: fn(&str) -> String,

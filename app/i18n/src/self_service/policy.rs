@@ -10,7 +10,7 @@ pub struct PolicyMessages {
     pub result: fn(CheckResult) -> &'static str,
     /// A check's finding, which names the policy.
     pub check: fn(&PolicyCheck) -> String,
-    /// The allowed alternatives and the policy's contact. Empty for a check that passes.
+    /// The allowed alternatives and the policy's contact. `None` for a check that passes.
     pub check_note: fn(&PolicyCheck) -> Option<String>,
     pub timing: fn(Timing) -> String,
     pub error: fn(&PolicyError) -> String,

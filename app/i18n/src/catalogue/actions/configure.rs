@@ -256,7 +256,7 @@ pub fn guard(fact: &SettingsFact) -> String {
         }
         SettingsFact::TickTimeChanges => message!("Default session timeouts change with tickTime.", "默认的会话超时随 tickTime 改变。"),
         SettingsFact::SessionLimitsStay => message!("Session timeouts do not change with tickTime.", "会话超时不随 tickTime 改变。"),
-        SettingsFact::OldUntilRestart => message!("Members keep the old values until they restart.", "成员继续使用旧值。"),
+        SettingsFact::OldUntilRestart => message!("Members keep the old values until they restart.", "成员在重启之前继续使用旧值。"),
         SettingsFact::TickTooShort { from, to, .. } => {
             message!("tickTime cannot go from {from} to {to} in one step.", "tickTime 不能一步从 {from} 改到 {to}。")
         }

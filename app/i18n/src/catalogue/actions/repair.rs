@@ -1,4 +1,4 @@
-//! Messages about the guards and steps of a repair, and about unverified configuration.
+//! Messages about a repair's guards and the notes on its steps, and about unverified configuration.
 
 use menagerie_model::{
     actions::{last_good::Unverified, repair::RepairFact},

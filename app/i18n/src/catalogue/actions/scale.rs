@@ -1,4 +1,4 @@
-//! Messages about scaling: its guards, and the steps that add or remove votes.
+//! Messages about the guards of scaling.
 
 use menagerie_model::actions::size::{ScaleFact, SizeError, StaticListRisk};
 

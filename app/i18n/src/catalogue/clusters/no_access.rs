@@ -1,4 +1,4 @@
-//! Messages for why a cluster is inaccessible. They reuse the `Display` text that is also logged.
+//! Messages for why a cluster is inaccessible.
 
 use menagerie_model::kubernetes::no_access::{ExecFailure, NoAccess};
 

@@ -1,3 +1,4 @@
+use super::super::list_with;
 use menagerie_model::{
     MyId, Timestamp,
     ensemble::finding::{DownCause, Finding, SkippedBy},
@@ -235,7 +236,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             message!(
                 "Members disagree on the number of voters: {}.",
                 "成员对投票成员的数量说法不一：{}。",
-                list(&counts.iter().map(describe).collect::<Vec<_>>())
+                list_with(text!(" and ", "，"), &counts.iter().map(describe).collect::<Vec<_>>())
             )
         }
         Finding::ForeignServerList { ensemble } => message!(

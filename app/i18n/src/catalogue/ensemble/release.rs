@@ -4,7 +4,7 @@ use menagerie_model::ensemble::release::{KnownIssue, ReleaseFlaw, vulnerabilitie
 
 use super::super::COMMA;
 
-/// Describes a release's known issue in one sentence. Returns an empty string if there is none.
+/// Describes a release's known issue in one sentence.
 pub fn known_issue(version: &str) -> String {
     let Some(issue) = KnownIssue::for_version(version) else {
         return message!("ZooKeeper {version} has a known issue.", "ZooKeeper {version} 存在已知问题。");
@@ -26,7 +26,7 @@ pub fn known_issue(version: &str) -> String {
     }
 }
 
-/// States that a release's branch no longer gets fixes. Returns an empty string if it is still supported.
+/// Describes a release's known issue in one sentence.
 pub fn end_of_life(version: &str) -> String {
     KnownIssue::end_of_life(version).map_or_else(String::new, |KnownIssue { reference: since, fixed_in: fixed, .. }| {
         message!(

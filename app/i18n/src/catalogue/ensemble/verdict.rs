@@ -1,4 +1,4 @@
-//! Builds the English verdict on an ensemble's health.
+//! Builds the verdict on an ensemble's health.
 
 use menagerie_model::{EnsembleStatus, Health, MyId, Timestamp};
 

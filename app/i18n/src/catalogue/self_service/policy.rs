@@ -65,7 +65,6 @@ pub const POLICY: PolicyMessages = PolicyMessages {
 };
 
 /// Returns an action's label, and its name within a sentence.
-/// Returns an action's label, and its name within a sentence.
 const fn action_names(action: PolicyAction) -> [&'static str; 2] {
     match action {
         PolicyAction::Create => [text!("Create", "创建集群"), text!("new ensembles", "创建集群")],
