@@ -1,9 +1,8 @@
 pub(super) mod login;
 pub(super) mod roles;
-use super::list_with;
 use menagerie_model::access::{AccountKind, RoleMatch, Scheme, Scope, Verb};
 
-use super::{list, problem::verb_label};
+use super::{list, list_with, problem::verb_label};
 use crate::access::{
     AccessMessages, CredentialMessages, OidcMessages, OneTimeSecretMessages, PermissionMessages, ProfileMessages, RoleTableMessages,
     TokenMessages, UserMessages,
@@ -54,7 +53,9 @@ pub const ACCESS: AccessMessages = AccessMessages {
             };
             message!("{target}: {permission} {}", "{target}：{permission}{}", verb_label(verb))
         },
-        required_roles: |roles| message!("This requires one of these roles: {}.", "需要以下角色之一：{}。", list_with(text!(" and ", "、"), roles)),
+        required_roles: |roles| {
+            message!("This requires one of these roles: {}.", "需要以下角色之一：{}。", list_with(text!(" and ", "、"), roles))
+        },
         assignable_by: |names| match names {
             [] => message!("No administrator can assign it there.", "没有管理员可以在那里分配角色。"),
             names => message!("It can be assigned by {}.", "可以由以下人员分配：{}。", list(names)),

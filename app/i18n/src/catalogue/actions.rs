@@ -19,5 +19,6 @@ pub(super) mod replace;
 pub(super) mod restart;
 mod scale;
 pub(super) mod security;
+mod step;
 pub(super) mod stop;
 pub(super) mod upgrade;

@@ -1,3 +1,4 @@
+mod advice;
 pub(super) mod clients;
 pub(super) mod connect;
 mod explanation;
@@ -22,7 +23,7 @@ use menagerie_model::{
     },
 };
 
-use super::{COMMA, OVERVIEW, SPACE, count, list_with};
+use super::{COMMA, OVERVIEW, SPACE, count, list, list_with};
 use crate::{
     ensemble::{DataLocation, Drift, EnsembleMessages, MemberColumnMessages, PodPhase, SpareVolumeMessages, is_bound, owner_chain},
     number::{bytes, thousands},

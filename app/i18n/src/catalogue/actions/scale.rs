@@ -2,7 +2,7 @@
 
 use menagerie_model::actions::size::{ScaleFact, SizeError, StaticListRisk};
 
-use super::super::{COMMA, count, list, problem::size_error};
+use super::super::{COMMA, count, list, problem::field::size_error};
 
 pub fn guard(fact: &ScaleFact) -> String {
     match fact {

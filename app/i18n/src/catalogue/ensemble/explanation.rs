@@ -10,7 +10,9 @@ pub const EXPLANATION: ExplanationMessages = ExplanationMessages {
     hidden: text!("Reading this line needs the permission to read logs.", "查看这一行需要读取日志的权限。"),
     consequences: text!("As a result:", "后果："),
     unknown: text!("The cause is unknown.", "原因未知。"),
-    ruled_out: |causes| message!("Ruled out: {}.", "已排除：{}。", list_with(text!(" and ", "、"), &causes.iter().copied().map(cause).collect::<Vec<_>>())),
+    ruled_out: |causes| {
+        message!("Ruled out: {}.", "已排除：{}。", list_with(text!(" and ", "、"), &causes.iter().copied().map(cause).collect::<Vec<_>>()))
+    },
     unread: |source| match source {
         ClueSource::Log => text!("The logs haven't been read.", "尚未读取日志。"),
         _ => text!(

@@ -4,7 +4,7 @@ use menagerie_model::{EnsembleStatus, Health, MyId, Timestamp};
 
 use super::{
     super::{COMMA, actions::stop, count, list, time::TIME},
-    finding,
+    advice,
     health::HEALTH,
 };
 use crate::{
@@ -87,7 +87,7 @@ fn detail(status: &EnsembleStatus) -> String {
 fn advice(status: &EnsembleStatus, now: Timestamp) -> String {
     match Advice::choose(status, now) {
         Advice::ScaleBack { voters, object } => message!("set {object} back to {voters}.", "把 {object} 的副本数改回 {voters}。"),
-        Advice::FixRootCause(cause) => finding::standalone_advice(cause),
+        Advice::FixRootCause(cause) => advice::standalone_advice(cause),
         Advice::AwaitMaintenance => message!("wait for it to finish.", "等待；它会自行完成。"),
         Advice::Start => message!("start it when you need it.", "启动它，或保持现状；数据不会丢失。"),
         Advice::CheckNetwork => message!(

@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat};
 
-use super::super::{count, problem::path_error};
+use super::super::{count, problem::field::path_error};
 use crate::{
     number::{bytes, thousands},
     znodes::change::ZnodeChangeMessages,
