@@ -1,6 +1,7 @@
 //! Guards, the safety checks of a plan.
 
 mod fact;
+mod stored;
 
 use serde::{Deserialize, Serialize};
 

@@ -31,6 +31,7 @@ use crate::{
 
 /// The fact that a guard established. Those that many actions check are declared here, and the others with their subject.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 pub enum GuardFact {
     /// All voters serve under one leader.
     AllVotersServe {
@@ -150,30 +151,30 @@ pub enum GuardFact {
     Deployment(DeploymentFact),
     Security(SecurityFact),
     Restore(RestoreFact),
-    // The facts below are stored under their own names, without that of their subject.
-    #[serde(untagged)]
+    // The facts below are stored under their own names, without that of their subject. `stored` sees to that.
+    #[serde(skip)]
     Restart(RestartFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Scale(ScaleFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Create(CreateFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Delete(DeleteFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Upgrade(UpgradeFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Settings(SettingsFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     PodTemplate(PodTemplateFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Scheduling(SchedulingFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Preflight(PreflightFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Stop(StopFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Repair(RepairFact),
-    #[serde(untagged)]
+    #[serde(skip)]
     Replace(ReplaceFact),
 }
 
