@@ -33,6 +33,8 @@ pub enum Field {
     Namespace,
     Name,
     Members,
+    /// The ID of one member.
+    Member,
     Version,
     Cpu,
     Memory,
@@ -140,6 +142,7 @@ impl Field {
             Field::Namespace => "namespace",
             Field::Name => "name",
             Field::Members => "members",
+            Field::Member => "member",
             Field::Version => "version",
             Field::Cpu => "cpu",
             Field::Memory => "memory",

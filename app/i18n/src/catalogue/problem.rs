@@ -46,6 +46,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Namespace => text!("Namespace", "命名空间"),
         Field::Name => text!("Name", "名称"),
         Field::Members => text!("Members", "成员数"),
+        Field::Member => text!("Member ID", "成员 ID"),
         Field::Version => text!("ZooKeeper version", "ZooKeeper 版本"),
         Field::Cpu => text!("CPU", "处理器（CPU）"),
         Field::Memory => text!("Memory limit", "内存上限"),

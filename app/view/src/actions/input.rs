@@ -110,9 +110,9 @@ pub fn parse_member(input: &str) -> Result<MyId, InvalidField> {
     let input = input.trim();
     if !input.is_empty() && input.bytes().all(|byte| byte.is_ascii_digit()) {
         let error = FieldError::OutOfBounds { min: 0, max: MyId::MAX.into() };
-        return input.parse().map_err(|_| InvalidField { field: Field::Members, error });
+        return input.parse().map_err(|_| InvalidField { field: Field::Member, error });
     }
-    Err(InvalidField { field: Field::Members, error: FieldError::NotANumber { value: input.to_owned() } })
+    Err(InvalidField { field: Field::Member, error: FieldError::NotANumber { value: input.to_owned() } })
 }
 
 #[cfg(test)]
