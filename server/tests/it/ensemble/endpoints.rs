@@ -11,27 +11,16 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 81] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 70] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
     ("GET", "/events/ensembles/nothing/nothing/nothing"),
     ("GET", "/events/operations/nothing"),
     ("GET", "/events/znodes/nothing/nothing/nothing"),
-    ("POST", "/ensembles/nothing/nothing/nothing/restart"),
-    ("POST", "/ensembles/nothing/nothing/nothing/scale"),
-    ("POST", "/ensembles/nothing/nothing/nothing/configure"),
-    ("POST", "/ensembles/nothing/nothing/nothing/pod-template"),
-    ("POST", "/ensembles/nothing/nothing/nothing/expand-volumes"),
-    ("POST", "/ensembles/nothing/nothing/nothing/restore"),
-    ("POST", "/ensembles/nothing/nothing/nothing/recover"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/exact"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearse"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearsal-schedule"),
-    ("POST", "/ensembles/nothing/nothing/nothing/security"),
-    ("POST", "/ensembles/nothing/nothing/nothing/upgrade"),
-    ("POST", "/ensembles/nothing/nothing/nothing/delete"),
-    ("POST", "/ensembles/nothing/nothing/nothing/replace"),
     ("POST", "/ensembles/nothing/nothing/nothing/package"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/import"),
@@ -158,7 +147,7 @@ fn endpoint_lists_cover_every_route() {
     routes.sort();
     covered.sort();
     assert_eq!(covered, routes, "decide who may use the new route, and add it to a list above");
-    assert_eq!(router_source.matches(".route(").count(), routes.len() + 1, "only simple actions may have a computed path");
+    assert_eq!(router_source.matches(".route(").count(), routes.len() + 1, "only actions may have a computed path");
     assert!(server_functions().len() > 5, "server functions are registered: {:?}", server_functions());
 }
 
