@@ -20,9 +20,10 @@ fn english_sentences(path: &Path) -> Vec<String> {
     let source = fs::read_to_string(path).unwrap();
     let lines = source.lines().filter(|line| !line.trim_start().starts_with("//"));
     let literals = lines.flat_map(|line| line.split('"').skip(1).step_by(2));
-    let is_chinese = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);
+    // Only the name of this format is a Chinese message of several words without a Chinese character.
+    let is_chinese = |text: &str| text == "JSON Lines" || text.contains(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
     let is_sentence = |text: &&str| text.len() > 6 && text.contains(' ') && !text.contains(['{', '\\', '&', '\'']);
-    literals.filter(|text| !text.contains(is_chinese)).filter(is_sentence).map(str::to_owned).collect()
+    literals.filter(|text| !is_chinese(text)).filter(is_sentence).map(str::to_owned).collect()
 }
 
 async fn get_page(server: &TestServer, path: &str, accept_language: &str, cookie: &str) -> String {
