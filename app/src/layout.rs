@@ -155,7 +155,8 @@ fn Banners(viewer: ViewerResource) -> impl IntoView {
         let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
         let read_only = (!viewer.can_record).then(|| read_only(viewer.database_fault.as_deref().unwrap_or_default()));
         let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
-        Some((read_only, unreadable, viewer.cordoned.iter().filter(|_| is_fleet).cloned().map(cordoned).collect_view()))
+        let cordons = is_fleet.then(|| viewer.cordoned.iter().cloned().map(cordoned).collect_view());
+        Some((read_only, unreadable, cordons))
     });
     (stale, warnings)
 }

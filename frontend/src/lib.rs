@@ -13,7 +13,7 @@ pub async fn hydrate() {
     let base = root.as_ref().and_then(|root| root.get_attribute("data-base")).unwrap_or_default();
     let is_hydrated = app::hydrate(base).await;
     // Browser tests wait for this attribute. Until it is set, clicks behave as they do without scripts.
-    if let Some(root) = root.filter(|_| is_hydrated) {
+    if is_hydrated && let Some(root) = root {
         let _ = root.set_attribute("data-hydrated", "true");
     }
 }

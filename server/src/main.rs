@@ -56,7 +56,9 @@ enum Command {
 #[tokio::main]
 async fn main() -> ExitCode {
     // `cargo leptos watch` starts the program without arguments.
-    if let Some(leptos) = CargoLeptos::from_environment().filter(|_| std::env::args_os().len() == 1) {
+    if std::env::args_os().len() == 1
+        && let Some(leptos) = CargoLeptos::from_environment()
+    {
         return Local::run_for_cargo_leptos(leptos).await;
     }
     let cli = Cli::parse();

@@ -39,7 +39,10 @@ fn used_groups(path: &Path) -> Vec<String> {
     }
     let text = fs::read_to_string(path).unwrap();
     let group = |rest: &str| rest.trim_start_matches('.').chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
-    text.split("messages()").skip(1).filter(|_| !EXEMPT.iter().any(|exempt| path.ends_with(exempt))).map(group).collect()
+    if EXEMPT.iter().any(|exempt| path.ends_with(exempt)) {
+        return Vec::new();
+    }
+    text.split("messages()").skip(1).map(group).collect()
 }
 
 /// Returns the groups that the sources use, but none of these structs of the catalogue has.

@@ -47,7 +47,7 @@ fn dialog(state: PaletteState) -> impl IntoView {
         spawn_local(async move {
             let (code, has_messages) = futures::future::join(palette_code(), load_page_catalogue()).await;
             if is_loaded.try_get_value() == Some(false) {
-                let code = code.ok().filter(|_| has_messages);
+                let code = if has_messages { code.ok() } else { None };
                 is_loaded.set_value(code.is_some());
                 results.set(code.unwrap_or(not_loaded));
             }

@@ -123,7 +123,7 @@ fn Body(
         view! { <Note shape=Shape::Warn title=text.choose_schedule detail/> }
     });
     let schedule_form =
-        page.schedule.filter(|_| page.can_manage).map(|settings| view! { <SchedulePanel name=page.ensemble.clone() settings/> });
+        if page.can_manage { page.schedule.map(|settings| view! { <SchedulePanel name=page.ensemble.clone() settings/> }) } else { None };
     let restore_form = {
         let page = page.clone();
         reactive(move || {

@@ -150,7 +150,7 @@ impl Page {
             }
         };
         let (code, has_messages) = join(self.load_code(), load_messages).await;
-        code.ok().filter(|_| has_messages)
+        if has_messages { code.ok() } else { None }
     }
 }
 

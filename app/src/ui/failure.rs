@@ -36,7 +36,7 @@ pub async fn load_error_renderer() -> Option<ErrorRenderer> {
     #[cfg(feature = "hydrate")]
     let chunk = send_wrapper::SendWrapper::new(chunk);
     let (render, has_messages) = futures::future::join(chunk, load_page_catalogue()).await;
-    render.filter(|_| has_messages)
+    if has_messages { render } else { None }
 }
 
 on_demand! {

@@ -93,7 +93,10 @@ impl Member {
             return Role::Leader;
         }
         let is_after_leader = self.ordinal == (leader + 1) % self.ensemble.size();
-        self.ensemble.unhealthy_role().filter(|_| is_after_leader).unwrap_or(Role::Follower)
+        match self.ensemble.unhealthy_role() {
+            Some(role) if is_after_leader => role,
+            _ => Role::Follower,
+        }
     }
 }
 

@@ -23,9 +23,9 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
 fn check_entry(entry: &Acl) {
     assert_eq!(entry.to_string().parse().as_ref(), Ok(entry));
     let masked = entry.clone().masked();
-    match entry.id.split_once(':').filter(|_| entry.scheme == "digest") {
-        Some((user, _)) => assert!(masked.is_masked() && masked.id == format!("{user}:x")),
-        None => assert_eq!(&masked, entry),
+    match entry.id.split_once(':') {
+        Some((user, _)) if entry.scheme == "digest" => assert!(masked.is_masked() && masked.id == format!("{user}:x")),
+        _ => assert_eq!(&masked, entry),
     }
 }
 

@@ -94,7 +94,7 @@ fn strip_names(chunk: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
     for payload in Parser::new(0).parse_all(chunk) {
         let payload = payload?;
         let is_name_section = matches!(&payload, Payload::CustomSection(section) if section.name() == "name");
-        if let Some((id, range)) = payload.as_section().filter(|_| !is_name_section) {
+        if !is_name_section && let Some((id, range)) = payload.as_section() {
             module.section(&RawSection { id, data: &chunk[usize::try_from(range.start)?..usize::try_from(range.end)?] });
         }
     }

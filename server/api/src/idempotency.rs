@@ -29,7 +29,7 @@ const MAX_KEY_LEN: usize = 200;
 
 /// Runs a handler through [`problem::localize`], and deduplicates POST requests that have an idempotency key.
 pub(super) async fn deduplicate(State(services): State<Services>, request: Request, next: Next) -> Response {
-    let key = request.headers().get(KEY_HEADER).filter(|_| request.method() == Method::POST);
+    let key = if request.method() == Method::POST { request.headers().get(KEY_HEADER) } else { None };
     let keyed = key.zip(request.extensions().get::<RequestContext>()).map(|(key, cx)| (key.clone(), cx.clone()));
     let Some((key, cx)) = keyed else { return problem::localize(request, next).await };
     let Some(key) = key.to_str().ok().filter(|key| (1..=MAX_KEY_LEN).contains(&key.len())).map(str::to_owned) else {

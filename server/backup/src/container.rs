@@ -148,7 +148,7 @@ pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> 
             break;
         }
         let name = path.strip_prefix(FOLDER).unwrap_or_default();
-        let kind = FileName::parse(name).filter(|_| checksums.len() < MAX_CHECKSUMS_BYTES);
+        let kind = if checksums.len() < MAX_CHECKSUMS_BYTES { FileName::parse(name) } else { None };
         let kind = kind.ok_or_else(|| Error::Format(format!("it has the unexpected file {path:?}")))?;
         if visit(Entry { manifest: &manifest, name, kind, content: &mut content })?.is_break() {
             return Ok(manifest);

@@ -109,7 +109,10 @@ impl Edit {
     }
 
     fn apply_to(self, before: Option<&Version>) -> Option<Version> {
-        let data = self.data.or_else(|| before.map(|before| before.data.clone())).filter(|_| !self.is_deleted)?;
+        if self.is_deleted {
+            return None;
+        }
+        let data = self.data.or_else(|| before.map(|before| before.data.clone()))?;
         Some(Version { data, acl: self.acl.or_else(|| before.map(|before| before.acl.clone())).unwrap_or_default() })
     }
 }

@@ -143,7 +143,9 @@ pub(crate) async fn control(client: &ApiClient, output: Output, id: &str, contro
 async fn list(client: &ApiClient, output: Output, query: &[(&str, &str)], limit: usize) -> Result<(), Failure> {
     let mut page: Page<Reply<ChangeRequest>> = client.get(&["requests"], query).await?;
     let mut items = page.items;
-    while let Some(cursor) = page.next.clone().filter(|_| items.len() < limit) {
+    while items.len() < limit
+        && let Some(cursor) = page.next.clone()
+    {
         page = client.get(&["requests"], &[query, &[("cursor", cursor.as_str())]].concat()).await?;
         items.extend(page.items);
     }

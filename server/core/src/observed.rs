@@ -122,7 +122,7 @@ pub struct ObservedEnsemble {
 impl ObservedEnsemble {
     /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
     pub fn started_at(&self) -> Option<Timestamp> {
-        self.created_at.filter(|_| self.stateful_set.is_some())
+        if self.stateful_set.is_some() { self.created_at } else { None }
     }
 }
 
@@ -272,7 +272,7 @@ impl ProbeState {
             ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_) => matches!(self.last, Some((_, ProbeOutcome::Serving { .. }))),
             ProbeOutcome::NotServing | ProbeOutcome::Refused => false,
         };
-        self.unresponsive_since = self.unresponsive_since.or(Some(at)).filter(|_| outcome == ProbeOutcome::TimedOut);
+        self.unresponsive_since = if outcome == ProbeOutcome::TimedOut { self.unresponsive_since.or(Some(at)) } else { None };
         self.last = Some((at, outcome));
     }
 
@@ -304,8 +304,8 @@ impl ProbeState {
         let role = |outcome: &ProbeOutcome| {
             if let ProbeOutcome::Serving { mode, srvr } = outcome { Some((*mode, srvr.zxid.epoch())) } else { None }
         };
-        let previous = self.last.as_ref().filter(|_| self.pod_uid.as_deref() == Some(pod_uid)).and_then(|(_, outcome)| role(outcome));
-        previous.is_some() && previous == role(outcome)
+        let previous = self.last.as_ref().and_then(|(_, outcome)| role(outcome));
+        self.pod_uid.as_deref() == Some(pod_uid) && previous.is_some() && previous == role(outcome)
     }
 
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {

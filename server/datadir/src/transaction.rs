@@ -85,7 +85,7 @@ impl Transaction {
     /// Returns the tree's digest, given the one before. Some transactions that leave the tree alone have none of their own.
     pub fn digest_after(&self, before: Option<u64>) -> Option<u64> {
         let keeps_tree = matches!(self.changes[..], [Change::CreateSession { .. } | Change::Refused { .. }]);
-        self.tree_digest.or(before.filter(|_| keeps_tree))
+        self.tree_digest.or(if keeps_tree { before } else { None })
     }
 
     /// Decodes a record. The offset of an error is of no use outside of it.

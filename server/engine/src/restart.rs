@@ -33,7 +33,10 @@ pub(super) fn put_leader_last(run: &mut Run<'_>) {
 pub(super) fn target_current_pods(run: &mut Run<'_>, snapshot: &Snapshot, is_outdated: impl Fn(&str) -> bool) {
     for record in &mut run.progress.steps[run.step_index..] {
         if let Step::RestartMember { pod, uid, .. } = &mut record.step {
-            *uid = snapshot.pod(pod).filter(|_| is_outdated(pod)).map(|facts| facts.uid.clone()).unwrap_or_default();
+            *uid = match snapshot.pod(pod) {
+                Some(facts) if is_outdated(pod) => facts.uid.clone(),
+                _ => String::new(),
+            };
         }
     }
 }
@@ -100,6 +103,8 @@ async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option
 pub(super) fn catch_up_target(snapshot: &Snapshot, myid: MyId, old_uid: &str) -> Option<Zxid> {
     let member = snapshot.member(myid)?;
     let is_new = member.facts.as_ref().is_some_and(|facts| facts.uid != old_uid);
-    serving_srvr(member).filter(|_| is_new)?;
+    if !is_new || serving_srvr(member).is_none() {
+        return None;
+    }
     snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.zxid)
 }

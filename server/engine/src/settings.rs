@@ -76,7 +76,10 @@ async fn find_idle_owner(
     object: &SettingsObject,
     written: &Check,
 ) -> Result<Option<(OperatorProblem, Timestamp)>, Halt> {
-    let Some(snapshot) = run.snapshot().await?.filter(|_| object.source != SettingsSource::ConfigMap) else { return Ok(None) };
+    let Some(snapshot) = run.snapshot().await? else { return Ok(None) };
+    if object.source == SettingsSource::ConfigMap {
+        return Ok(None);
+    }
     let writer = snapshot.status.chain.iter().rev().find(|layer| layer.kind == SettingsSource::Pravega.kind());
     let suspected = writer.map(|writer| {
         let change = UnappliedChange::Settings { config_map: object.config_map.clone() };

@@ -39,7 +39,7 @@ impl Snapshot {
     /// Returns the leader, or `None` if there is none or two members claim to lead.
     pub fn leader(&self) -> Option<&Member> {
         let has_two_leaders = self.status.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
-        self.status.leader.filter(|_| !has_two_leaders).and_then(|index| self.status.members.get(usize::from(index)))
+        if has_two_leaders { None } else { self.status.leader.and_then(|index| self.status.members.get(usize::from(index))) }
     }
 
     /// Returns the leader's follower counts. They are stale if they predate the last state change of any voter, including the leader.
@@ -72,5 +72,5 @@ pub(super) enum LeaderCounts<'a> {
 
 /// Returns the member's `srvr` response if it is currently serving.
 pub(super) fn serving_srvr(member: &Member) -> Option<&Srvr> {
-    member.srvr.as_ref().filter(|_| member.state.is_serving()).map(|observation| &observation.value)
+    if member.state.is_serving() { member.srvr.as_ref().map(|observation| &observation.value) } else { None }
 }

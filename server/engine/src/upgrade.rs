@@ -74,7 +74,10 @@ impl Run<'_> {
     /// Fails the operation if a pod can't pull the new image, since waiting won't help. The failure names the pod and the reason.
     pub fn check_image_pull(&self, snapshot: &Snapshot) -> Result<(), Halt> {
         let Intent::Upgrade { image, .. } = &self.plan.intent else { return Ok(()) };
-        let image = snapshot.observed.image.as_ref().filter(|_| self.plan.awaits_deployment()).unwrap_or(image);
+        let image = match &snapshot.observed.image {
+            Some(deployed) if self.plan.awaits_deployment() => deployed,
+            _ => image,
+        };
         // Until the image is written, the newest pod may be that of an earlier attempt with another registry.
         let is_written = !self.progress.steps[self.step_index..].iter().any(|record| matches!(record.step, Step::WriteImage { .. }));
         let has_image = |facts: &PodFacts| facts.image.as_ref() == Some(image) || is_written && runs_image(snapshot, facts, image);

@@ -70,7 +70,7 @@ impl Run<'_> {
                 checks.push(check(Condition::Steady, is_steady, format!("{steady_for} of {steady_s} s"), now));
             }
             let unmet = checks.iter().find(|check| !check.met).map(|check| check.condition);
-            let idle = snapshot.as_ref().and_then(idle_owner).filter(|_| !is_steady);
+            let idle = if is_steady { None } else { snapshot.as_ref().and_then(idle_owner) };
             checks.extend(idle.as_ref().map(|(problem, since)| idle_owner_check(problem, *since, now)));
             self.save_checks(checks).await?;
             if is_steady {

@@ -31,7 +31,7 @@ impl Cluster {
             uid: claim.metadata.uid.clone()?,
             purpose,
             requested: requested(&claim)?.to_owned(),
-            capacity: capacity(&claim).filter(|_| is_bound && claim.metadata.deletion_timestamp.is_none()).map(str::to_owned),
+            capacity: if is_bound && claim.metadata.deletion_timestamp.is_none() { capacity(&claim).map(str::to_owned) } else { None },
             allows_expansion: storage_class.as_deref().map_or(Some(false), |class| self.allows_expansion(class)),
             storage_class,
         })

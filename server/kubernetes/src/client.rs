@@ -168,7 +168,9 @@ impl Cluster {
 
     /// Returns the usable namespaces. A configured namespace is included even without permission to read its object.
     pub(super) fn namespaces(&self) -> Vec<String> {
-        if let Some(only) = self.namespace.as_ref().filter(|_| self.objects.namespaces.status().forbidden.is_some()) {
+        if self.objects.namespaces.status().forbidden.is_some()
+            && let Some(only) = self.namespace.as_ref()
+        {
             return vec![only.clone()];
         }
         let mut namespaces: Vec<String> = self.objects.namespaces.all().iter().filter_map(|n| n.metadata.name.clone()).collect();

@@ -228,7 +228,7 @@ fn last_known_good(objects: &EnsembleObjects, top: &ObjectMeta) -> LastKnownGood
     let recorded = top.annotations.as_ref().and_then(|annotations| annotations.get(mark::LAST_GOOD_REVISION));
     LastKnownGood {
         newest,
-        recorded: recorded.filter(|_| objects.owners.is_empty()).cloned(),
+        recorded: if objects.owners.is_empty() { recorded.cloned() } else { None },
         settings: mark::settings_before(top),
         settings_at: mark::settings_written_at(top),
         image: objects.owners.iter().find_map(|owner| driver(owner).previous_image(owner)),

@@ -63,7 +63,7 @@ fn key<K: Resource>(object: &K) -> (&str, &str) {
 
 /// Rejects leading zeros, which Kubernetes never writes: `zk-01` is not a pod of `zk`.
 fn parse_ordinal(text: &str) -> Option<u16> {
-    text.parse().ok().filter(|_| text == "0" || !text.starts_with('0'))
+    if text == "0" || !text.starts_with('0') { text.parse().ok() } else { None }
 }
 
 #[cfg(test)]

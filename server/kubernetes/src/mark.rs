@@ -63,7 +63,7 @@ pub const OBSERVERS: &str = "menagerie.dev/observers";
 
 /// Returns them in order, and none for a StatefulSet that isn't managed.
 pub fn observers(meta: &ObjectMeta) -> Vec<MyId> {
-    let annotation = meta.annotations.as_ref().and_then(|annotations| annotations.get(OBSERVERS)).filter(|_| is_managed(meta));
+    let annotation = if is_managed(meta) { meta.annotations.as_ref().and_then(|annotations| annotations.get(OBSERVERS)) } else { None };
     let ids: BTreeSet<MyId> = annotation.into_iter().flat_map(|text| text.split(',')).filter_map(|id| id.trim().parse().ok()).collect();
     Vec::from_iter(ids)
 }

@@ -50,8 +50,10 @@ impl Cluster {
             self.admit_port(name, port, dry_run).await?;
             return Ok(writes);
         }
-        for (resource, _) in objects.iter().filter(|_| !dry_run) {
-            self.delete_owned(name, resource, &object_name(name)).await?;
+        if !dry_run {
+            for (resource, _) in objects.iter() {
+                self.delete_owned(name, resource, &object_name(name)).await?;
+            }
         }
         for line in writes.iter_mut().flat_map(|(_, lines)| lines) {
             if let DiffLine::Added(text) = line {

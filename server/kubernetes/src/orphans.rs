@@ -59,7 +59,8 @@ impl Cluster {
         let sets = self.objects.stateful_sets.all().into_iter().filter(|set| self.objects.owners.for_stateful_set(set).is_empty());
         let to_hidden = |set: Arc<k8s_openapi::api::apps::v1::StatefulSet>| {
             let is_opted_out = driver::is_opted_out(&set);
-            let (_, container) = driver::candidate_evidence(&set).filter(|_| !self.is_confirmed_zookeeper(&set)).unwrap_or_default();
+            let evidence = if self.is_confirmed_zookeeper(&set) { None } else { driver::candidate_evidence(&set) };
+            let (_, container) = evidence.unwrap_or_default();
             let name = EnsembleName::new(self.name(), set.metadata.namespace.clone()?, set.metadata.name.clone()?);
             let image = container.and_then(|container| container.image.clone());
             (is_opted_out || container.is_some()).then_some(HiddenStatefulSet { name, image, is_opted_out })

@@ -164,7 +164,9 @@ impl Owners {
     pub(super) fn ancestors(&self, meta: &ObjectMeta) -> Vec<OwnerObject> {
         let mut chain = Vec::new();
         let mut child = meta.clone();
-        while let Some(owner) = self.owner_of(&child).filter(|_| chain.len() < MAX_CHAIN_LEN) {
+        while chain.len() < MAX_CHAIN_LEN
+            && let Some(owner) = self.owner_of(&child)
+        {
             child = owner.metadata.clone();
             chain.push(owner);
         }

@@ -100,7 +100,9 @@ impl Cluster {
             }
         }
         let member = request.observed.members.iter().find(|member| member.pod == pod);
-        if let Some(facts) = member.and_then(|member| member.facts.as_deref()).filter(|_| request.uses_current_template) {
+        if request.uses_current_template
+            && let Some(facts) = member.and_then(|member| member.facts.as_deref())
+        {
             preflight.change = self.template_change(request.observed, &set.stateful_set, pod, facts).await;
         }
         preflight

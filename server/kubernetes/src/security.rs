@@ -78,9 +78,9 @@ impl LiveSecurity {
         let variables = variables.filter(|variable| !template::VARIABLES.contains(&variable.name.as_str()));
         let texts: Vec<&str> =
             settings.chain(variables.flat_map(|variable| [&variable.name, variable.value.as_deref().unwrap_or_default()])).collect();
-        let tls_signs = TLS_SIGNS.iter().filter(|_| target.tls.is_some());
-        let mut signs = tls_signs.chain(SASL_SIGNS.iter().filter(|_| target.has_sasl()));
-        let foreign = signs.find(|sign| texts.iter().any(|text| text.contains(**sign)));
+        let tls_signs: &[&str] = if target.tls.is_some() { &TLS_SIGNS } else { &[] };
+        let sasl_signs: &[&str] = if target.has_sasl() { &SASL_SIGNS } else { &[] };
+        let foreign = tls_signs.iter().chain(sasl_signs).find(|sign| texts.iter().any(|text| text.contains(**sign)));
         let mut facts =
             Vec::from_iter(foreign.map(|sign| SecurityFact::ConfiguredElsewhere { setting: sign.trim_end_matches('.').into() }));
         facts.extend(add_launcher(self.file(SCRIPT_KEY)).is_none().then_some(SecurityFact::StartScriptUnknown));

@@ -66,7 +66,10 @@ pub fn has_bearer_token(request: &Request) -> bool {
 
 /// Returns the bearer token of a REST request. Pages and their event streams don't accept tokens.
 fn bearer_token<'a>(path: &str, headers: &'a HeaderMap) -> Option<&'a str> {
-    let text = headers.get(header::AUTHORIZATION).filter(|_| path.starts_with("/api/"))?.to_str().ok()?;
+    if !path.starts_with("/api/") {
+        return None;
+    }
+    let text = headers.get(header::AUTHORIZATION)?.to_str().ok()?;
     let (scheme, secret) = text.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| secret.trim())
 }

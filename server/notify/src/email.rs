@@ -73,13 +73,17 @@ type Transport = AsyncSmtpTransport<Tokio1Executor>;
 
 fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -> Result<Transport, DeliveryError> {
     let mut builder = Transport::from_url(url.as_str()).map_err(|_| DeliveryError::Misconfigured)?;
-    if let Some(password) = password.filter(|_| !url.username().is_empty()) {
+    if !url.username().is_empty()
+        && let Some(password) = password
+    {
         let user = percent_decode_str(url.username()).decode_utf8_lossy();
         builder = builder.credentials(Credentials::new(user.into(), password.expose_secret().into()));
     }
     // The library's default EHLO name is `[127.0.0.1]`, which Google's relay rejects. A path in the URL overrides the name.
     let hostname = Url::parse(&message.origin).ok().and_then(|origin| origin.domain().map(str::to_owned));
-    if let Some(name) = hostname.filter(|_| url.path().len() <= 1) {
+    if url.path().len() <= 1
+        && let Some(name) = hostname
+    {
         builder = builder.hello_name(ClientId::Domain(name));
     }
     Ok(builder.build())

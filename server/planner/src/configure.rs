@@ -124,7 +124,10 @@ pub(crate) fn simulate_write_by(
     changes: &[SettingChange],
     step: impl FnOnce(SettingsObject) -> (Step, u16),
 ) -> bool {
-    let Some(object) = SettingsObject::for_ensemble(cx.status, cx.stateful_set).filter(|_| !changes.is_empty()) else { return false };
+    if changes.is_empty() {
+        return false;
+    }
+    let Some(object) = SettingsObject::for_ensemble(cx.status, cx.stateful_set) else { return false };
     sim.push(Step::Recheck, 1);
     let source = object.source;
     let title = format!("{} {}/{}", source.kind(), cx.status.name.namespace, object.name);

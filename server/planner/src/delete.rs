@@ -104,10 +104,12 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
         let kinds = ["ConfigMap", "Service", "PodDisruptionBudget"].into_iter().chain(volumes.then_some("Secret"));
         sim.record_write(format!("{namespace}/{}", cx.status.name.name), kinds.map(|kind| DiffLine::Removed(kind.to_owned())).collect());
     }
-    for claim in claims.iter().filter(|_| volumes) {
-        sim.push(Step::DeleteVolume { claim: claim.clone() }, CLEANUP_S);
-        let line = DiffLine::Removed(format!("name: {claim}"));
-        sim.record_write(format!("PersistentVolumeClaim {namespace}/{claim}"), vec![line]);
+    if volumes {
+        for claim in claims.iter() {
+            sim.push(Step::DeleteVolume { claim: claim.clone() }, CLEANUP_S);
+            let line = DiffLine::Removed(format!("name: {claim}"));
+            sim.record_write(format!("PersistentVolumeClaim {namespace}/{claim}"), vec![line]);
+        }
     }
     sim
 }

@@ -101,7 +101,8 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: 
 pub fn blocker(cx: &PlanContext<'_>, claims: &[ClaimState]) -> Option<GuardFact> {
     let unsupported = match claims.first() {
         None => Some(Guard::blocks(ExpansionFact::NoClaims { volume: VolumePurpose::Data })),
-        Some(first) => check_class(first).filter(|_| claims.iter().all(|claim| check_class(claim).is_some())),
+        Some(first) if claims.iter().all(|claim| check_class(claim).is_some()) => check_class(first),
+        Some(_) => None,
     };
     Guard::first_blocker(preconditions(cx).into_iter().chain(unsupported))
 }

@@ -45,7 +45,10 @@ pub(crate) fn managed_by_other(cx: &PlanContext<'_>) -> Option<Guard> {
 
 /// Blocks if a parent object would revert the write, as a SolrCloud does for its `ZookeeperCluster`.
 pub(crate) fn reverted_by_parent(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    let parent = cx.status.unwatched_owner().filter(|_| action.writes_declared_object())?;
+    if !action.writes_declared_object() {
+        return None;
+    }
+    let parent = cx.status.unwatched_owner()?;
     Some(Guard::blocks(GuardFact::ManagedByOther { kind: parent.kind.clone(), name: parent.name.clone() }))
 }
 
@@ -54,7 +57,10 @@ pub(crate) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Op
     let involves_deployer = action.is_adoption()
         || action == ActionKind::Upgrade && upgrade::deployed::applies(cx)
         || action == ActionKind::Configure && configure::deployed::applies(cx);
-    let deployer = cx.status.deployer.as_deref().filter(|_| action.writes_declared_object() && !involves_deployer)?;
+    if !action.writes_declared_object() || involves_deployer {
+        return None;
+    }
+    let deployer = cx.status.deployer.as_deref()?;
     Some(Guard::warns(GuardFact::DeployedBy { deployer: deployer.clone(), is_deletion: action == ActionKind::Delete }))
 }
 

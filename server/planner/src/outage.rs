@@ -35,7 +35,10 @@ pub fn blocker(cx: &PlanContext<'_>, ordinary: Option<GuardFact>) -> Option<Guar
 
 /// Replaces a blocked plan for settings or for the pod template, if no member serves.
 pub fn plan(cx: &PlanContext<'_>, ordinary: Plan, nodes: Option<&[Node]>) -> Plan {
-    let Some(first) = first_member(cx).filter(|_| ordinary.blocker().is_some()) else { return ordinary };
+    if ordinary.blocker().is_none() {
+        return ordinary;
+    }
+    let Some(first) = first_member(cx) else { return ordinary };
     let mut sim = QuorumSimulation::new(cx);
     let mut guards = preconditions(cx);
     match &ordinary.intent {
@@ -61,7 +64,9 @@ pub fn step_blocker(cx: &PlanContext<'_>, step: &Step) -> Option<GuardFact> {
         Vec::from_iter([guards::managed_by_other(cx), guards::missing_permissions(&cx.status.name, cx.missing)].into_iter().flatten());
     guards.extend(data_loss::guards(cx, Termination::Stop));
     // The trial ends by scaling its member away.
-    guards.extend(stop::check_volumes_retained(cx).filter(|_| cx.is_stopped()));
+    if cx.is_stopped() {
+        guards.extend(stop::check_volumes_retained(cx));
+    }
     guards.extend((cx.status.health == Health::Unknown || cx.status.is_stale()).then_some(Guard::blocks(GuardFact::StateUnknown)));
     // `ReplacePods` skips the members that serve, so it may go on after the quorum is back.
     let has_ended = any_serves(cx) && !matches!(step, Step::ReplacePods { .. });

@@ -109,7 +109,7 @@ fn tolerated_voters(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Vec<MyI
         Some(PodTemplateSource::Stackable) if cx.leader().is_some() => down.iter().all(has_pod) && survives_parallel_rollout(cx),
         _ => rollback::sole_down_voter(cx).is_some(),
     };
-    down.iter().filter(|_| are_tolerated).map(|voter| voter.myid).collect()
+    if are_tolerated { down.iter().map(|voter| voter.myid).collect() } else { Vec::new() }
 }
 
 /// Returns whether the voters that `up` selects keep a quorum after losing one more.
@@ -143,7 +143,10 @@ fn simulate(cx: &PlanContext<'_>, changes: &[PodChange]) -> QuorumSimulation {
 
 /// Adds the steps up to the write, and returns the object unless there is nothing to write.
 pub(crate) fn simulate_write(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<PodObject> {
-    let object = template_object(cx).filter(|_| !changes.is_empty())?;
+    if changes.is_empty() {
+        return None;
+    }
+    let object = template_object(cx)?;
     sim.push(Step::Recheck, 1);
     sim.push(Step::WritePodTemplate { object: object.clone() }, WRITE_S);
     sim.record_write(format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name), diff_lines(cx, &object, changes));

@@ -79,7 +79,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let image_guard = Guard { outcome, fact: GuardFact::Repair(RepairFact::PreviousImage { image }) };
     let tolerated: Vec<MyId> = stuck_members(cx).map(|member| member.myid).collect();
     // A single-member ensemble has no leader while that member is down.
-    let leader = guards::one_leader(cx).filter(|_| cx.voters().count() > 1 || tolerated.is_empty());
+    let leader = if cx.voters().count() > 1 || tolerated.is_empty() { guards::one_leader(cx) } else { None };
     let all =
         [guards::managed_by_other(cx), permissions, leader, guards::data_agrees(cx), Some(image_guard), guards::no_other_operation(cx)];
     all.into_iter().flatten().chain(data_loss::check_stuck_pods(cx)).chain(guards::voters_serve(cx, &tolerated)).collect()
@@ -88,7 +88,10 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 /// Returns the image to continue with: the newest if no pod fails to start, and otherwise the previous one.
 fn target_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
     let rolls_back = cx.status.members.iter().any(|member| cannot_start(member) || has_crashed(member));
-    cx.status.image.as_deref().filter(|_| !rolls_back).or_else(|| previous_image(cx))
+    match cx.status.image.as_deref() {
+        Some(image) if !rolls_back => Some(image),
+        _ => previous_image(cx),
+    }
 }
 
 /// Returns the non-serving members whose image differs from that of the serving ones.
@@ -120,8 +123,11 @@ fn previous_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
     let others = images(false);
     let mut good = serving.difference(&others);
     // With a single member, only the operator's object knows the previous image.
-    let reported = cx.last_good.image.as_deref().filter(|_| serving.is_empty());
-    good.next().copied().filter(|_| good.next().is_none()).or(reported)
+    let reported = if serving.is_empty() { cx.last_good.image.as_deref() } else { None };
+    match (good.next(), good.next()) {
+        (Some(&only), None) => Some(only),
+        _ => reported,
+    }
 }
 
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, object: &str, image: &str) {

@@ -41,7 +41,7 @@ pub(crate) fn lost_member(member: &Member, resources: &MemberResources) -> LostM
         uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
         claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
         log_claim: resources.log_claim.clone(),
-        node: member.facts.as_ref().and_then(|facts| facts.node.clone()).filter(|_| resources.node_is_lost),
+        node: if resources.node_is_lost { member.facts.as_ref().and_then(|facts| facts.node.clone()) } else { None },
     }
 }
 
@@ -54,7 +54,10 @@ pub fn log_claim(member: &Member) -> Option<&String> {
     let has_log_name =
         |claim: &&String| claim.strip_suffix(member.pod.as_str()).is_some_and(|template| LOG_CLAIM_PREFIXES.contains(&template));
     let is_in_use = |claim: &&String| storage.active_claims().chain(storage.deleting_claims()).any(|used| used == *claim);
-    storage.other_claims.iter().find(is_in_use).or_else(|| storage.other_claims.iter().find(has_log_name).filter(|_| is_unknown))
+    match storage.other_claims.iter().find(is_in_use) {
+        None if is_unknown => storage.other_claims.iter().find(has_log_name),
+        in_use => in_use,
+    }
 }
 
 /// Facts about the member's claims and node that aren't cached, and are read at planning time.

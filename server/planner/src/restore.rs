@@ -76,7 +76,9 @@ pub fn plan(
 ) -> Plan {
     let mut guards = preconditions(cx, has_store);
     let mut sim = QuorumSimulation::new(cx);
-    if let Some(backup) = inputs.backup.as_ref().filter(|_| can_plan(cx)) {
+    if let Some(backup) = inputs.backup.as_ref()
+        && can_plan(cx)
+    {
         guards.extend(check_members(cx, &[], inputs));
         // An approval for an empty ensemble must not hold once that is in use.
         let is_empty = cx.status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);

@@ -14,7 +14,7 @@ use super::{context::PlanContext, guards};
 /// Returns the only non-serving voter, if it has a pod. Two don't qualify, because one would be missing while the other restarts.
 pub(crate) fn sole_down_voter<'a>(cx: &PlanContext<'a>) -> Option<&'a Member> {
     let mut down = cx.status.members.iter().filter(|member| member.votes() && !member.state.is_serving());
-    let voter = down.next().filter(|_| down.next().is_none())?;
+    let (Some(voter), None) = (down.next(), down.next()) else { return None };
     (voter.facts.is_some() && voter.state != MemberState::Unknown).then_some(voter)
 }
 

@@ -56,7 +56,7 @@ fn zone_skew(cx: &PlanContext<'_>, requirements: &PodRequirements, nodes: &[Node
 pub(crate) fn check_pods(requirements: &PodRequirements, members: u16, nodes: &[Node]) -> Vec<Guard> {
     let fit = NodeFit::evaluate(nodes, requirements);
     let failure = if fit.may_grow { Guard::warns } else { Guard::blocks };
-    let anti_affinity = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone).filter(|_| fit.fit > 0);
+    let anti_affinity = if fit.fit > 0 { requirements.anti_affinity.and_then(AntiAffinity::required_by_zone) } else { None };
     let anti_affinity = anti_affinity.map(|zones| (zones, fit.domain_count(zones)));
     let guard = |(zones, available): (bool, Option<u16>)| {
         let fact = GuardFact::Scheduling(SchedulingFact::AntiAffinityDomains { members, available, zones });

@@ -67,7 +67,9 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
             .into_iter()
             .flatten()
             .collect();
-    if let Some(stopped) = cx.stopped.filter(|_| stop::is_supported(cx)) {
+    if let Some(stopped) = cx.stopped
+        && stop::is_supported(cx)
+    {
         guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_stop));
         guards.push(check_member_count(stopped));
         guards.extend(check_missing_volumes(cx, stopped));
@@ -83,13 +85,19 @@ fn voter_count(cx: &PlanContext<'_>, stopped: &Stopped) -> u16 {
 /// Returns the last known good revision if the template has changed since the stop. Otherwise all pods would get the unverified one at
 /// once.
 fn rollback_revision<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
-    cx.last_good.recorded.as_deref().filter(|_| cx.last_good.is_template_unverified(&cx.status.members) && cx.size.is_none())
+    if !cx.last_good.is_template_unverified(&cx.status.members) || cx.size.is_some() {
+        return None;
+    }
+    cx.last_good.recorded.as_deref()
 }
 
 /// Like [`rollback_revision`], for settings. One that only allows more data stays, as in a repair.
 fn rollback_settings(cx: &PlanContext<'_>, reverts: &[SettingChange]) -> Option<(SettingsObject, Vec<SettingChange>)> {
     let changes: Vec<SettingChange> = reverts.iter().filter(|change| !setting_risk::endangers_data(change)).cloned().collect();
-    let object = SettingsObject::for_ensemble(cx.status, cx.stateful_set).filter(|_| !changes.is_empty())?;
+    if changes.is_empty() {
+        return None;
+    }
+    let object = SettingsObject::for_ensemble(cx.status, cx.stateful_set)?;
     Some((object, changes))
 }
 

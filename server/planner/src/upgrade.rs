@@ -101,7 +101,9 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = rollback::tolerated_voters(cx);
     let mut guards = rollback::common_guards(cx, &tolerated);
-    guards.extend(deployment::check_strategy(cx).filter(|_| deployed::applies(cx)));
+    if deployed::applies(cx) {
+        guards.extend(deployment::check_strategy(cx));
+    }
     if !is_supported(cx) && !deployed::applies(cx) && !cx.is_foreign() {
         guards.push(Guard::blocks(UpgradeFact::UpgradeUnsupported { driver: cx.status.driver }));
     }
@@ -137,7 +139,7 @@ pub(crate) fn operator_pause(cx: &PlanContext<'_>) -> Option<Guard> {
 /// Falls back to the image's version, unless the template is unverified.
 pub fn current_version(status: &EnsembleStatus, last_good: &LastKnownGood) -> Option<String> {
     let reported = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
-    let from_image = || status.version.clone().filter(|_| !last_good.is_template_unverified(&status.members));
+    let from_image = || if last_good.is_template_unverified(&status.members) { None } else { status.version.clone() };
     reported.max_by_key(|version| parse_version(version)).or_else(from_image)
 }
 
@@ -208,7 +210,9 @@ pub(crate) fn middleware_diff(cx: &PlanContext<'_>, image: &str) -> Vec<DiffLine
     let (old_repository, old_version) = cx.status.image.as_deref().map(image_parameters).unzip();
     let (repository, version) = image_parameters(image);
     let mut lines = vec![DiffLine::Same("spec:".into()), DiffLine::Same("  necessary:".into())];
-    if let Some(repository) = repository.filter(|_| old_repository != Some(repository)) {
+    if old_repository != Some(repository)
+        && let Some(repository) = repository
+    {
         lines.extend(value_diff("    repository", old_repository.flatten(), repository));
     }
     lines.extend(value_diff("    version", old_version, version));

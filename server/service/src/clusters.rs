@@ -47,7 +47,7 @@ impl ConnectionService {
             ConnectionRow { connection, is_from_file: true, state: state(&config.name) }
         });
         let added = stored.into_iter().map(|StoredConnection { connection, .. }| {
-            let state = state(&connection.name).filter(|_| !self.is_configured_cluster(&connection.name));
+            let state = if self.is_configured_cluster(&connection.name) { None } else { state(&connection.name) };
             ConnectionRow { connection, is_from_file: false, state }
         });
         Ok(ConnectionsPage {

@@ -82,9 +82,11 @@ impl OpenSaolaService {
             };
             cluster.operators.retain(|operator| sees_namespace(&operator.namespace));
             let enabled = cluster.packages.iter().find(|row| row.state == PackageState::Enabled).map(|row| row.name.clone());
-            for row in cluster.operators.iter_mut().filter(|_| cluster.can_manage) {
-                row.actions =
-                    OperatorAction::FOR_EXISTING.into_iter().filter(|action| action.applies_to(row, enabled.as_deref())).collect();
+            if cluster.can_manage {
+                for row in cluster.operators.iter_mut() {
+                    row.actions =
+                        OperatorAction::FOR_EXISTING.into_iter().filter(|action| action.applies_to(row, enabled.as_deref())).collect();
+                }
             }
             for row in &mut cluster.packages {
                 row.operators.retain(|operator| operator.split_once('/').is_some_and(|(namespace, _)| sees_namespace(namespace)));

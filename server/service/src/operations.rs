@@ -142,7 +142,7 @@ impl OperationService {
         let operation = self.visible_operation(cx, id).await?;
         let status = self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
         let has_failed = matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
-        let recovery = status.as_ref().filter(|_| has_failed).and_then(|status| self.actions().recovery_action(status));
+        let recovery = if has_failed { status.as_ref().and_then(|status| self.actions().recovery_action(status)) } else { None };
         Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
     }
 

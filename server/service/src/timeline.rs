@@ -131,7 +131,7 @@ impl TimelineService {
     async fn load_series(&self, name: &EnsembleName, since: Timestamp, window: Series) -> Result<(Series, bool)> {
         let mut series = self.store.read_series(name, window).await?;
         let needs_backfill = series.step_ms * CHART_POINTS > DAY && series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
-        let source = self.config.prometheus_for(&name.cluster).filter(|_| needs_backfill);
+        let source = if needs_backfill { self.config.prometheus_for(&name.cluster) } else { None };
         let Some((source, status)) = source.zip(self.status_of(name).ok()) else { return Ok((series.without_before(since), false)) };
         let pods: Vec<_> = status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
         let past = Prometheus(source).history(&name.namespace, &pods, &series).await;

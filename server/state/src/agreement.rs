@@ -180,7 +180,7 @@ fn hint_since(view: &MemberView<'_>, leader: &MemberView<'_>) -> Option<Timestam
         _ => None,
     };
     // Releases differ in the znodes that ZooKeeper keeps for itself.
-    let counts = view.probe.settled_count.zip(leader.probe.settled_count).filter(|_| srvr.version == leader_srvr.version);
+    let counts = if srvr.version == leader_srvr.version { view.probe.settled_count.zip(leader.probe.settled_count) } else { None };
     let by_count = counts.and_then(|(own, leaders)| {
         let is_current = own.first_seen_at.min(leaders.first_seen_at) >= joined_at;
         (is_current && own.zxid == leaders.zxid && own.znodes != leaders.znodes).then(|| own.first_seen_at.max(leaders.first_seen_at))

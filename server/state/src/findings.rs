@@ -149,7 +149,10 @@ fn check_owners(observed: &ObservedEnsemble, now: Timestamp) -> impl Iterator<It
 
 fn check_stopped(observed: &ObservedEnsemble) -> Option<Finding> {
     // A stop that the operator hasn't carried out yet is reported as an operator problem instead.
-    let stopped = observed.stopped.as_ref().filter(|_| observed.replicas == 0)?;
+    if observed.replicas != 0 {
+        return None;
+    }
+    let stopped = observed.stopped.as_ref()?;
     Some(Finding::Stopped { members: stopped.members, since: stopped.since, by: stopped.by.clone() })
 }
 

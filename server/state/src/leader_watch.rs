@@ -87,7 +87,7 @@ impl LeaderHistory {
     }
 
     fn stats_since(&self, since: Timestamp, now: Timestamp) -> LeaderStats {
-        let ongoing = self.last.filter(|_| self.is_lost).map(|last| (last.at, now));
+        let ongoing = if self.is_lost { self.last.map(|last| (last.at, now)) } else { None };
         let longest = self.gaps.iter().copied().chain(ongoing).filter(|(_, to)| *to >= since).map(|(from, to)| to.ms() - from.ms()).max();
         let elections = self.elections.iter().filter(|at| **at >= since).count();
         LeaderStats { longest_ms: longest.unwrap_or(0).max(0).unsigned_abs(), elections: elections as u16 }

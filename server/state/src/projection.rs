@@ -129,8 +129,9 @@ impl MemberView<'_> {
 
     /// Returns what inspections have found in the member's pod. What came before it last served can't explain an outage.
     pub fn sightings(&self) -> impl Iterator<Item = &Sighting> {
-        let served_at = self.probe.served_at.filter(|_| !self.member.state.is_serving());
-        let all = self.probe.inspection.iter().filter(|_| self.member.facts.is_some()).flat_map(|inspection| &inspection.sightings);
+        let served_at = if self.member.state.is_serving() { None } else { self.probe.served_at };
+        let inspection = if self.member.facts.is_some() { self.probe.inspection.as_ref() } else { None };
+        let all = inspection.into_iter().flat_map(|inspection| &inspection.sightings);
         all.filter(move |sighting| Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) >= served_at)
     }
 

@@ -48,7 +48,9 @@ impl StoredRequest {
         self.request.cause = cause;
         self.request.ended_at = Some(now);
         self.due_at = None;
-        if let Some(bulk) = self.request.subject.bulk_mut().filter(|_| state != RequestState::Started) {
+        if state != RequestState::Started
+            && let Some(bulk) = self.request.subject.bulk_mut()
+        {
             bulk.cancel_waiting();
         }
     }

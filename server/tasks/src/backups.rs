@@ -151,7 +151,7 @@ async fn run_scheduled(services: &Services, format: Format) {
 
 fn next_to_start(waiting: &[EnsembleName], running: &[EnsembleName]) -> Option<usize> {
     let is_free = |name: &EnsembleName| !running.iter().any(|other| other.cluster == name.cluster && other.namespace == name.namespace);
-    waiting.iter().position(is_free).filter(|_| running.len() < PARALLEL_BACKUPS)
+    if running.len() < PARALLEL_BACKUPS { waiting.iter().position(is_free) } else { None }
 }
 
 async fn back_up(services: &Services, format: Format, name: EnsembleName) -> EnsembleName {

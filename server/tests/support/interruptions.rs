@@ -49,7 +49,8 @@ pub async fn wait_for_leader(ensemble: &TestEnsemble) -> String {
     let all_serve = async || {
         modes.clear();
         for pod in ensemble.pods().list(&Default::default()).await.unwrap() {
-            if let Some(ip) = pod.status.and_then(|status| status.pod_ip).filter(|_| pod.metadata.deletion_timestamp.is_none())
+            if pod.metadata.deletion_timestamp.is_none()
+                && let Some(ip) = pod.status.and_then(|status| status.pod_ip)
                 && let ProbeOutcome::Serving { mode, .. } = srvr(format!("{ip}:2181").parse().unwrap()).await
             {
                 modes.push((mode, pod.metadata.name.unwrap()));

@@ -205,7 +205,8 @@ async fn report_status(pods: Api<Pod>, pod: Pod, address: Ipv4Addr) {
     };
     report(false).await;
     let ports = || container.ports.iter().flatten().filter_map(|port| u16::try_from(port.container_port).ok());
-    let client_port = ports().find(|port| ![2888, 3888].contains(port)).filter(|_| ports().all(|port| port != 2181)).unwrap_or(2181);
+    let client_port =
+        if ports().any(|port| port == 2181) { 2181 } else { ports().find(|port| ![2888, 3888].contains(port)).unwrap_or(2181) };
     while TcpStream::connect((address, client_port)).await.is_err() {
         sleep(Duration::from_millis(100)).await;
     }

@@ -155,7 +155,7 @@ async fn request(
         stream.write_all(word.as_bytes()).await?;
         stream.flush().await?;
         loop {
-            let idle_timeout = idle_timeout.filter(|_| response.ends_with(b"\n"));
+            let idle_timeout = if response.ends_with(b"\n") { idle_timeout } else { None };
             let ended = read_chunk_or_end(&mut stream, &mut response, idle_timeout).await?;
             let text = str::from_utf8(&response).unwrap_or_default();
             if is_complete(text) || (ended && text.ends_with('\n')) {

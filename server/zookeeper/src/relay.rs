@@ -159,7 +159,8 @@ async fn forward_requests(
         }
         let mut request = vec![0; length];
         from.read_exact(&mut request).await?;
-        let read = match int_at(&request, 4).filter(|_| has_header) {
+        let read = match int_at(&request, 4) {
+            _ if !has_header => None,
             Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => Some(PendingRead::Limited(operation)),
             Some(GET_ACL) => Some(PendingRead::Acl),
             Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),

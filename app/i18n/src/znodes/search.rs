@@ -24,5 +24,5 @@ pub struct ZnodeSearchMessages {
 }
 
 pub(crate) fn total_if_unfinished(page: &FindPage) -> Option<u64> {
-    page.total.filter(|_| page.next.is_some())
+    if page.next.is_some() { page.total } else { None }
 }

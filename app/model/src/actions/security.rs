@@ -88,7 +88,7 @@ impl SecurityChange {
         let is_rotating = current.super_user.current != target.super_user.current;
         for user in self.rotate.iter().filter(|user| !(is_rotating && *user == SUPER_USER)) {
             let passwords = passwords_of(target, user)?;
-            let next = passwords.current.0.checked_add(1).filter(|_| passwords.other.is_none());
+            let next = if passwords.other.is_none() { passwords.current.0.checked_add(1) } else { None };
             let next = next.ok_or_else(|| SecurityFact::RetireFirst { user: user.clone() })?;
             *passwords = Overlap { current: Generation(next), other: Some(passwords.current) };
         }

@@ -92,7 +92,8 @@ impl Gauge {
             }
             Self::FileDescriptors => percent(mntr?.open_fds?, mntr?.load.max_fds?)?,
             Self::Heap => percent(heap::tree_size(mntr?.data_size?, srvr?.znodes), u64::from(diagnostics.heap_mb?) << 20)?,
-            Self::Epoch => srvr.filter(|_| member.state == MemberState::Leader)?.zxid.used_percent().into(),
+            Self::Epoch if member.state == MemberState::Leader => srvr?.zxid.used_percent().into(),
+            Self::Epoch => return None,
             Self::Volume => diagnostics.usage.volume? * 100.0,
             Self::Cpu => diagnostics.usage.cpu? * 100.0,
             Self::Memory => diagnostics.usage.memory? * 100.0,

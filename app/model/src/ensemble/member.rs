@@ -311,7 +311,7 @@ impl Member {
 
     /// Returns the `srvr` response if the member is serving or read-only.
     pub fn current_srvr(&self) -> Option<&Observation<Srvr>> {
-        self.srvr.as_ref().filter(|_| self.state.is_serving() || self.state == MemberState::ReadOnly)
+        if self.state.is_serving() || self.state == MemberState::ReadOnly { self.srvr.as_ref() } else { None }
     }
 
     /// Returns the number of clients if the member is serving or read-only.

@@ -78,7 +78,10 @@ fn factor(suffix: &str) -> Option<u128> {
         "Ei" => binary(6),
         _ => {
             let exponent: u32 = suffix.strip_prefix(['e', 'E'])?.parse().ok()?;
-            1000 * 10_u128.checked_pow(exponent).filter(|_| exponent <= 18)?
+            if exponent > 18 {
+                return None;
+            }
+            1000 * 10_u128.pow(exponent)
         }
     })
 }

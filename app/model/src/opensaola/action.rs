@@ -137,7 +137,7 @@ impl PackagePlan {
             package: row.name.clone(),
             action,
             writes,
-            replaces: enabled.filter(|_| action == PackageAction::Enable).map(|other| other.name.clone()),
+            replaces: if action == PackageAction::Enable { enabled.map(|other| other.name.clone()) } else { None },
             blocker: find_blocker(row, action, is_stuck),
             resource_version,
         }

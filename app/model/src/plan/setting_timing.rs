@@ -18,46 +18,65 @@ pub fn check_timing(source: SettingsSource, values: &SettingValues, changes: &[S
         None => old_value(key),
     };
     let [tick, sync, init] = [SettingKey::TickTime, SettingKey::SyncLimit, SettingKey::InitLimit].map(new_value);
-    let tick_too_short = old_value(SettingKey::TickTime).zip(tick).zip(sync).and_then(|((old_tick, tick), sync)| {
-        // The leader pings every half of its own tick, and a follower times out after its own tick times syncLimit. Require twice the ping
-        // interval as a margin.
-        (touches(SettingKey::TickTime) && tick * sync < old_tick).then(|| {
-            GuardFact::Settings(SettingsFact::TickTooShort {
-                from: old_tick as u32,
-                to: tick as u32,
-                min: old_tick.div_ceil(sync.max(1)) as u32,
-            })
-        })
-    });
-    let is_touched = touches(SettingKey::TickTime) || touches(SettingKey::InitLimit);
-    let init_too_short = tick.zip(init).zip(data_bytes).filter(|_| is_touched).and_then(|((tick, init), data_bytes)| {
-        let given_ms = tick * init;
-        let needed_ms = data_bytes / SYNC_BYTES_PER_MS;
-        (given_ms < needed_ms).then_some(GuardFact::Settings(SettingsFact::InitLimitShort {
-            given_s: (given_ms / 1000) as u32,
-            needed_s: (needed_ms / 1000) as u32,
-        }))
-    });
+    let mut guards = Vec::new();
+    if touches(SettingKey::TickTime)
+        && let (Some(old_tick), Some(tick), Some(sync)) = (old_value(SettingKey::TickTime), tick, sync)
+    {
+        guards.extend(check_tick(old_tick, tick, sync));
+    }
+    if (touches(SettingKey::TickTime) || touches(SettingKey::InitLimit))
+        && let (Some(tick), Some(init), Some(bytes)) = (tick, init, data_bytes)
+    {
+        guards.extend(check_init_limit(tick * init, bytes));
+    }
     // An operator has limits of its own, which aren't among the values.
-    let sessions =
-        source.supports(SettingKey::MaxSessionTimeout).then(|| session_limits(old_value).zip(session_limits(new_value))).flatten();
-    let sessions = sessions.and_then(|(old, new)| check_session_limits(old, new, touches(SettingKey::MaxSessionTimeout)));
-    [tick_too_short.map(Guard::blocks), init_too_short.map(Guard::warns), sessions].into_iter().flatten().collect()
+    if source.supports(SettingKey::MaxSessionTimeout)
+        && let (Some(old), Some(new)) = (session_limits(old_value), session_limits(new_value))
+    {
+        guards.extend(check_session_limits(old, new, touches(SettingKey::MaxSessionTimeout)));
+    }
+    guards
 }
 
-/// Returns the shortest and the longest session timeout in milliseconds. Unset, they are 2 and 20 ticks.
-fn session_limits(value: impl Fn(SettingKey) -> Option<u64>) -> Option<(u32, u32)> {
+/// Requires twice the ping interval as a margin. The leader pings every half of its own tick, and a follower times out after its own tick
+/// times `syncLimit`.
+fn check_tick(old_tick: u64, tick: u64, sync_limit: u64) -> Option<Guard> {
+    if tick * sync_limit >= old_tick {
+        return None;
+    }
+    let min = old_tick.div_ceil(sync_limit.max(1)) as u32;
+    Some(Guard::blocks(SettingsFact::TickTooShort { from: old_tick as u32, to: tick as u32, min }))
+}
+
+fn check_init_limit(given_ms: u64, data_bytes: u64) -> Option<Guard> {
+    let needed_ms = data_bytes / SYNC_BYTES_PER_MS;
+    if given_ms >= needed_ms {
+        return None;
+    }
+    Some(Guard::warns(SettingsFact::InitLimitShort { given_s: (given_ms / 1000) as u32, needed_s: (needed_ms / 1000) as u32 }))
+}
+
+/// The shortest and the longest session timeout.
+#[derive(Clone, Copy)]
+struct SessionLimits {
+    min_ms: u32,
+    max_ms: u32,
+}
+
+/// Returns the limits in effect. Unset, they are 2 and 20 ticks.
+fn session_limits(value: impl Fn(SettingKey) -> Option<u64>) -> Option<SessionLimits> {
     let tick = value(SettingKey::TickTime)?;
     let limit = |key, ticks| u32::try_from(value(key).unwrap_or(tick.saturating_mul(ticks))).ok();
-    limit(SettingKey::MinSessionTimeout, 2).zip(limit(SettingKey::MaxSessionTimeout, 20))
+    Some(SessionLimits { min_ms: limit(SettingKey::MinSessionTimeout, 2)?, max_ms: limit(SettingKey::MaxSessionTimeout, 20)? })
 }
 
 /// A maximum that only follows `tickTime` gets no warning here, because that change has its own.
-fn check_session_limits((_, old_max_ms): (u32, u32), (min_ms, max_ms): (u32, u32), sets_max: bool) -> Option<Guard> {
+fn check_session_limits(old: SessionLimits, new: SessionLimits, sets_max: bool) -> Option<Guard> {
+    let SessionLimits { min_ms, max_ms } = new;
     if min_ms > max_ms {
         return Some(Guard::blocks(GuardFact::Setting(SettingRisk::SessionTimeoutsCross { min_ms, max_ms })));
     }
-    (sets_max && max_ms < old_max_ms).then(|| Guard::warns(GuardFact::Setting(SettingRisk::SessionsShortened { max_ms })))
+    (sets_max && max_ms < old.max_ms).then(|| Guard::warns(GuardFact::Setting(SettingRisk::SessionsShortened { max_ms })))
 }
 
 fn parse_number(text: Option<&str>) -> Option<u64> {

@@ -218,7 +218,7 @@ impl BulkChange {
     fn cancel(&mut self, keeps_causes: bool) {
         self.paused = None;
         for item in self.items.iter_mut().filter(|item| item.state == ItemState::Waiting) {
-            let cause = item.cause.take().filter(|_| keeps_causes);
+            let cause = if keeps_causes { item.cause.take() } else { None };
             item.settle(ItemState::Cancelled, cause);
         }
     }

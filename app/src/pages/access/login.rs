@@ -57,7 +57,10 @@ pub fn Login() -> impl IntoView {
 /// Offers to sign out of the identity provider too. Its session outlives Menagerie's, so the browser's next user could sign in with it.
 fn oidc_logout_note(form_error: &FormError) -> Option<impl IntoView + use<>> {
     let text = &messages().login;
-    let name = oidc_name().filter(|_| !form_error.signed_out_of.is_empty())?;
+    if form_error.signed_out_of.is_empty() {
+        return None;
+    }
+    let name = oidc_name()?;
     let logout_url = routes::logout_oidc().to_string();
     Some(
         view! { <p class="soft" role="status">{(text.signed_out)(&name)} {punctuation().space} <a rel="external" href=logout_url>{(text.oidc_sign_out)(&name)}</a></p> },

@@ -116,7 +116,7 @@ fn rule_table(page: &RulesPage, form: &ThresholdForm, list: &ListQuery) -> AnyVi
     let [rule, severity, fires, now] = text.columns;
     let matching: Vec<_> = page.rules.iter().filter(|row| is_match(row, list)).collect();
     let (shown, pager) = paginate(&matching, &rules_url(&form.scope), list);
-    let edited = Rule::from_key(&form.rule).filter(|_| !page.frame.scopes.is_empty());
+    let edited = if page.frame.scopes.is_empty() { None } else { Rule::from_key(&form.rule) };
     let editor = || threshold_form(page.frame.scopes.clone(), form.clone(), list.append_to(&rules_url(&form.scope)));
     let groups = shown.chunk_by(|a, b| group_title(a.rule) == group_title(b.rule)).map(|group| {
         let rows = group.iter().map(|row| {

@@ -78,7 +78,7 @@ fn EventDetails(event: AuditEvent) -> impl IntoView {
     let ensemble_url =
         event.ensemble.as_ref().map(|name| list_url(&AuditQuery { ensemble: name.to_string(), ..AuditQuery::default() }).to_string());
     // A creation has no previous state.
-    let before = event.before.clone().filter(|_| event.action != AuditAction::Create);
+    let before = if event.action == AuditAction::Create { None } else { event.before.clone() };
     let states = [(text.before, before), (text.after, event.after.clone())];
     let states: Vec<_> = states.into_iter().filter_map(|(title, json)| json.map(|json| json_block(title, &json))).collect();
     let states = if states.is_empty() { Either::Left(view! { <p class="soft">{text.no_details}</p> }) } else { Either::Right(states) };

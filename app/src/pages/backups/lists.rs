@@ -73,7 +73,7 @@ fn restore_row(page: &BackupsPage, restore: &Restore, address: Option<String>) -
     let compare =
         routes::compare_znodes(&page.ensemble, &CompareQuery { with: restore.into.to_string(), ..CompareQuery::default() }).to_string();
     let is_done = restore.state == BackupState::Done;
-    let switch_hint = address.filter(|_| restore.is_identical() && restore.into != page.ensemble);
+    let switch_hint = if restore.is_identical() && restore.into != page.ensemble { address } else { None };
     let switch_hint =
         switch_hint.map(|address| view! { <p class="soft">{text.switch_hint}{punctuation().space}<span class="mono">{address}</span></p> });
     let compare = (is_done && restore.into != page.ensemble).then(|| view! { <a class="btn s" href=compare>{text.compare}</a> });

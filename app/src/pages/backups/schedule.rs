@@ -45,7 +45,7 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
         view! {
             <form class="stack tight" method="post" action=action.clone()>
                 <input type="hidden" name="reset" value="yes"/>
-                {deleted.filter(|_| is_reset).map(confirm_deletion)}
+                {if is_reset { deleted.map(confirm_deletion) } else { None }}
                 <div class="row"><button class="btn">{text.use_default}</button></div>
             </form>
         }
@@ -62,7 +62,7 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
                 <form class="stack tight" method="post" action=action>
                     <Field name="every_hours" label=(messages().problem.field)(FormField::EveryHours) value=every_hours hint=text.interval_hint error=interval_error/>
                     <Field name="keep" label=(messages().problem.field)(FormField::Keep) value=keep hint=text.keep_hint error=keep_error/>
-                    {deleted.filter(|_| !is_reset).map(confirm_deletion)}
+                    {if is_reset { None } else { deleted.map(confirm_deletion) }}
                     <div class="row"><button class="btn">{text.save_schedule}</button></div>
                 </form>
                 <p class="soft">{(text.file_schedule)(settings.default.every_hours, settings.default.keep)}</p>

@@ -233,7 +233,7 @@ fn CrashLog(state: PageState) -> impl IntoView {
         Some((member.pod.clone(), facts.restarts, facts.reason.clone()))
     };
     let name = state.with_untracked(|page| page.status.name.clone());
-    let crashed = Memo::new(move |_| state.with(|page| page.status.members.iter().find_map(crash).filter(|_| page.can_read_logs)));
+    let crashed = Memo::new(move |_| state.with(|page| if page.can_read_logs { page.status.members.iter().find_map(crash) } else { None }));
     let logs = RwSignal::new(None);
     let ensemble = name.clone();
     Effect::new(move |_| {

@@ -85,7 +85,7 @@ fn AwaitedValues(state: PageState) -> impl IntoView {
         state.with(|page| {
             let operation = &page.operation;
             let wait = operation.steps.iter().find(|record| record.step.deployed_replicas().is_some())?;
-            operation.plan.values_to_deploy().filter(|_| operation.row.state.is_open() && wait.state != StepState::Done)
+            if operation.row.state.is_open() && wait.state != StepState::Done { operation.plan.values_to_deploy() } else { None }
         })
     });
     reactive(move || values().map(values_to_deploy))
@@ -147,14 +147,20 @@ fn Verdict(state: PageState) -> impl IntoView {
 /// Describes the known reasons why members don't serve, while the operation may be waiting for them.
 fn faults(page: &OperationPage) -> Option<String> {
     let text = &messages().finding;
-    let status = page.status.as_ref().filter(|_| page.operation.row.state.is_open())?;
+    if !page.operation.row.state.is_open() {
+        return None;
+    }
+    let status = page.status.as_ref()?;
     let causes: Vec<&Finding> = status.findings.iter().filter(|finding| finding.is_root_cause()).collect();
     (!causes.is_empty()).then(|| text.join_facts(&causes, page.now) + punctuation().space.unwrap_or_default())
 }
 
 /// Returns the operator problem that keeps a running operation waiting, if there is one.
 fn operator_problem(page: &OperationPage) -> Option<&OperatorProblem> {
-    let findings = page.status.as_ref().filter(|_| page.operation.row.state == OperationState::Running)?.findings.iter();
+    if page.operation.row.state != OperationState::Running {
+        return None;
+    }
+    let findings = page.status.as_ref()?.findings.iter();
     findings
         .filter_map(|finding| match finding {
             Finding::Owner { problem, .. } => problem.stalled_object().map(|_| problem),

@@ -123,7 +123,7 @@ fn body(page: RequestPage, progress: Option<BulkProgress>, form_error: FormError
 fn header(request: &ChangeRequest) -> AnyView {
     let scope = (messages().request.target)(request);
     let is_creation = matches!(request.subject, Subject::Operation { intent: Intent::Create(_), .. });
-    let existing = request.subject.ensemble().filter(|_| !is_creation || request.operation.is_some());
+    let existing = if !is_creation || request.operation.is_some() { request.subject.ensemble() } else { None };
     let target = match existing {
         Some(name) => erased(view! { <a href=routes::ensemble(name).to_string()>{scope}</a> }),
         None => erased(scope),

@@ -71,10 +71,14 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
         _ => None,
     };
     // A conflict has its own panel, which shows both changes.
-    let error_note = rejection.filter(|_| page.conflict.is_none()).map(|rejection| {
-        let message = (messages().problem.describe)(&rejection);
-        view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
-    });
+    let error_note = if page.conflict.is_none() {
+        rejection.map(|rejection| {
+            let message = (messages().problem.describe)(&rejection);
+            view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
+        })
+    } else {
+        None
+    };
     let conflict = page.conflict.clone().map(|conflict| view! { <ConflictPanel conflict page=page.clone()/> });
     let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{text.undoable}</span> });
     let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();

@@ -83,10 +83,16 @@ fn toolbar(page: &ZnodePage, data: &DataView, query: &ZnodeQuery) -> AnyView {
     let text = &messages().znodes;
     let modes = data.forms.iter().map(|mode| {
         let href = routes::znodes(&page.ensemble, &ZnodeQuery { form: mode.key().into(), ..query.clone() }).to_string();
-        let name = data.format.filter(|_| *mode == DisplayMode::Decoded).map_or_else(|| (text.form)(*mode), text.format);
+        let name = match data.format {
+            Some(format) if *mode == DisplayMode::Decoded => (text.format)(format),
+            _ => (text.form)(*mode),
+        };
         view! { <a class="btn s" href=href data-noscroll="" aria-current=(*mode == data.form).then_some("true")>{name}</a> }
     });
-    let total = data.compression.filter(|_| data.form != DisplayMode::Raw).map_or(data.bytes, |(_, decompressed)| decompressed);
+    let total = match data.compression {
+        Some((_, decompressed)) if data.form != DisplayMode::Raw => decompressed,
+        _ => data.bytes,
+    };
     let size = if data.shown_bytes < total { (text.truncated)(data.shown_bytes, total) } else { (text.bytes)(total) };
     let download_url = routes::znode_data(&page.ensemble, page.path.as_str()).to_string();
     erased(view! {

@@ -189,7 +189,7 @@ impl Explorer {
                 self.reads.update_value(|reads| reads.backoff.resume());
                 if !has_tree {
                     self.tree.reveal(unfiltered_levels(page), &path);
-                } else if let Some(level) = page.levels.last().filter(|_| is_other) {
+                } else if is_other && let Some(level) = page.levels.last() {
                     self.tree.expand_with(level);
                 }
                 if requested.as_ref() != Some(&path) {
@@ -215,7 +215,7 @@ impl Explorer {
         let generation = self.generation();
         let is_outdated = self.reads.with_value(|reads| reads.has_held_changes) && !is_undo_in_use();
         let shown = self.znode.with_untracked(|znode| znode.as_ref().map(|znode| revision(&znode.stat)));
-        let revision = shown.filter(|_| !is_outdated).unwrap_or_default();
+        let revision = if is_outdated { String::new() } else { shown.unwrap_or_default() };
         let options = ExplorerOptions { has_tree: true, is_refresh: self.table.with_untracked(Option::is_some), revision };
         let request = server_fns::get_znode(self.name.get_value(), self.query.get_untracked(), options);
         spawn_local(async move {
@@ -258,7 +258,9 @@ impl Explorer {
             self.znode.set(Some(*znode));
         }
         if let Some(mut table) = page.table {
-            if let Some(shown) = self.table.get_untracked().filter(|_| children::is_in_use()) {
+            if children::is_in_use()
+                && let Some(shown) = self.table.get_untracked()
+            {
                 table = children::hold_rows(shown, table);
             }
             set_if_changed(self.table, Some(table));

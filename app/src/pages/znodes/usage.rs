@@ -59,7 +59,7 @@ fn Body(mut page: UsagePage, by: Measure) -> impl IntoView {
     let measures = Measure::ALL.map(|measure| {
         view! { <a class="btn" href=usage_url(name, path, measure) aria-current=(measure == by).then_some("true")>{(text.measure)(measure)}</a> }
     });
-    let parent_url = path.parent().filter(|_| page.can_go_up).map(|parent| usage_url(name, &parent, by));
+    let parent_url = if page.can_go_up { path.parent().map(|parent| usage_url(name, &parent, by)) } else { None };
     view! {
         <div class="row">
             <span class="join" role="group" aria-label=text.size_by>{measures.collect_view()}</span>

@@ -72,7 +72,7 @@ pub fn create_form(
         memory: format!("{}Mi", heap_mib * 4 / 3 + MIN_HEAP_MIB),
         heap_mb: heap_mib.to_string(),
         storage: format!("{}Mi", volume_mib.max(MIN_STORAGE_MIB + 3 * tree_mib)),
-        storage_class: class.filter(|_| !has_default_class).unwrap_or_default(),
+        storage_class: if has_default_class { String::new() } else { class.unwrap_or_default() },
         volumes: VolumePolicy::Delete.key().into(),
         // The logs may need these even if the backup doesn't.
         settings: "extendedTypesEnabled=true\njute.maxbuffer=16777216".into(),

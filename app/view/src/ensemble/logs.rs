@@ -71,7 +71,10 @@ impl LogPage {
 
     /// Returns the `before` parameter for the next page.
     pub fn next_cursor(&self) -> Option<String> {
-        let last = self.entries.last().filter(|_| self.has_older)?;
+        if !self.has_older {
+            return None;
+        }
+        let last = self.entries.last()?;
         Some(format!("{}.{:09}Z", last.at().rfc3339().trim_end_matches('Z'), last.at_ns % 1_000_000_000))
     }
 }

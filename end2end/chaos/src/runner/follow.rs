@@ -59,7 +59,9 @@ impl Runner {
                 harness.log.record(label, "the operation is slow: pausing faults until it ends");
             }
             // Restart the timeout at each step: five members that each wait for their clients may take longer in total.
-            if let Some((_, since)) = quiet.as_mut().filter(|_| operation["stepsDone"] != steps_done) {
+            if operation["stepsDone"] != steps_done
+                && let Some((_, since)) = quiet.as_mut()
+            {
                 *since = Instant::now();
             }
             steps_done = operation["stepsDone"].clone();

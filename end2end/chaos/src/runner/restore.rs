@@ -92,7 +92,10 @@ impl Runner {
     }
 
     pub async fn check_undone(&self, undone: Range<u32>) {
-        let Some(clients) = self.clients.as_ref().filter(|_| !undone.is_empty()) else { return };
+        if undone.is_empty() {
+            return;
+        }
+        let Some(clients) = self.clients.as_ref() else { return };
         let count = undone.len();
         match clients.missing_writes(undone).await {
             Ok(missing) if missing.len() == count => {}

@@ -46,7 +46,7 @@ pub(super) async fn run(client: &ApiClient, output: Output, args: &ScheduleArgs)
         client.delete(&endpoint, &query).await?;
     }
     let current: Reply<BackupSchedule> = client.get(&endpoint, &[]).await?;
-    let status = current.body.status.as_ref().filter(|_| args.use_earlier);
+    let status = if args.use_earlier { current.body.status.as_ref() } else { None };
     let every_hours = status.map_or(args.every_hours, |status| status.earlier_every_hours);
     let keep = status.map_or(args.keep, |status| status.earlier_keep);
     if every_hours.is_none() && keep.is_none() {

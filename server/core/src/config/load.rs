@@ -114,7 +114,7 @@ mod tests {
     fn documented_keys() -> Vec<(&'static str, &'static str)> {
         let page = include_str!("../../../../docs/reference/configuration.md");
         let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
-        rows.map(|(key, rest)| (key, rest.split('`').nth(1).filter(|_| rest.starts_with('`')).unwrap_or_default())).collect()
+        rows.map(|(key, rest)| (key, rest.strip_prefix('`').and_then(|quoted| quoted.split('`').next()).unwrap_or_default())).collect()
     }
 
     #[test]

@@ -120,7 +120,9 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         joined.deployer = joined.deployer.take().or_else(|| part.deployer.clone());
         joined.client_endpoint = joined.client_endpoint.take().or_else(|| part.client_endpoint.clone());
         // The ensemble is stopped only if all parts are. Otherwise a stopped part's members are just absent.
-        joined.stopped = joined.stopped.take().filter(|_| part.stopped.is_some());
+        if part.stopped.is_none() {
+            joined.stopped = None;
+        }
         if part.driver == DriverKind::Foreign {
             joined.driver = DriverKind::Foreign;
         }

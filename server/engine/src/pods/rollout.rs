@@ -40,7 +40,7 @@ pub(crate) async fn await_pods(run: &mut Run<'_>, object: &PodObject) -> Result<
             let mut checks = checks(&snapshot, (updated, members), voters);
             let done = checks.iter().all(|check| check.met);
             let unmet = checks.iter().find(|check| !check.met).map(|check| check.condition);
-            let idle = idle_owner(&snapshot).filter(|_| !done);
+            let idle = if done { None } else { idle_owner(&snapshot) };
             checks.extend(idle.as_ref().map(|(problem, since)| idle_owner_check(problem, *since, snapshot.at)));
             run.save_checks(checks).await?;
             if done {

@@ -210,8 +210,8 @@ impl Reader {
         {
             // The chart's exporter connects to it.
             let is_open = !self.unread.contains_key("KAFKA_JMX_OPTS");
-            let open = ["authenticate=false", "ssl=false"].into_iter().filter(|_| is_open).map(str::to_owned);
-            let options = open.chain([format!("port={port}"), format!("rmi.port={port}")]);
+            let open: &[&str] = if is_open { &["authenticate=false", "ssl=false"] } else { &[] };
+            let options = open.iter().map(ToString::to_string).chain([format!("port={port}"), format!("rmi.port={port}")]);
             jvm_flags.extend(options.map(|option| format!("-Dcom.sun.management.jmxremote.{option}")));
         }
         for name in traits.flag_vars {

@@ -145,7 +145,10 @@ impl Cluster {
         let object = format!("StatefulSet {}", name.name);
         let live = with_timeout(object.clone(), self.namespaced_api::<StatefulSet>(name).get(&name.name)).await?;
         let is_current = self.is_ensemble(&live.metadata, uid) && live.metadata.deletion_timestamp.is_none();
-        LiveSet::new(name.clone(), json!(live)).filter(|_| is_current).ok_or(WriteError::NotFound { object })
+        match LiveSet::new(name.clone(), json!(live)) {
+            Some(set) if is_current => Ok(set),
+            _ => Err(WriteError::NotFound { object }),
+        }
     }
 
     /// Writes Menagerie's objects and then the template. Members will refuse to start on a volume that hasn't reached `zxid`.

@@ -60,7 +60,9 @@ fn security_context(assigns_uids: bool) -> Value {
 fn container(bundle: &Bundle) -> Value {
     let spec = bundle.spec;
     let mut container = server_container(bundle.ensemble, &spec.image, spec.replicas(), spec.heap_mb);
-    if let Some(variables) = container["env"].as_array_mut().filter(|_| spec.observers > 0) {
+    if spec.observers > 0
+        && let Some(variables) = container["env"].as_array_mut()
+    {
         variables.push(json!({"name": "INITIAL_OBSERVERS", "value": spec.observers.to_string()}));
     }
     container["resources"] = json!({"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}});

@@ -112,7 +112,10 @@ fn join_words<'a>(template: &'a TemplateSettings, name: &str, mut settings: BTre
     } else {
         words = vec![CURRENT_VALUE.into()];
     }
-    let word_name = |key: SettingKey| flag_name(key).filter(|_| name != EXTRA_CONFIG_VAR).unwrap_or_else(|| key.key().into());
+    let word_name = |key: SettingKey| match flag_name(key) {
+        Some(flag) if name != EXTRA_CONFIG_VAR => flag,
+        _ => key.key().into(),
+    };
     words.extend(settings.into_iter().map(|(key, value)| format!("{}={value}", word_name(key))));
     words.join(" ")
 }

@@ -233,7 +233,10 @@ fn hash(entries: &[String]) -> String {
     let mut hasher = Sha256::new();
     for entry in entries {
         let is_secret = ["pass", "secret", "digest", "token", "key"].iter().any(|word| entry.to_ascii_lowercase().contains(word));
-        hasher.update(split_line(entry).filter(|_| is_secret).map_or(entry.as_str(), |(name, _)| name));
+        match split_line(entry) {
+            Some((name, _)) if is_secret => hasher.update(name),
+            _ => hasher.update(entry),
+        }
         hasher.update("\n");
     }
     format!("{:.8x}", hasher.finalize())

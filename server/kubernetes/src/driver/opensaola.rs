@@ -77,7 +77,10 @@ impl Driver for OpenSaola {
         if objects.owners.len() == 1 && objects.sets.is_empty() {
             problems.push(OperatorProblem::NoStatefulSet { object: object.clone() });
         }
-        if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && !has_pods(objects)) {
+        if layer.deleting_since.is_some()
+            && !has_pods(objects)
+            && let Some(finalizer) = first_finalizer(owner)
+        {
             problems.push(OperatorProblem::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
         }
         if let Some(package) = &objects.related.missing_package {

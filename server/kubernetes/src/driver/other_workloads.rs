@@ -84,9 +84,8 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
     let first = workload.pods.first()?;
     let pod_containers = containers(first);
     let probed = || {
-        pod_candidate_evidence(&first.metadata, &pod_containers)
-            .filter(|_| workload.is_confirmed)
-            .map(|(signals, container)| (evidence::with_probe(signals), container))
+        let (signals, container) = pod_candidate_evidence(&first.metadata, &pod_containers)?;
+        workload.is_confirmed.then(|| (evidence::with_probe(signals), container))
     };
     let (evidence, container) = recognise_pod(&first.metadata, &pod_containers).or_else(probed)?;
     let client_port = stateful_set::client_port(container);

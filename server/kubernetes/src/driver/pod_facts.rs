@@ -36,7 +36,7 @@ pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -
         ready,
         reason,
         message: message.flatten(),
-        exit_code: server.filter(|_| !ready).and_then(exit_code),
+        exit_code: if ready { None } else { server.and_then(exit_code) },
         last_exit_code: server.and_then(exit_code),
         oom_killed_at: server.and_then(oom_killed_at),
         restarts: containers.iter().map(|c| u32::try_from(c.restart_count).unwrap_or_default()).sum(),
@@ -105,7 +105,10 @@ fn exit_code(container: &ContainerStatus) -> Option<i32> {
 
 fn oom_killed_at(container: &ContainerStatus) -> Option<Timestamp> {
     let termination = container.state.as_ref().and_then(|state| state.terminated.as_deref()).or_else(|| last_termination(container))?;
-    let at = termination.finished_at.as_ref().filter(|_| termination.reason.as_deref() == Some("OOMKilled"))?;
+    if termination.reason.as_deref() != Some("OOMKilled") {
+        return None;
+    }
+    let at = termination.finished_at.as_ref()?;
     Some(Timestamp::from_ms(at.0.as_millisecond()))
 }
 

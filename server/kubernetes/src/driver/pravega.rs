@@ -85,7 +85,10 @@ impl Driver for Pravega {
         let layer = self.layer(owner);
         let object = title(owner);
         let mut problems = upgrade_problems(owner, &layer);
-        if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(objects)) {
+        if layer.deleting_since.is_some()
+            && has_pods(objects)
+            && let Some(finalizer) = first_finalizer(owner)
+        {
             problems.push(OperatorProblem::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
         }
         // A reported problem or a missing metadata znode explains an unapplied spec. Without either, the operator isn't running.

@@ -29,9 +29,11 @@ impl Driver for Stackable {
 
     /// Only an ensemble with a single role group can be scaled. With several, the user would have to choose one.
     fn size(&self, owner: &OwnerObject) -> OwnerSize {
-        let mut groups = role_groups(owner);
-        let only = groups.next().filter(|_| groups.next().is_none());
-        let (group, declared) = only.map_or((String::new(), None), |(name, group)| (name.clone(), count_at(group, &["replicas"])));
+        let groups: Vec<_> = role_groups(owner).collect();
+        let (group, declared) = match groups[..] {
+            [(name, only)] => (name.clone(), count_at(only, &["replicas"])),
+            _ => (String::new(), None),
+        };
         OwnerSize {
             driver: DriverKind::Stackable,
             object: title(owner),
@@ -79,7 +81,10 @@ impl Driver for Stackable {
             }
             _ => {}
         }
-        if let Some(finalizer) = first_finalizer(owner).filter(|_| layer.deleting_since.is_some() && has_pods(objects)) {
+        if layer.deleting_since.is_some()
+            && has_pods(objects)
+            && let Some(finalizer) = first_finalizer(owner)
+        {
             problems.push(OperatorProblem::DeletionHangs { object, finalizer: finalizer.clone() });
         }
         problems

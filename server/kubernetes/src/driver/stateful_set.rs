@@ -297,8 +297,12 @@ fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
     let declared = ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(is_other));
     let guessed = declared.filter_map(|port| u16::try_from(port.container_port).ok()).chain(SECURE_PORTS);
     let client = client_port(Some(container));
+    let mut ports: Vec<u16> = configured.into_iter().chain(secure_port(container)).collect();
+    if !has_port(Some(container), client) {
+        ports.extend(guessed);
+    }
     let mut candidates = Vec::new();
-    for port in configured.into_iter().chain(secure_port(container)).chain(guessed.filter(|_| !has_port(Some(container), client))) {
+    for port in ports {
         let is_taken = [client, 2888, 3888].contains(&port) || admin_port(Some(container)) == Some(port);
         if !is_taken && !candidates.contains(&port) {
             candidates.push(port);

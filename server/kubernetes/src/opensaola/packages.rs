@@ -40,7 +40,7 @@ impl Cluster {
         let enabled = packages.iter().find(|row| row.state == PackageState::Enabled).map(|row| row.name.clone());
         for row in &mut packages {
             row.users.sort();
-            row.would_replace = enabled.clone().filter(|_| row.is_retried);
+            row.would_replace = if row.is_retried { enabled.clone() } else { None };
         }
         ClusterPackages {
             cluster: self.name().to_owned(),
@@ -105,7 +105,7 @@ fn apply_secret_state(row: &mut PackageRow, secret: &ObjectMeta) {
     row.is_retried = row.state == PackageState::Failed && annotation(INSTALL).is_some();
     // OpenSaola writes `false` when a user disables a package, and removes the label when another package is installed.
     let is_replaced = row.state == PackageState::Disabled && label(secret, ENABLED).is_none();
-    row.replaced = secret.resource_version.as_ref().filter(|_| is_replaced).and_then(|version| version.parse().ok());
+    row.replaced = if is_replaced { secret.resource_version.as_ref().and_then(|version| version.parse().ok()) } else { None };
     row.errors.splice(0..0, install_error.into_iter().chain(uninstall_error));
 }
 

@@ -38,7 +38,10 @@ impl Cluster {
             let (names, is_complete) = self.images_on(&node.name).await?;
             let absent = images.iter().copied().find(|image| !runs(node, image) && !names.contains(&canonical(image)));
             // One node that has them, or may have them, is enough.
-            missing = Some(absent.filter(|_| is_complete)?.clone());
+            if !is_complete {
+                return None;
+            }
+            missing = Some(absent?.clone());
         }
         missing.map(|image| (image, false))
     }

@@ -34,7 +34,7 @@ impl Cluster {
         let from_cache = || {
             let images = facts.image.clone().zip(observed.image.clone()).filter(|(before, after)| before != after);
             let is_newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) == Some(&next);
-            TemplateChange { image: images.filter(|_| is_newest), ..TemplateChange::default() }
+            TemplateChange { image: if is_newest { images } else { None }, ..TemplateChange::default() }
         };
         if !self.missing_permissions(&[GET_REVISIONS], namespace).is_empty() {
             return Some(from_cache());

@@ -43,7 +43,8 @@ impl SetContext<'_> {
         let planned = &self.request.requirements.affinity;
         let current = required.map(|required| to_node_terms(&required.node_selector_terms));
         let keeps_current = planned.iter().all(|terms| *terms == NodeTerms::any_zone());
-        let node_affinity = planned.iter().cloned().chain(current.filter(|_| keeps_current)).collect();
+        let kept = if keeps_current { current } else { None };
+        let node_affinity = planned.iter().cloned().chain(kept).collect();
         let spread_by_zone = self.request.requirements.anti_affinity.and_then(AntiAffinity::required_by_zone);
         let occupied = spread_by_zone
             .zip(self.nodes.as_ref())

@@ -162,7 +162,8 @@ fn prune_env_var(variable: EnvVar) -> EnvVar {
     let name = variable.name.as_str();
     let value = match variable.value {
         Some(flags) if flags::is_flag_var(name) => Some(flags::keep_relevant(&flags)),
-        value => value.filter(|_| SAFE_VARS.contains(&name)),
+        value if SAFE_VARS.contains(&name) => value,
+        _ => None,
     };
     EnvVar { name: variable.name, value, value_from: None }
 }

@@ -69,7 +69,9 @@ impl Dependency {
     pub fn all_of(security: &Security) -> Vec<Self> {
         let own_generations = || security.super_user.all().copied();
         let mut all: Vec<Self> = own_generations().map(Self::SuperPassword).collect();
-        all.extend(own_generations().filter(|_| security.has_sasl()).map(Self::InternalPasswords));
+        if security.has_sasl() {
+            all.extend(own_generations().map(Self::InternalPasswords));
+        }
         all.extend(security.passwords().map(|(user, generation)| Self::UserPassword(user.to_owned(), generation)));
         all.extend(security.trusted_sources().cloned().map(Self::Certificate));
         all.extend(security.tls.as_ref().map(|_| Self::TlsService));

@@ -66,7 +66,7 @@ fn progress(claim: &PersistentVolumeClaim, storage: &str) -> Expansion {
     let status = claim.status.clone().unwrap_or_default();
     let mut parts = vec![capacity.to_owned()];
     for condition in status.conditions.into_iter().flatten().filter(|condition| condition.status == "True") {
-        let error = condition.message.filter(|_| condition.type_.ends_with("Error"));
+        let error = if condition.type_.ends_with("Error") { condition.message } else { None };
         parts.push(error.unwrap_or(condition.type_));
     }
     // The state may still be that of an earlier, larger request.

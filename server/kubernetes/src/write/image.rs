@@ -165,9 +165,9 @@ fn middleware_patch(spec: &Value, image: &str) -> Value {
     let (project, version) = image_parameters(image);
     let overrides = &spec["parameters"];
     let mut patch = json!({"necessary": {"version": version}});
-    match project.filter(|_| overrides["image"]["repository"].is_null()) {
-        Some(project) => patch["necessary"]["repository"] = json!(project),
-        None => patch["parameters"]["image"]["repository"] = json!(repository),
+    match project {
+        Some(project) if overrides["image"]["repository"].is_null() => patch["necessary"]["repository"] = json!(project),
+        _ => patch["parameters"]["image"]["repository"] = json!(repository),
     }
     if !overrides["image"]["tag"].is_null() {
         patch["parameters"]["image"]["tag"] = json!(tag);

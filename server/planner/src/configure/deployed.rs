@@ -67,7 +67,10 @@ fn simulate_deployment(
     sim.push(Step::Recheck, 1);
     let step = Step::AwaitSettings { before: inputs.running.clone(), replicas: cx.status.replicas };
     sim.push(step, if settings.is_empty() { 1 } else { DEPLOY_S });
-    let deployer = cx.status.deployer.as_ref().filter(|_| !settings.is_empty())?;
+    if settings.is_empty() {
+        return None;
+    }
+    let deployer = cx.status.deployer.as_ref()?;
     sim.record_write(deployer.to_string(), inputs.fragment.iter().cloned().map(DiffLine::Added).collect());
     Some(Guard::warns(DeploymentFact::AwaitsSettings { settings }))
 }

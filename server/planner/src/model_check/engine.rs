@@ -147,7 +147,10 @@ impl Engine {
             return Some((next.unwrap_or_else(|| world.clone()), started));
         }
         let only_waits = self.bug == Some(if matches!(effect, Effect::SetOperatorSize(_)) { Bug::LeavesVotes } else { Bug::LeavesPods });
-        if let Some(next) = effect.unblock(world).filter(|_| !only_waits && self.guards_pass(view, operation, effect)) {
+        if let Some(next) = effect.unblock(world)
+            && !only_waits
+            && self.guards_pass(view, operation, effect)
+        {
             return Some((next, Some(operation.clone())));
         }
         let remaining = effect.is_done(&view.world)?.then(|| operation.remaining[1..].to_vec());

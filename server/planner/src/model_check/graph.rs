@@ -75,8 +75,8 @@ impl StateGraph {
         }
         let before = &self.transitions.worlds[state.world];
         let after = &self.transitions.worlds[next.world];
-        let acting =
-            state.operation.filter(|_| matches!(transition, Transition::Advanced | Transition::AdvancedStale) && state.world != next.world);
+        let has_acted = matches!(transition, Transition::Advanced | Transition::AdvancedStale) && state.world != next.world;
+        let acting = if has_acted { state.operation } else { None };
         let violation = acting.and_then(|operation| violation::check(before, after, &self.transitions.operations[operation]));
         let violation = after.has_lost_data.then_some(Violation::DataLost).or(violation);
         self.violation = self.violation.or(violation.map(|violation| (to, violation)));

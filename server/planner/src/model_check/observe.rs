@@ -18,7 +18,8 @@ pub fn observe(world: &World) -> Example {
     let is_member = |(ordinal, server): (usize, &Server)| ordinal < world.replicas || server.votes || server.pod != Pod::Missing;
     let membership = world.servers.iter().enumerate().map(is_member).collect::<Vec<_>>();
     let members = world.stopped.unwrap_or_else(|| membership.iter().rposition(|present| *present).map_or(1, |last| last + 1));
-    let leader = world.servers.iter().position(|server| server.votes && server.pod == Pod::Running).filter(|_| world.has_quorum(true));
+    let leader =
+        if world.has_quorum(true) { world.servers.iter().position(|server| server.votes && server.pod == Pod::Running) } else { None };
     let mut example = ensemble(members as u8).with_observers(&world.observers);
     for (ordinal, server) in world.servers.iter().enumerate().take(members) {
         example = apply_server(example, world, ordinal, *server);

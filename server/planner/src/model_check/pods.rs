@@ -54,7 +54,8 @@ impl World {
             _ if self.adoption.is_some() => return None,
             Owner::Menagerie | Owner::Helm => return None,
             Owner::Stackable => (0..self.replicas).rev().find(|index| is_old(index) || !self.servers[*index].is_ready()).filter(is_old)?,
-            Owner::Pravega | Owner::Plain => (0..self.replicas).rev().find(is_old).filter(|_| self.are_ready(self.replicas))?,
+            Owner::Pravega | Owner::Plain if self.are_ready(self.replicas) => (0..self.replicas).rev().find(is_old)?,
+            Owner::Pravega | Owner::Plain => return None,
         };
         next.terminate(ordinal);
         (!matches!(self.servers[ordinal].pod, Pod::Missing | Pod::Terminating)).then_some(next)

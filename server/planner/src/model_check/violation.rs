@@ -30,7 +30,7 @@ pub enum Violation {
 /// Returns the violation that an operation caused by changing `before` to `after`.
 pub fn check(before: &World, after: &World, operation: &Operation) -> Option<Violation> {
     // An owner starts replacing pods immediately.
-    let rolled = after.roll_next().filter(|_| before.roll_next().is_none());
+    let rolled = if before.roll_next().is_none() { after.roll_next() } else { None };
     let next = rolled.as_ref().unwrap_or(after);
     let is_stopped = |id: &MyId| {
         let ordinal = usize::from(*id) - 1;

@@ -58,7 +58,10 @@ pub fn manual_upgrade(cx: &PlanContext<'_>, versions: &[VersionOffer]) -> Option
 
 /// Returns the patch for a plain StatefulSet, if the rollout that it starts keeps the data and the quorum.
 fn image_patch(cx: &PlanContext<'_>, versions: &[VersionOffer]) -> Option<Remedy> {
-    let current = cx.status.image.as_deref().filter(|_| cx.status.driver == DriverKind::StatefulSet)?;
+    if cx.status.driver != DriverKind::StatefulSet {
+        return None;
+    }
+    let current = cx.status.image.as_deref()?;
     // An image from another repository has other paths and variables, and might start without the data.
     let has_same_repository = |offer: &VersionOffer| split(&canonical(&offer.image)).0 == split(&canonical(current)).0;
     let offer = upgrades(cx, versions, &[VersionChange::Patch, VersionChange::Minor]).into_iter().find(has_same_repository)?;

@@ -107,13 +107,17 @@ fn never_ran(cx: &PlanContext<'_>) -> bool {
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, target: &RollbackTarget) {
     let object = format!("StatefulSet {}", cx.stateful_set);
     let namespace = &cx.status.name.namespace;
-    if let Some(revision) = target.revision.clone().filter(|_| needs_template_rollback(cx)) {
+    if let Some(revision) = target.revision.clone()
+        && needs_template_rollback(cx)
+    {
         sim.push(Step::RestoreTemplate { object, revision }, WRITE_S);
         sim.record_write(format!("StatefulSet {namespace}/{}", cx.stateful_set), target.lines.clone());
     }
     // A setting that only allows more data keeps no member from starting, and clients may have used it already.
     let changes: Vec<_> = target.settings.iter().filter(|change| !setting_risk::endangers_data(change)).cloned().collect();
-    if let Some(object) = SettingsObject::for_ensemble(cx.status, cx.stateful_set).filter(|_| !changes.is_empty()) {
+    if !changes.is_empty()
+        && let Some(object) = SettingsObject::for_ensemble(cx.status, cx.stateful_set)
+    {
         let title = format!("{} {namespace}/{}", object.source.kind(), object.name);
         let lines = changes.iter().flat_map(|change| configure::diff_lines(object.source, change)).collect();
         sim.push(Step::RestoreSettings { object, changes }, WRITE_S);

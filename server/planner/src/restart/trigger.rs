@@ -13,7 +13,10 @@ pub(crate) fn triggers(cx: &PlanContext<'_>, by: RestartBy) -> Result<Vec<Restar
         return Err(TriggerBlocker::Unsupported);
     }
     let sets: Vec<&Layer> = layers(cx, "StatefulSet").collect();
-    let top = cx.status.chain.first().filter(|_| !sets.is_empty()).map(|top| top.name.clone()).ok_or(TriggerBlocker::NoStatefulSet)?;
+    let top = match cx.status.chain.first() {
+        Some(top) if !sets.is_empty() => top.name.clone(),
+        _ => return Err(TriggerBlocker::NoStatefulSet),
+    };
     let trigger = match (by, cx.status.driver) {
         (RestartBy::Owner, DriverKind::Pravega) => RestartTrigger::Flag { cluster: top },
         (RestartBy::Owner, DriverKind::OpenSaola) => {

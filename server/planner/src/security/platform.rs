@@ -47,7 +47,8 @@ pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &Secur
     let mut guards = preconditions(cx, *is_rotating);
     let mut sim = QuorumSimulation::new(cx);
     if matches!(fact, SecurityFact::NoOverlap | SecurityFact::RestoresPassword) {
-        guards.extend(operator_pause(cx).filter(|_| fact == SecurityFact::NoOverlap).or_else(|| restart::writes_pause(cx)));
+        let pause = if fact == SecurityFact::NoOverlap { operator_pause(cx) } else { None };
+        guards.extend(pause.or_else(|| restart::writes_pause(cx)));
         simulate(&mut sim, cx, fact == SecurityFact::RestoresPassword);
     }
     guards.extend(inputs.dry_run.clone().into_iter().chain([guard(fact)]));
@@ -56,7 +57,10 @@ pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &Secur
 
 /// Returns the guards of every step. During a rotation one voter may be down, because the new password may have broken it.
 pub(super) fn preconditions(cx: &PlanContext<'_>, is_rotating: bool) -> Vec<Guard> {
-    let tolerated = Vec::from_iter(rollback::sole_down_voter(cx).filter(|_| is_rotating).map(|voter| voter.myid));
+    let tolerated = match rollback::sole_down_voter(cx) {
+        Some(voter) if is_rotating => vec![voter.myid],
+        _ => Vec::new(),
+    };
     let mut guards = rollback::common_guards(cx, &tolerated);
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_upgrade));
     guards.extend(guards::voters_serve(cx, &tolerated));

@@ -63,7 +63,7 @@ pub(super) fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, version
     let is_pending = !has_version(cx.status.image.as_deref(), version);
     sim.push(Step::Recheck, 1);
     sim.push(Step::AwaitDeployment { version: version.to_owned(), replicas: cx.status.replicas }, if is_pending { DEPLOY_S } else { 1 });
-    if let Some(deployer) = cx.status.deployer.as_ref().filter(|_| is_pending) {
+    if is_pending && let Some(deployer) = cx.status.deployer.as_ref() {
         sim.record_write(deployer.to_string(), vec![DiffLine::Same("image:".into()), DiffLine::Added(format!("  tag: \"{version}\""))]);
     }
     simulate_matching(sim, cx, |member| !(member.state.is_serving() && runs_version(member, version)));

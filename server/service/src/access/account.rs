@@ -160,7 +160,7 @@ impl Accounts {
         let account = self.store.find_account(name).await?.filter(|account| !account.is_disabled);
         let hash = account.as_ref().map(|account| account.password_hash.clone());
         let is_match = self.passwords.matches(hash, password).await?;
-        Ok(account.filter(|_| is_match))
+        Ok(if is_match { account } else { None })
     }
 
     pub async fn hash_password(&self, password: SecretString) -> Result<String> {
@@ -248,7 +248,10 @@ impl Accounts {
         let is_valid = self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
         let refused = || Error::new(AppError::TokenRefused, "could not sign in: the link is invalid or has been used");
         let first = self.cache.borrow().accounts.iter().min_by_key(|(id, _)| **id).map(|(id, account)| (*id, account.name.clone()));
-        let (account, name) = first.filter(|_| is_valid).ok_or_else(refused)?;
+        if !is_valid {
+            return Err(refused());
+        }
+        let (account, name) = first.ok_or_else(refused)?;
         let now = self.clock.now();
         self.store.record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now)).await?;
         Ok(User { account, name, origin: visitor.origin.clone() })

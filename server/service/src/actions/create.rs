@@ -144,14 +144,18 @@ impl ActionService {
 
     /// Returns the reason, if any, why the retained volumes cannot be adopted. Gives `spec` the observers that their server lists have.
     pub(crate) async fn check_retained_volumes(&self, name: &EnsembleName, spec: &mut CreateSpec) -> Option<InvalidField> {
-        let mut retained = self.clusters.find(&name.cluster).filter(|_| spec.reuses_volumes)?.retained_volumes_for(name)?;
+        if !spec.reuses_volumes {
+            return None;
+        }
+        let mut retained = self.clusters.find(&name.cluster)?.retained_volumes_for(name)?;
         let roles = self.fleet().last_roles(&retained).await;
         retained.last_size = roles.map(|(voters, _)| voters);
         let members = retained.members();
         if !retained.is_usable_by(spec.driver) {
             return Some(InvalidField { field: Field::Driver, error: FieldError::RetainedDriverMismatch });
         }
-        let fits = match roles.filter(|_| !retained.by_operator) {
+        let roles = if retained.by_operator { None } else { roles };
+        let fits = match roles {
             Some((_, observers)) if ![0, observers].contains(&spec.observers) => {
                 let error = FieldError::NotOffered { value: spec.observers.to_string() };
                 return Some(InvalidField { field: Field::Observers, error });
@@ -185,9 +189,11 @@ impl ActionService {
             return errors;
         }
         let objects = cluster.map(|cluster| cluster.leftovers(name)).unwrap_or_default();
-        for InvalidField { error, .. } in errors.iter_mut().filter(|_| !objects.is_empty()) {
-            if matches!(error, FieldError::Taken { .. }) {
-                *error = FieldError::LeftBehind { namespace: name.namespace.clone(), objects: objects.clone() };
+        if !objects.is_empty() {
+            for InvalidField { error, .. } in errors.iter_mut() {
+                if matches!(error, FieldError::Taken { .. }) {
+                    *error = FieldError::LeftBehind { namespace: name.namespace.clone(), objects: objects.clone() };
+                }
             }
         }
         errors
@@ -301,7 +307,10 @@ fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) 
     let presets: Vec<_> =
         Preset::ALL.into_iter().filter(|preset| policies.iter().all(|policy| policy.allowed_presets().contains(preset))).collect();
     let custom_size = policies.iter().map(|policy| policy.rule(PolicyAction::CustomSize)).max().unwrap_or_default();
-    if let Some(preset) = presets.first().filter(|_| custom_size != Rule::Free && form.is_untouched()) {
+    if custom_size != Rule::Free
+        && form.is_untouched()
+        && let Some(preset) = presets.first()
+    {
         form = form.with_preset(*preset);
     }
     // If no version is allowed, all stay, so that the review can name the rule.

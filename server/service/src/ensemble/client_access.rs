@@ -16,7 +16,7 @@ impl EnsembleService {
         let pods = || status.members.iter().filter_map(|member| Some((&member.pod, &member.facts.as_ref()?.uid)));
         let requires_tls = pods().any(|(pod, uid)| self.state.is_tls_only(name, pod, uid));
         let tls_port = pods().find_map(|(pod, uid)| self.state.tls_port(name, pod, uid));
-        let port = tls_port.filter(|_| requires_tls).unwrap_or(observed.client_port);
+        let port = if requires_tls { tls_port.unwrap_or(observed.client_port) } else { observed.client_port };
         let credentials = self.access().usable_credentials(name).into_iter().filter(|stored| rights.may(stored.credential.verb, name));
         let methods = credentials.map(|stored| match stored.credential.scheme {
             Scheme::Digest => Authentication::Digest,
@@ -25,10 +25,10 @@ impl EnsembleService {
         });
         let access = ClientAccess {
             port,
-            service: status.client_endpoint.clone().filter(|_| port == observed.client_port),
+            service: if port == observed.client_port { status.client_endpoint.clone() } else { None },
             members: member_connect_string(&self.state.server_hosts(name), &name.namespace, port),
             requires_tls,
-            optional_tls_port: observed.startup.secure_port.filter(|_| !requires_tls),
+            optional_tls_port: if requires_tls { None } else { observed.startup.secure_port },
             authentication: methods.max().unwrap_or_default(),
             ..ClientAccess::default()
         };
@@ -48,7 +48,10 @@ impl EnsembleService {
         if !access.user_secrets.is_empty() {
             access.authentication = Authentication::Sasl;
         }
-        let Some(source) = state.template.certificate_source().filter(|_| state.all().all(|security| security.tls.is_some())) else {
+        if !state.all().all(|security| security.tls.is_some()) {
+            return access;
+        }
+        let Some(source) = state.template.certificate_source() else {
             return access;
         };
         let ca_command = source.ca_command(&name.namespace, &name.name);

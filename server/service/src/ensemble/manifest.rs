@@ -22,9 +22,11 @@ impl EnsembleService {
     pub async fn get_manifest(&self, cx: &RequestContext, name: &EnsembleName, query: &ManifestQuery) -> Result<Manifest> {
         cx.authorize(Verb::View, name)?;
         let status = self.status_of(name)?;
-        let monitoring = match ObjectRef::top(&status).filter(|_| status.driver == DriverKind::OpenSaola) {
-            Some(middleware) => self.cluster(&name.cluster)?.monitoring_objects(&name.namespace, &middleware.name, &status.uid).await,
-            None => Vec::new(),
+        let monitoring = match ObjectRef::top(&status) {
+            Some(middleware) if status.driver == DriverKind::OpenSaola => {
+                self.cluster(&name.cluster)?.monitoring_objects(&name.namespace, &middleware.name, &status.uid).await
+            }
+            _ => Vec::new(),
         };
         let mut objects = ObjectRef::all(&status);
         objects.extend(monitoring.iter().filter(|(_, presence)| *presence == Presence::Present).map(|(object, _)| object.clone()));

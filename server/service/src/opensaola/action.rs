@@ -115,7 +115,10 @@ async fn execute(cluster: &Cluster, plan: &PackagePlan, live: &LivePackage) -> R
                 remove(cluster, package, &live.uid).await?
             };
             cancel_installs(cluster, &others).await?;
-            let Some(successor) = plan.fallback().filter(|_| outcome == ChangeOutcome::Done) else { return Ok(outcome) };
+            if outcome != ChangeOutcome::Done {
+                return Ok(outcome);
+            }
+            let Some(successor) = plan.fallback() else { return Ok(outcome) };
             let found = cluster.find_package(successor).await.map_err(|error| map_write_error(cluster, successor, error))?;
             let not_found =
                 || Error::new(AppError::NoPackage { package: successor.to_owned() }, format!("could not find package `{successor}`"));

@@ -117,7 +117,9 @@ impl OpenSaolaService {
             return Err(Error::new(AppError::PackageBlocked { blocker }, message()));
         }
         // Cancelling stays possible, because the stuck update may be what blocks the operation.
-        if let Some(operation) = self.running_operation(name).filter(|_| !confirmation.cancel) {
+        if !confirmation.cancel
+            && let Some(operation) = self.running_operation(name)
+        {
             return Err(Error::new(AppError::Busy { operation }, message()));
         }
         if confirmation.reviewed_version.is_some_and(|reviewed_version| reviewed_version != update.observed_version) {
@@ -132,7 +134,7 @@ const fn audit_action(cancel: bool) -> AuditAction {
 }
 
 async fn execute(cluster: Arc<Cluster>, update: PackageUpdate, cancel: bool) -> Result<ChangeOutcome> {
-    let version = Some(update.version.as_str()).filter(|_| !cancel);
+    let version = if cancel { None } else { Some(update.version.as_str()) };
     let result = cluster.request_package_update(&update.ensemble, version, &update.observed_version).await;
     result.map_err(|error| map_write_error(&cluster, &update.from, error))?;
     match version {

@@ -124,7 +124,10 @@ impl RequestService {
 
     /// Fails if windows or freezes have changed so that the approved request could only expire.
     async fn ensure_opening(&self, request: &ChangeRequest, review: &Review) -> Result<()> {
-        let Some(decision) = review.decision.as_ref().filter(|_| request.emergency.is_none()) else { return Ok(()) };
+        if request.emergency.is_some() {
+            return Ok(());
+        }
+        let Some(decision) = review.decision.as_ref() else { return Ok(()) };
         let start = request.start.time().map(|at| at.max(self.clock.now()));
         ensure_schedulable(match (start, &review.plan, &request.subject) {
             (Some(at), Some(plan), _) => self.self_service().plan_timing(plan, at).await?,

@@ -149,7 +149,9 @@ pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &i
     let records = join_within_bytes(requests, MAX_ACL_BYTES, |record| record.as_ref().map_or(0, |record| acl_bytes(&record.acl))).await?;
     batch.is_truncated = records.len() < znode_count;
     batch.records = records.into_iter().flatten().collect();
-    if let Some(last) = batch.records.last().filter(|_| batch.is_truncated) {
+    if batch.is_truncated
+        && let Some(last) = batch.records.last()
+    {
         batch.denied.retain(|denied| cmp_walk_order(denied.as_str(), last.path.as_str()).is_lt());
         batch.next = Some(last.path.clone());
     }

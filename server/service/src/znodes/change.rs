@@ -107,7 +107,7 @@ impl ZnodeService {
         let session = self.require_session(cx, name, change.path()).await?;
         let prepared =
             prepare::writes(&session, change, confirmation.expected).await.map_err(|error| error.into_error(name, change.path()))?;
-        if let Some(by) = prepared.owner.filter(|_| !is_name_confirmed) {
+        if !is_name_confirmed && let Some(by) = prepared.owner {
             return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
         }
         // An export of the copy would reveal digests that an export of the source hides.
@@ -199,7 +199,10 @@ impl ZnodeService {
                 services.store.save_partial_undo(number, undo_json(done as usize).as_deref()).await?;
             }
             result?;
-            let path = created.first().filter(|_| is_sequential(&writes)).map_or(path, |numbered| numbered.path.clone());
+            let path = match created.first() {
+                Some(numbered) if is_sequential(&writes) => numbered.path.clone(),
+                _ => path,
+            };
             if !skipped.is_empty() && skipped.len() == writes.len() {
                 no_undo = Some(NoUndo::NothingDeleted);
             }

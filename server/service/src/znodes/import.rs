@@ -123,7 +123,9 @@ impl ZnodeService {
         let mut writes = Vec::new();
         let mut counters = Vec::new();
         for (record, existing) in records.into_iter().zip(existing) {
-            counters.extend(record.counter().filter(|_| !matches!(existing, TargetState::Protected)));
+            if !matches!(existing, TargetState::Protected) {
+                counters.extend(record.counter());
+            }
             match existing {
                 TargetState::Unreadable => return Err(map_error(ZnodeAccessError::Denied(record.path))),
                 TargetState::Same => summary.unchanged += 1,

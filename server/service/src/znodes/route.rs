@@ -147,7 +147,9 @@ impl ZnodeService {
             let hosts = self.hosts(name, &tls_policy, pod).await;
             let platform_user =
                 selected.iter().map(|encrypted| &encrypted.credential).find(|credential| self.is_platform_user(name, credential));
-            if let Some(credential) = platform_user.filter(|_| logins.iter().all(|(other, _)| other.scheme != Scheme::Sasl)) {
+            if let Some(credential) = platform_user
+                && logins.iter().all(|(other, _)| other.scheme != Scheme::Sasl)
+            {
                 logins.extend(Box::pin(self.login_of_middleware(name, credential, &hosts)).await);
             }
             SessionParams { hosts, logins }

@@ -60,7 +60,9 @@ impl Tracker {
     /// Marks alerts as due again after a repeat notification failed.
     pub fn mark_repeat_failed(&mut self, receiver: &str, message: &[Alert]) {
         for alert in self.subjects.values_mut().flat_map(|subject| &mut subject.alerts) {
-            if let Some(is_confirmed) = alert.notified.get_mut(receiver).filter(|_| message.iter().any(|sent| sent.id == alert.id)) {
+            if let Some(is_confirmed) = alert.notified.get_mut(receiver)
+                && message.iter().any(|sent| sent.id == alert.id)
+            {
                 *is_confirmed = false;
                 self.changed.insert(alert.id.clone());
             }

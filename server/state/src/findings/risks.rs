@@ -45,14 +45,17 @@ fn check_heap(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Option<F
 
 /// Reports an approaching zxid rollover. A standalone server has no elections, so its epoch doesn't end.
 fn check_epoch(leader: &MemberView<'_>) -> Option<Finding> {
-    let percent = leader.fresh().filter(|_| leader.member.state == MemberState::Leader)?.zxid.used_percent();
+    if leader.member.state != MemberState::Leader {
+        return None;
+    }
+    let percent = leader.fresh()?.zxid.used_percent();
     (percent >= EPOCH_WARNING_PERCENT).then_some(Finding::ZxidRollover { percent })
 }
 
 fn check_open_snapshots(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &ReportedConfig) -> Option<Finding> {
     let supports_snapshots = |view: &MemberView<'_>| view.fresh().is_some_and(|srvr| release::has_snapshot_commands(&srvr.version));
     let is_open = observed.startup.snapshots_open && views.iter().any(supports_snapshots) && is_admin_server_up(views, reported);
-    observed.admin_port.filter(|_| is_open).map(|port| Finding::SnapshotsOpen { port })
+    if is_open { observed.admin_port.map(|port| Finding::SnapshotsOpen { port }) } else { None }
 }
 
 /// Infers from existing polls whether the AdminServer responds.

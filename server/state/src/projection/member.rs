@@ -120,10 +120,10 @@ fn state(observed: &ObservedMember, probe: Option<&ProbeState>, now: Timestamp) 
         {
             MemberState::Down
         }
-        Some(ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_)) | None => probe
-            .filter(|_| facts.ready && !facts.terminating)
-            .and_then(|probe| recent_serving_state(probe, now))
-            .unwrap_or(if starting { MemberState::Starting } else { MemberState::Unknown }),
+        Some(ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_)) | None => {
+            let recent = if facts.ready && !facts.terminating { probe.and_then(|probe| recent_serving_state(probe, now)) } else { None };
+            recent.unwrap_or(if starting { MemberState::Starting } else { MemberState::Unknown })
+        }
     }
 }
 
@@ -137,7 +137,7 @@ fn current_response(probe: &ProbeState, now: Timestamp) -> Option<&ProbeOutcome>
 fn recent_serving_state(probe: &ProbeState, now: Timestamp) -> Option<MemberState> {
     let ttl_ms = if probe.is_presumed_serving { probe.max_age_ms.max(LATE_POLL_GRACE_MS) } else { probe.max_age_ms };
     let srvr = probe.srvr.as_ref().filter(|srvr| srvr.at.plus_ms(ttl_ms) > now)?;
-    probe.mode.filter(|_| probe.last.as_ref().is_some_and(|(at, _)| *at >= srvr.at)).map(role)
+    if probe.last.as_ref().is_some_and(|(at, _)| *at >= srvr.at) { probe.mode.map(role) } else { None }
 }
 
 fn is_rejoining(probe: &ProbeState, now: Timestamp) -> bool {

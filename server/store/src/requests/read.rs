@@ -55,7 +55,7 @@ impl Store {
             tx.commit().await?;
             Ok(RequestList {
                 rows: rows.into_iter().filter_map(|row| Some(self.decode_request(row).ok()?.request)).collect(),
-                next: ids.last().filter(|_| has_more).map(|id| RequestId(id.to_string())),
+                next: if has_more { ids.last().map(|id| RequestId(id.to_string())) } else { None },
             })
         })
         .await

@@ -66,8 +66,11 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         for (name, succeeded) in reads.buffer_unordered(MAX_SESSIONS).collect::<Vec<_>>().await {
             // Take the fingerprint after the read, which may itself have changed the known voters.
             let fingerprint = services.state.statuses.find(&name).map(|row| fingerprint(&row.status));
-            last_reads
-                .insert(name, fingerprint.filter(|_| succeeded).map_or_else(|| LastRead::Failed(Instant::now()), LastRead::Succeeded));
+            let last_read = match fingerprint {
+                Some(fingerprint) if succeeded => LastRead::Succeeded(fingerprint),
+                _ => LastRead::Failed(Instant::now()),
+            };
+            last_reads.insert(name, last_read);
         }
     }
 }

@@ -93,14 +93,17 @@ async fn poll_member(services: &Services, name: &EnsembleName, uid: &str, last_p
             }
             false => Some(total),
         };
-        diagnostics.connections = busiest.filter(|_| limit > 0).map(|busiest| ConnectionUsage { total, busiest, limit });
+        diagnostics.connections = if limit > 0 { busiest.map(|busiest| ConnectionUsage { total, busiest, limit }) } else { None };
     }
     let is_overdue = diagnostics.certificate.is_some_and(|certificate| certificate.is_overdue(before));
     let is_tls_only = services.state.is_tls_only(name, &member.pod, &facts.uid);
     // Skip certificates that an operator rotates itself by replacing the pods.
     let found_port = services.state.tls_port(name, &member.pod, &facts.uid);
-    let port =
-        found_port.or(observed.startup.secure_port).or(is_tls_only.then_some(observed.client_port)).filter(|_| facts.replaced_at.is_none());
+    let port = if facts.replaced_at.is_none() {
+        found_port.or(observed.startup.secure_port).or(is_tls_only.then_some(observed.client_port))
+    } else {
+        None
+    };
     if (diagnostics.certificate.is_none() || is_overdue || certificate_at.elapsed() > CERTIFICATE_INTERVAL)
         && let Some(stream) = open(port).await
     {

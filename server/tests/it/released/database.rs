@@ -60,7 +60,9 @@ pub fn add_ada_request() -> Value {
 
 /// Sorts the list of tokens, whose order is arbitrary within a second.
 pub fn in_stable_order(path: &str, mut response: Value) -> Value {
-    if let Some(tokens) = response.get_mut("items").and_then(Value::as_array_mut).filter(|_| path == "/tokens") {
+    if path == "/tokens"
+        && let Some(tokens) = response.get_mut("items").and_then(Value::as_array_mut)
+    {
         tokens.sort_by_key(|token| token["id"].to_string());
     }
     response

@@ -68,7 +68,9 @@ fn every_operation_has_summary_and_error_responses() {
             let mut statuses = vec!["400", "401", "403", "429", "500", "503"];
             statuses.extend(path.contains('{').then_some("404"));
             statuses.extend((method == "post").then_some("409"));
-            statuses.extend(["413", "415", "422"].into_iter().filter(|_| method == "post" || method == "put"));
+            if method == "post" || method == "put" {
+                statuses.extend(["413", "415", "422"]);
+            }
             for status in statuses {
                 let content = &resolve_response(&document, &operation["responses"][status])["content"]["application/problem+json"];
                 assert_eq!(content["schema"]["$ref"], "#/components/schemas/Problem", "{method} {path} {status}");

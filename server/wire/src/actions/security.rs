@@ -86,7 +86,7 @@ impl Security {
                 .and_then(|clients| clients.sessions.into_iter().map(|session| session.uses_tls.map(|_| session.address)).collect()),
             member_sasl: security.member_sasl != Enforcement::Off,
             require_sasl: security.requires_sasl,
-            passwords: users.filter(|_| overview.platform.is_none()).flat_map(passwords_of).collect(),
+            passwords: if overview.platform.is_none() { users.flat_map(passwords_of).collect() } else { Vec::new() },
             unfinished: overview.is_unfinished,
             platform_user: overview.platform.map(|login| PlatformUser {
                 user: login.user,

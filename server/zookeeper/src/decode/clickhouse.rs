@@ -29,7 +29,10 @@ pub fn decode_entry(_: &str, bytes: &[u8]) -> Option<String> {
         has_source |= line.starts_with("source replica:");
         lines.add(0, format_args!("{}", line.trim_end()));
     }
-    let action = rest.next().filter(|_| has_source)?;
+    if !has_source {
+        return None;
+    }
+    let action = rest.next()?;
     let (_, kind) = ACTIONS.iter().find(|(word, _)| *word == action)?;
     lines.add(0, format_args!("{action} ({kind})"));
     for line in rest {
@@ -68,7 +71,7 @@ pub fn decode_header(_: &str, bytes: &[u8]) -> Option<String> {
         lines.add(0, format_args!("{name}: {}", hex::encode(hash)));
         rest = after;
     }
-    lines.into_text(true).filter(|_| rest.is_empty())
+    if rest.is_empty() { lines.into_text(true) } else { None }
 }
 
 #[cfg(test)]

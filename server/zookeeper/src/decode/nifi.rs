@@ -16,13 +16,13 @@ pub fn decode(path: &str, bytes: &[u8]) -> Option<String> {
     for _ in 0..count {
         let (key, after) = read_nullable(rest)?;
         let (value, after) = read_nullable(after)?;
-        match parse_millis(&value).filter(|_| key.to_ascii_lowercase().contains("time")) {
-            Some(time) => lines.add(1, format_args!("{key}: {}", MaybeTimestamp(time))),
-            None => lines.add(1, format_args!("{}: {}", quote_if_empty(&key), quote_if_empty(&value))),
+        match parse_millis(&value) {
+            Some(time) if key.to_ascii_lowercase().contains("time") => lines.add(1, format_args!("{key}: {}", MaybeTimestamp(time))),
+            _ => lines.add(1, format_args!("{}: {}", quote_if_empty(&key), quote_if_empty(&value))),
         }
         rest = after;
     }
-    lines.into_text(true).filter(|_| rest.is_empty())
+    if rest.is_empty() { lines.into_text(true) } else { None }
 }
 
 fn read_nullable(bytes: &[u8]) -> Option<(String, &[u8])> {

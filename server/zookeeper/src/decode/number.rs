@@ -14,9 +14,9 @@ pub struct MaybeTimestamp(pub i64);
 
 impl Display for MaybeTimestamp {
     fn fmt(&self, f: &mut Formatter) -> Result {
-        match DateTime::from_timestamp_millis(self.0).filter(|_| TIMESTAMP_RANGE_MS.contains(&self.0)) {
-            Some(time) => write!(f, "{} ({time})", self.0),
-            None => write!(f, "{}", self.0),
+        match DateTime::from_timestamp_millis(self.0) {
+            Some(time) if TIMESTAMP_RANGE_MS.contains(&self.0) => write!(f, "{} ({time})", self.0),
+            _ => write!(f, "{}", self.0),
         }
     }
 }

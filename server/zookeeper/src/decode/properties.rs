@@ -24,7 +24,7 @@ pub fn decode(path: &str, bytes: &[u8]) -> Option<String> {
         count += 1;
         has_dot |= key.contains('.');
     }
-    lines.into_text(true).filter(|_| has_extension || (count > 1 && has_dot))
+    if has_extension || (count > 1 && has_dot) { lines.into_text(true) } else { None }
 }
 
 /// Returns the logical lines. A line that ends in an odd number of backslashes continues on the next.

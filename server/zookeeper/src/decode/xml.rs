@@ -51,7 +51,8 @@ pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
                 depth = depth.checked_sub(1)?;
                 add(&mut lines, depth, tag);
             }
-            Event::Eof => return lines.into_text(true).filter(|_| depth == 0 && roots == 1),
+            Event::Eof if depth == 0 && roots == 1 => return lines.into_text(true),
+            Event::Eof => return None,
             _ => add(&mut lines, depth, tag),
         }
     }

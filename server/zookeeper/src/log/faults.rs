@@ -112,7 +112,7 @@ fn parse_denied_file(line: &str) -> Option<ServerFault> {
 /// Tells an oversized transaction from a damaged file. A client's oversized request is logged as "Len error" instead.
 fn parse_length(line: &str) -> Option<ServerFault> {
     let length: i64 = line.split_once("Unreasonable length = ")?.1.split(|c: char| !c.is_ascii_digit() && c != '-').next()?.parse().ok()?;
-    let bytes = u32::try_from(length).ok().filter(|_| length < MIN_GARBAGE_LENGTH);
+    let bytes = if length < MIN_GARBAGE_LENGTH { u32::try_from(length).ok() } else { None };
     Some(bytes.map_or(ServerFault::DataBroken, |bytes| ServerFault::TransactionTooLarge { bytes }))
 }
 

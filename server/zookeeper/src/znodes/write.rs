@@ -217,7 +217,7 @@ async fn write_one(client: &Client, write: &Write) -> Result<Vec<Created>, Error
         Write::Create { path, data, acl, mode, ttl_s, .. } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
             let (stat, number) = client.create(path.as_str(), to_wire(data.as_deref()), &create_options(&acl, *mode, *ttl_s)).await?;
-            let numbered = ZnodePath::parse(&format!("{path}{number}")).ok().filter(|_| *mode == ZnodeMode::Sequential);
+            let numbered = if *mode == ZnodeMode::Sequential { ZnodePath::parse(&format!("{path}{number}")).ok() } else { None };
             return Ok(vec![to_created(numbered.unwrap_or_else(|| path.clone()), &stat)]);
         }
         Write::Set { path, data, version, .. } => {

@@ -37,7 +37,10 @@ impl EnsembleStatus {
 
     /// Returns the configured number of voters and the object to scale back up, if scaling it down has cost the quorum.
     pub fn scaled_below_quorum(&self) -> Option<(u16, &str)> {
-        self.findings.iter().filter(|_| self.health == Health::NoQuorum).find_map(|finding| match finding {
+        if self.health != Health::NoQuorum {
+            return None;
+        }
+        self.findings.iter().find_map(|finding| match finding {
             Finding::VotersScaledAway { voters, object, .. } => Some((*voters, object.as_str())),
             _ => None,
         })
@@ -45,7 +48,7 @@ impl EnsembleStatus {
 
     /// Returns whether the worst problem is that the data uses more than half of the heap. Waiting doesn't fix that.
     pub fn is_low_on_heap(&self) -> bool {
-        let worst = self.findings.first().filter(|_| self.health == Health::Degraded);
+        let worst = if self.health == Health::Degraded { self.findings.first() } else { None };
         worst.is_some_and(|worst| matches!(worst, Finding::HeapPressure { .. }) && worst.severity() == Health::Degraded)
     }
 

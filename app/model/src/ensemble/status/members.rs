@@ -11,7 +11,7 @@ impl EnsembleStatus {
     pub fn single_leader(&self) -> Option<MyId> {
         let has_two_leaders = self.findings.iter().any(Finding::is_split);
         let member = self.leader.and_then(|index| self.members.get(usize::from(index)));
-        member.filter(|_| !has_two_leaders).map(|member| member.myid)
+        if has_two_leaders { None } else { member.map(|member| member.myid) }
     }
 
     /// Returns whether the member has no pod and is beyond the desired size. Either the ensemble was scaled down outside Menagerie, or an

@@ -103,7 +103,8 @@ impl OperatorPlan {
             }
             OperatorAction::Restore => {
                 let cancel = row.pending_version.clone().map(|version| OperatorWrite::CancelUpgrade { object: object.clone(), version });
-                cancel.into_iter().chain(restore().filter(|_| row.is_unfinished)).collect()
+                let restoration = if row.is_unfinished { restore() } else { None };
+                cancel.into_iter().chain(restoration).collect()
             }
             OperatorAction::Remove => vec![OperatorWrite::Delete { object: object.clone() }],
         };

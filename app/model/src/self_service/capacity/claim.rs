@@ -39,7 +39,7 @@ impl Allocation {
 
     /// Returns the size of a new ensemble with new volumes.
     pub fn of_spec(spec: &CreateSpec) -> Self {
-        let volume = Quantity::parse(&spec.storage).filter(|_| spec.volumes != VolumePolicy::Ephemeral).map_or(0, Quantity::units);
+        let volume = if spec.volumes == VolumePolicy::Ephemeral { 0 } else { Quantity::parse(&spec.storage).map_or(0, Quantity::units) };
         Self::new(spec.replicas(), &spec.pod_requirements(), volume.saturating_mul(spec.replicas().into()))
     }
 

@@ -40,11 +40,15 @@ fn Sizes(page: EnsembleSummary, input: String) -> impl IntoView {
     if let Some(fact) = page.blocker(ActionKind::Scale) {
         return blocked_action(&name, ActionKind::Scale, fact, None);
     }
-    let error_note = SizeError::check(&input).err().filter(|_| !input.is_empty()).map(|size_error| {
-        let error = AppError::Invalid { field: Field::Members, error: FieldError::Members(size_error) };
-        let message = (messages().problem.describe)(&error);
-        view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
-    });
+    let error_note = if input.is_empty() {
+        None
+    } else {
+        SizeError::check(&input).err().map(|size_error| {
+            let error = AppError::Invalid { field: Field::Members, error: FieldError::Members(size_error) };
+            let message = (messages().problem.describe)(&error);
+            view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
+        })
+    };
     let sizes = SIZES.into_iter().map(|size| view! { <SizeOption size current/> }).collect_view();
     view! {
         <h2 class="page-title">{(text.action_title)(ActionKind::Scale)}</h2>

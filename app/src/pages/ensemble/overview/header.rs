@@ -83,7 +83,7 @@ fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, 
     let href = routes::action(name, button.action);
     let blocked = button.blocker.is_some();
     let reason = button.blocker.as_ref().map(|blocker| language().select(&blocker.reasons).clone());
-    let key = key.filter(|_| has_shortcut);
+    let key = if has_shortcut { key } else { None };
     // The lock replaces the icon, so that no button moves when a guard starts to block.
     let icon = if blocked { IconName::Lock } else { icon };
     view! {

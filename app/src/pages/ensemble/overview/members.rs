@@ -83,18 +83,19 @@ fn cells(page: &EnsemblePage, member: &Member) -> impl IntoView + use<> {
     let text = &messages().ensemble;
     let sample = member.srvr.as_ref();
     // An unreachable member's last response is used only for its age, because its figures are stale.
-    let srvr = sample.map(|sample| &sample.value).filter(|_| member.state.is_serving());
+    let behind = if member.state.is_serving() { member.behind.map(u64::from) } else { None };
+    let srvr = if member.state.is_serving() { sample.map(|sample| &sample.value) } else { None };
     let facts = member.facts.as_deref();
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
     let is_out = !member.state.is_serving();
-    let since = member.since.filter(|_| is_out).map(|at| view! { <span class="why">{text.since} " " <TimeOfDay at now/></span> });
+    let since = if is_out { member.since.map(|at| view! { <span class="why">{text.since} " " <TimeOfDay at now/></span> }) } else { None };
     let phase =
         is_out.then(|| facts.map_or_else(|| text.no_pod.to_owned(), text.phase)).map(|phase| view! { <span class="why">{phase}</span> });
     view! {
         <td><Role member=member.clone()/>{since}</td>
         <td><span class="mono" title=member.pod.clone()>{member.pod.clone()}</span>{phase}</td>
         <td>{srvr.map(|s| view! { <ZxidText zxid=s.zxid shared/> }).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-        <td class="n"><Number value=member.behind.filter(|_| member.state.is_serving()).map(u64::from)/></td>
+        <td class="n"><Number value=behind/></td>
         <td class="n">{srvr.map(|s| latency(s.latency_avg_ms)).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
         <td class="n"><Number value=srvr.map(|s| s.outstanding)/></td>
         <td class="n"><Number value=member.clients().map(u64::from)/></td>

@@ -29,7 +29,10 @@ pub fn Verdict(state: PageState) -> impl IntoView {
     });
     let buttons = Memo::new(move |_| {
         state.with(|page| {
-            let (_, diagnosis) = page.leading_finding().filter(|_| shows_cause(page))?;
+            if !shows_cause(page) {
+                return None;
+            }
+            let (_, diagnosis) = page.leading_finding()?;
             Some((page.status.name.clone(), diagnosis.remedies.clone()))
         })
     });
@@ -57,7 +60,7 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let separator = punctuation().space.unwrap_or_default();
     let status = &page.status;
     let verdict = (messages().verdict)(status, page.now);
-    let leading = page.leading_finding().filter(|_| shows_cause(page));
+    let leading = if shows_cause(page) { page.leading_finding() } else { None };
     let fact = leading.map(|(finding, _)| (finding_text.fact)(finding, page.now)).unwrap_or_default();
     let unknown = leading.and_then(|(_, diagnosis)| finding_text.unknown_cause(&diagnosis.explanation)).unwrap_or_default();
     let detail = punctuation().join(&[verdict.detail, fact, unknown]);
@@ -68,7 +71,7 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let sentence = |label: &'static str, content: String| {
         (!content.is_empty()).then(|| view! { <strong>{label}</strong>{format!("{separator}{content}{separator}")} })
     };
-    let advice = sentence(text.advice, cure.unwrap_or(verdict.advice)).filter(|_| !has_only_alerts);
+    let advice = if has_only_alerts { None } else { sentence(text.advice, cure.unwrap_or(verdict.advice)) };
     let avoid = verdict.avoid.and_then(|avoid| sentence(text.avoid, avoid));
     let alerts = has_only_alerts.then(|| {
         let href = routes::ensemble_alerts(&status.name, &Default::default()).to_string();

@@ -77,7 +77,7 @@ fn cells(row: &FleetRow, is_gone: bool, is_compact: bool, is_selectable: bool, n
                 {reason}
             </th>
             <td><QuorumBarView bar=row.quorum_bar.clone()/></td>
-            <td class="n opt" data-s=margin_tone(row.health).filter(|_| needs_attention)>{margin(row)}</td>
+            <td class="n opt" data-s=if needs_attention { margin_tone(row.health) } else { None }>{margin(row)}</td>
             <td class="n opt" data-lag=lag><Number value=row.lag.map(u64::from)/></td>
             <td class="opt soft">{row.name.cluster.clone()}</td>
             <td class="opt o1 soft">{(messages().health.driver)(row.driver)}</td>

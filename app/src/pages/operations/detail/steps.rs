@@ -93,7 +93,7 @@ fn collapsed_evidence(record: &StepRecord) -> impl IntoView + use<> {
 
 /// Renders each condition with its latest values. A running step is waiting for the first unmet one.
 fn evidence(record: &StepRecord) -> impl IntoView + use<> {
-    let awaited_index = record.checks.iter().position(|check| !check.met).filter(|_| record.state == StepState::Running);
+    let awaited_index = if record.state == StepState::Running { record.checks.iter().position(|check| !check.met) } else { None };
     let items: Vec<_> = record.checks.iter().enumerate().map(|(i, check)| check_item(check, awaited_index == Some(i))).collect();
     view! { <ul class="ticks">{items}</ul> }
 }

@@ -45,7 +45,7 @@ fn body(PolicyPage { scope, own, wider, can_change, now }: PolicyPage, reason: &
     let text = &messages().policy_editor;
     let label = if own.is_some() { text.edit } else { text.add };
     let edit = can_change.then(|| view! { <a class="btn primary" href=routes::edit_policy(&scope.to_string()).to_string()>{label}</a> });
-    let delete = own.as_ref().filter(|_| can_change).map(|stored| delete_form(stored, reason));
+    let delete = if can_change { own.as_ref().map(|stored| delete_form(stored, reason)) } else { None };
     let [title, detail] = text.no_policy;
     let own = match own {
         Some(stored) => panel(text.restrictions.into_any(), stored, now),
@@ -70,7 +70,7 @@ fn panel(heading: AnyView, StoredPolicy { policy, updated_by, updated_at, .. }: 
     let restrictions = restrictions(&policy);
     let unrestricted = restrictions.is_empty().then(|| view! { <p class="soft">{messages().policy_editor.unrestricted}</p> });
     let has_times = !policy.windows.is_empty() || !policy.freezes.is_empty();
-    let time_zone = describe(&policy, PolicyField::TimeZone).filter(|_| has_times);
+    let time_zone = if has_times { describe(&policy, PolicyField::TimeZone) } else { None };
     let about = [PolicyField::Team, PolicyField::Contact].into_iter().filter_map(|field| describe(&policy, field));
     let rows = about.chain(restrictions).chain(time_zone).map(|(label, value)| view! { <dt>{label}</dt><dd>{value}</dd> }).collect_view();
     erased(view! {

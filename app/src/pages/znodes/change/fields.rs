@@ -140,7 +140,7 @@ pub fn confirmations(page: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let ZnodeChangePage { path, form, owner, .. } = page;
     let action = page.action;
-    let subtree = page.subtree.as_ref().filter(|_| matches!(action, ZnodeAction::Acl | ZnodeAction::Delete));
+    let subtree = if matches!(action, ZnodeAction::Acl | ZnodeAction::Delete) { page.subtree.as_ref() } else { None };
     let recursive = subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> });
     let name_field = (owner.is_some() || action == ZnodeAction::Clear)
         .then(|| view! { <Field name="typed" label=(text.confirm_name)(path.name()) value=form.confirmation.clone()/> });

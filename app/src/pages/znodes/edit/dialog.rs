@@ -275,7 +275,9 @@ impl Dialog {
         if let Some(page) = renewed.as_ref().filter(|page| page.conflict.is_some()) {
             self.conflict.set(Some(Arc::new(page.clone())));
             focus_once_rendered(".znode-dialog [name=resolution]");
-        } else if let Some(page) = renewed.as_ref().filter(|_| failure.cause == RejectionCause::Stale).cloned() {
+        } else if failure.cause == RejectionCause::Stale
+            && let Some(page) = renewed.clone()
+        {
             let message = failure.message;
             self.stale.set(Some(ViewFn::from(move || stale::confirmation(message.clone(), &page))));
             focus_once_rendered(".znode-dialog [name=resolution]");

@@ -50,7 +50,8 @@ fn resolve(draft: Draft, page: Arc<ZnodeChangePage>) -> AnyView {
     };
     let merge = merged(&page).is_some().then(|| choice(MERGE, text.merge));
     let ours = reactive(move || {
-        let saved = merged(&page).filter(|_| is_merging.get()).unwrap_or_else(|| draft.text.get_untracked());
+        let merge = if is_merging.get() { merged(&page) } else { None };
+        let saved = merge.unwrap_or_else(|| draft.text.get_untracked());
         diff(&draft, text.your_change, &page.form.original, &saved)
     });
     erased(view! {
@@ -79,7 +80,7 @@ fn diff(draft: &Draft, title: &'static str, old: &str, new: &str) -> AnyView {
 pub fn fill(fields: &FormData, draft: &Draft, action: ZnodeAction, conflict: Option<&ZnodeChangePage>) -> Result<(), JsValue> {
     let is_merging = fields.get("resolution").as_string().as_deref() == Some(MERGE);
     // A merge contains the other change, so after another conflict that change is the base.
-    let merge = conflict.filter(|_| is_merging).and_then(|page| Some((page.form.original.as_str(), merged(page)?)));
+    let merge = if is_merging { conflict.and_then(|page| Some((page.form.original.as_str(), merged(page)?))) } else { None };
     let (base, saved) = merge.unwrap_or_else(|| (draft.base.data.as_str(), draft.text.get_untracked()));
     // JSON has to stay valid, unless the user has chosen another syntax.
     let format = match draft.base.format() {

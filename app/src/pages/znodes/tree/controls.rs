@@ -200,8 +200,9 @@ impl Controls {
     /// Moves the cursor. With `is_range`, also marks the rows from the pivot to it.
     fn go(self, number: u32, is_range: bool) {
         let tree = self.tree;
-        let pivot = self.pivot.get_value().filter(|_| !tree.marked.with_untracked(Vec::is_empty)).or(tree.cursor.get_untracked().path);
-        self.pivot.set_value(pivot.clone().filter(|_| is_range));
+        let earlier_pivot = if tree.marked.with_untracked(Vec::is_empty) { None } else { self.pivot.get_value() };
+        let pivot = earlier_pivot.or(tree.cursor.get_untracked().path);
+        self.pivot.set_value(if is_range { pivot.clone() } else { None });
         tree.move_to(number);
         if is_range {
             let to = tree.cursor.get_untracked().line;
@@ -252,7 +253,8 @@ impl Controls {
             line.path().into_iter().chain(line.parent.clone()).find(|path| tree.outline.with_untracked(|outline| outline.is_partial(path)));
         let large = large.filter(|parent| found.as_ref().is_none_or(|path| !parent.contains(path)));
         // Repeating a letter steps through the names that start with it.
-        let found = found.or_else(|| search(&letter, number + 1).filter(|_| typed.text.chars().all(|c| letter.starts_with(c))));
+        let is_repeated = typed.text.chars().all(|c| letter.starts_with(c));
+        let found = if found.is_none() && is_repeated { search(&letter, number + 1) } else { found };
         if let Some(parent) = large {
             tree.seek(parent, typed.text.clone(), found, move || self.typed.try_get_value().as_ref() == Some(&typed));
         } else if let Some(path) = found {

@@ -34,7 +34,7 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
     let text = &messages().znodes;
     let explorer = controls.explorer;
     let MenuContent { paths, actions, point } = content;
-    let single = paths.first().filter(|_| paths.len() == 1).cloned();
+    let single = if paths.len() == 1 { paths.first().cloned() } else { None };
     let title = single.as_ref().map_or_else(|| (text.selected)(paths.len() as u64), |path| escape_invisible(path.as_str()));
     let menu = NodeRef::<html::Div>::new();
     Effect::new(move |_| {

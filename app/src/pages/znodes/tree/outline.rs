@@ -147,7 +147,10 @@ impl Outline {
     /// Opens a znode. Its children are pending until [`Self::update`].
     pub fn expand(&mut self, path: &ZnodePath) {
         let Some(parent) = path.parent().and_then(|parent| self.branch_mut(&parent)) else { return };
-        let Some(index) = parent.index_of(path.name()).filter(|_| parent.open_child(path.name()).is_none()) else { return };
+        if parent.open_child(path.name()).is_some() {
+            return;
+        }
+        let Some(index) = parent.index_of(path.name()) else { return };
         let total = parent.entry(index).and_then(|entry| entry.child.num_children).map_or(1, i32::unsigned_abs);
         let at = parent.open.partition_point(|open| open.index < index);
         parent.open.insert(at, Branch { name: path.name().to_owned(), index, total, ..Branch::default() });
@@ -211,7 +214,7 @@ impl Outline {
                     let children = || lines.iter().filter(|line| line.parent.as_ref() == Some(path));
                     let index = children().next().map_or(0, |line| line.index);
                     // The first child's neighbour is its parent, which stays in place.
-                    let name = children().find_map(Line::node).filter(|_| index > 0).map_or("", |node| node.path.name());
+                    let name = if index == 0 { "" } else { children().find_map(Line::node).map_or("", |node| node.path.name()) };
                     windows.push(WindowQuery { path: path.to_string(), name: name.to_owned(), index });
                 }
             }
@@ -325,7 +328,10 @@ impl Branch {
             }
             number += end - start;
             start = end;
-            let Some(open) = open.filter(|_| number < range.end) else { return };
+            if number >= range.end {
+                return;
+            }
+            let Some(open) = open else { return };
             open.push_lines(&path.child(&open.name), number, range, lines);
             number += open.height();
         }

@@ -247,7 +247,8 @@ impl TreeState {
     /// Returns the rows that the user is likely to read: the one under the pointer, then the cursor's unless the root is in view.
     fn rows_in_use(self) -> Vec<ZnodePath> {
         let hovered = find(".tree [data-path]:hover").and_then(|row| ZnodePath::parse(&row.get_attribute("data-path")?).ok());
-        hovered.into_iter().chain(self.cursor.get_untracked().path.filter(|_| self.top_px() > 0)).collect()
+        let cursor = if self.top_px() > 0 { self.cursor.get_untracked().path } else { None };
+        hovered.into_iter().chain(cursor).collect()
     }
 
     pub(super) fn follow_scroll(self) {

@@ -75,7 +75,7 @@ fn level(page: &UsagePage, by: Measure, parent: &Branch, children: &[&Branch], a
         }
     }
     // With all children shown, the remainder is the parent's own data, and stays blank.
-    if let Some(&rect) = rects.get(shown.len()).filter(|_| !is_complete) {
+    if !is_complete && let Some(&rect) = rects.get(shown.len()) {
         let others = messages().znode_usage.others;
         views.push(tile(
             rect,

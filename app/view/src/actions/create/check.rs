@@ -186,7 +186,10 @@ fn check_namespace(namespace: &str, cluster: Option<&ClusterOffer>) -> Result<()
 
 /// Returns the OpenSaola package and its operator, preferring an operator that watches the namespace.
 fn select_package(name: &EnsembleName, driver: Option<DriverKind>, cluster: &ClusterOffer) -> Option<Package> {
-    let package = cluster.package.clone().ok().filter(|_| driver == Some(DriverKind::OpenSaola))?;
+    if driver != Some(DriverKind::OpenSaola) {
+        return None;
+    }
+    let package = cluster.package.clone().ok()?;
     let watching = cluster.operators.iter().find(|operator| is_watched(&operator.watches, &name.namespace));
     Some(Package { operator: watching.map_or(package.operator, |watching| watching.baseline.clone()), ..package })
 }
@@ -275,7 +278,7 @@ fn check_storage_class(
         input if !cluster.can_list_classes || classes.any(|class| class.name == input) => input,
         input => return Err(not_offered(input)),
     };
-    check_name_syntax(name, driver.filter(|_| needs_name))?;
+    check_name_syntax(name, if needs_name { driver } else { None })?;
     let is_omitted = input.is_empty() && !needs_name;
     Ok((!is_omitted).then(|| name.to_owned()))
 }

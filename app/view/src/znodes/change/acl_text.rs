@@ -38,7 +38,9 @@ fn split_entries(line: &str) -> Vec<&str> {
     for chunk in line.split_inclusive(is_separator) {
         let word = chunk.trim_end_matches(is_separator);
         if !word.is_empty() {
-            if let Some(end) = complete_at.filter(|_| starts_with_scheme(word)) {
+            if let Some(end) = complete_at
+                && starts_with_scheme(word)
+            {
                 entries.push(&line[entry_start..end]);
                 entry_start = offset;
                 colons = 0;

@@ -16,7 +16,10 @@ pub(super) fn scaling(meta: &ObjectMeta) -> ScalingMethod {
 
 /// Returns the Secret with the super-user's current password, which every member accepts.
 pub(super) fn super_secret(set: &StatefulSet) -> Option<String> {
-    let name = set.metadata.name.as_deref().filter(|_| mark::is_managed(&set.metadata))?;
+    if !mark::is_managed(&set.metadata) {
+        return None;
+    }
+    let name = set.metadata.name.as_deref()?;
     let security = security::from_metadata(set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref())).unwrap_or_default();
     Some(security.super_user.current.secret(name, SUPER_USER))
 }

@@ -77,8 +77,8 @@ fn names(objects: &StatefulSetObjects, spec: &StatefulSetSpec, pod: String) -> H
     let name = |service: &Arc<Service>| service.metadata.name.clone();
     let selects_pod = |service: &&Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod);
     let dedicated = objects.pod_services.iter().filter(selects_pod).filter_map(name);
-    let set_wide = objects.services.iter().filter(|_| replicas(spec) == 1).filter_map(name);
-    HostNames { services: dedicated.chain(set_wide).collect(), host: pod }
+    let set_wide = if replicas(spec) == 1 { objects.services.as_slice() } else { &[] };
+    HostNames { services: dedicated.chain(set_wide.iter().filter_map(name)).collect(), host: pod }
 }
 
 /// Returns the volumes left over from an earlier, larger ensemble: those of neither a desired nor a stopped member.
@@ -86,7 +86,7 @@ pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec
     let set = &objects.stateful_set.metadata;
     let Some(name) = set.name.as_deref() else { return vec![] };
     let desired = desired_ordinals(spec);
-    let on_trial = stopped::recorded_members(objects).filter(|_| replicas(spec) == 1);
+    let on_trial = if replicas(spec) == 1 { stopped::recorded_members(objects) } else { None };
     let reserved = on_trial.map_or_else(|| stopped_ordinals(objects, spec), |members| desired.start..desired.start.saturating_add(members));
     let spare = |claim: &Arc<PersistentVolumeClaim>| {
         let claim_ordinal = |template: &str| parse_ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"));

@@ -54,7 +54,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
     }
     let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let is_official_config = directories::uses_official_config(container);
-    let lines = variable(container, flags::EXTRA_CONFIG_VAR).filter(|_| is_official_config);
+    let lines = if is_official_config { variable(container, flags::EXTRA_CONFIG_VAR) } else { None };
     let flags = flags::JVM_FLAG_VARS
         .iter()
         .chain([&flags::TOOL_OPTIONS_VAR, &flags::KAFKA_OPTIONS_VAR])
@@ -65,7 +65,7 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
     let configured_port = settings.iter().find(|(key, _)| key == flags::SECURE_PORT).and_then(|(_, port)| port.parse().ok());
     let is_config_known =
         has_literal_env(container) && (is_official_config || operator.is_some_and(|operator| is_upstream(objects, operator)));
-    let heap_mb = heap_mb(container).filter(|_| has_literal_env(container));
+    let heap_mb = if has_literal_env(container) { heap_mb(container) } else { None };
     Startup {
         heap_mb,
         heap_above_limit: above_limit(container, heap_mb),

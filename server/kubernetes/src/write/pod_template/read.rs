@@ -85,7 +85,7 @@ pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
     let fields = [
         (PodKey::Cpu, text(&requests["cpu"]).or_else(|| text(&limits["cpu"]))),
         (PodKey::Memory, memory(text(&requests["memory"]), text(&limits["memory"]))),
-        (PodKey::HeapMb, variable(container, heap_var_name(source)).filter(|_| source != PodTemplateSource::Stackable)),
+        (PodKey::HeapMb, variable(container, heap_var_name(source))),
         (PodKey::NodeSelector, map_to_lines(&spec["nodeSelector"], |_| true)),
         (PodKey::Tolerations, tolerations(&spec["tolerations"])),
         (PodKey::AntiAffinity, anti_affinity(object, &spec["affinity"])),
@@ -205,7 +205,7 @@ fn map_to_lines(map: &Value, include: fn(&str) -> bool) -> Option<String> {
 fn tolerations(list: &Value) -> Option<String> {
     let parse = |entry: &Value| Toleration {
         key: text(&entry["key"]).filter(|key| !key.is_empty()),
-        value: text(&entry["value"]).filter(|_| entry["operator"] != "Exists"),
+        value: if entry["operator"] == "Exists" { None } else { text(&entry["value"]) },
         effect: entry["effect"].as_str().and_then(TolerationEffect::from_key),
         seconds: entry["tolerationSeconds"].as_i64(),
     };
@@ -228,7 +228,7 @@ fn anti_affinity(object: &PodObject, affinity: &Value) -> Option<String> {
     let preferred: Vec<&Value> = preferred.into_iter().map(|term| &term["podAffinityTerm"]).collect();
     let selects_members = |term: &&Value| term["labelSelector"].to_string().contains(&format!("\"{}\"", object.name));
     let selects_only_members = required.iter().chain(&preferred).all(selects_members);
-    let kind = AntiAffinity::from_topologies(&topologies(&required), &topologies(&preferred)).filter(|_| selects_only_members);
+    let kind = if selects_only_members { AntiAffinity::from_topologies(&topologies(&required), &topologies(&preferred)) } else { None };
     Some(kind.map_or(OTHER, AntiAffinity::key).to_owned())
 }
 

@@ -75,7 +75,7 @@ impl World {
     /// Returns the leader's tree. Members without data don't vote.
     pub fn served(&self) -> Option<Tree> {
         let voters = self.servers.iter().filter(|server| server.is(Pod::Running)).filter_map(|server| server.data);
-        voters.clone().max().filter(|_| voters.count() >= 2)
+        if voters.clone().count() >= 2 { voters.max() } else { None }
     }
 
     pub fn stored(&self) -> Option<Writes> {

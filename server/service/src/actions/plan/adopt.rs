@@ -56,7 +56,10 @@ impl ActionService {
         inputs.recreation = cluster.needed_pod_management(&live).await?;
         inputs.has_second_round = live.has_second_round();
         inputs.is_reverted = live.stage().is_some_and(|stage| stage == AdoptionStage::Undoing || !live.matches_stage());
-        let Some(version) = status.version.clone().filter(|_| live.stage().is_none() && status.leader.is_some()) else { return Ok(()) };
+        if live.stage().is_some() || status.leader.is_none() {
+            return Ok(());
+        }
+        let Some(version) = status.version.clone() else { return Ok(()) };
         let Some(offer) = adopt::choose_offer(&version, self.offered_versions(status)) else {
             inputs.facts.push(AdoptionFact::NoImage { version });
             return Ok(());

@@ -110,7 +110,10 @@ impl ActionService {
 
     /// Reads what the pods would be recreated from, and what could prevent it.
     pub async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
-        let cluster = self.clusters.find(&observed.name.cluster).filter(|_| !pods.is_empty())?;
+        if pods.is_empty() {
+            return None;
+        }
+        let cluster = self.clusters.find(&observed.name.cluster)?;
         let requirements = match intent {
             Intent::PodTemplate { changes } => observed.requirements.clone().with_changes(changes),
             _ => observed.requirements.clone(),

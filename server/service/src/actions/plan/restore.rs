@@ -49,7 +49,7 @@ impl ActionService {
             _ => ExactBackups::default(),
         };
         let backups = backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
-        let blocked_by = blocker.filter(|_| plan.is_none());
+        let blocked_by = if plan.is_none() { blocker } else { None };
         Ok(RestorePage { name: name.clone(), form, backups, ranges, error, blocked_by, plan, now: self.clock.now() })
     }
 

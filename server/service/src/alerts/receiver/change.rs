@@ -86,7 +86,9 @@ impl AlertService {
         let secrets = secrets.or_stored(old_secrets.as_ref());
         settings.host = secrets.validate(settings.kind, &receivers.hosts)?;
         let has_new_secrets = old_secrets.is_none_or(|old| old.expose() != secrets.expose());
-        if let Some(old) = old.filter(|_| has_new_secrets || !settings.topics.contains(&Topic::Requests)) {
+        if let Some(old) = old
+            && (has_new_secrets || !settings.topics.contains(&Topic::Requests))
+        {
             self.authorize_diverting_overrides(cx, &old.settings).await?;
         }
         let new = StoredReceiver { encrypted: secrets.encrypt(cipher, &settings), settings, revision: Uuid::now_v7() };

@@ -87,7 +87,7 @@ impl BackupService {
         self.state.poll_requests.request(name);
         while asked.elapsed() < POLL_TIMEOUT {
             sleep(POLL_INTERVAL).await;
-            let last = self.state.update_probe(name, pod, |probe| probe.last.clone().filter(|_| probe.polled_at > Some(asked)));
+            let last = self.state.update_probe(name, pod, |probe| if probe.polled_at > Some(asked) { probe.last.clone() } else { None });
             match last.flatten() {
                 Some((at, ProbeOutcome::Serving { mode, srvr })) if mode != Mode::ReadOnly => return Ok((srvr.zxid, at)),
                 Some(_) => break,

@@ -93,7 +93,10 @@ impl BackupService {
         }
         let can_read = is_admin || visibility.is_open;
         let is_secret = self.znodes().is_secret(&path);
-        let writes_since = writes.first().filter(|_| has_earlier_writes).map_or(stored.backup.cut_at, |oldest| oldest.at);
+        let writes_since = match writes.first() {
+            Some(oldest) if has_earlier_writes => oldest.at,
+            _ => stored.backup.cut_at,
+        };
         // The oldest millisecond is listed again, because it may have more writes.
         let earlier = if has_earlier_writes { writes_since.plus_ms(1).min(at.plus_ms(-1)) } else { writes_since.plus_ms(-1) };
         let chains = self.store.log_chains(name).await?;

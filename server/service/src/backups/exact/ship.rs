@@ -149,7 +149,7 @@ impl BackupService {
         let is_encrypted = !keys.is_empty();
         let key = segment_key(&chain.ensemble, shipped_at, is_encrypted);
         let pod = member.container.pod.clone();
-        let record = chain.last_record.clone().filter(|_| pod == chain.last_member);
+        let record = if pod == chain.last_member { chain.last_record.clone() } else { None };
         let from = LogPosition { zxid: chain.last_zxid, at: chain.last_at, record };
         let manifest = Manifest::new(chain.ensemble.to_string(), chain.ensemble_uid.clone(), pod.clone(), shipped_at);
         let member = member.clone();

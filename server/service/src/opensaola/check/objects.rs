@@ -153,14 +153,17 @@ fn references(object: &Object) -> impl Iterator<Item = (&str, &str)> {
         let items = spec[field].as_array().into_iter().flatten().filter(move |_| is_baseline);
         items.map(move |item| (kind, item["name"].as_str().unwrap_or_default()))
     };
-    let operator = spec["operatorBaseline"]["name"].as_str().filter(|_| object.kind == BASELINE).map(|name| (OPERATOR, name));
+    let operator = if object.kind == BASELINE { spec["operatorBaseline"]["name"].as_str().map(|name| (OPERATOR, name)) } else { None };
     operator.into_iter().chain(list("preActions", ACTION)).chain(list("configurations", CONFIGURATION))
 }
 
 /// Returns a baseline's `gvkName` if its operator baseline doesn't define it.
 fn unknown_gvk(object: &Object, by_name: &BTreeMap<(&str, &str), &Object>) -> Option<String> {
+    if object.kind != BASELINE {
+        return None;
+    }
     let reference = &object.value["spec"]["operatorBaseline"];
-    let operator = by_name.get(&(OPERATOR, reference["name"].as_str().filter(|_| object.kind == BASELINE)?))?;
+    let operator = by_name.get(&(OPERATOR, reference["name"].as_str()?))?;
     let name = reference["gvkName"].as_str().unwrap_or_default();
     let is_defined = operator.value["spec"]["gvks"].as_array().into_iter().flatten().any(|gvk| gvk["name"] == name);
     (!is_defined).then(|| format!("gvks {name}"))

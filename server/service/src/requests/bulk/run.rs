@@ -140,7 +140,7 @@ impl RequestService {
 /// It names no other ensemble, because its readers may not see those.
 fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNotice {
     let is_outside_window = plan.policy.as_ref().is_some_and(|decision| decision.timing() != Timing::Open);
-    let emergency = request.emergency.as_ref().filter(|_| is_outside_window);
+    let emergency = if is_outside_window { request.emergency.as_ref() } else { None };
     let action = request.subject.audit_action();
     let state = json!({
         "request": request.id,

@@ -70,8 +70,11 @@ impl PolicyService {
     /// A reused volume keeps its size, but one that replaces it gets the spec's. The larger counts.
     fn new_allocation(&self, name: &EnsembleName, spec: &CreateSpec) -> Allocation {
         let allocation = Allocation::of_spec(spec);
-        let reused =
-            self.clusters.find(&name.cluster).filter(|_| spec.reuses_volumes).and_then(|cluster| cluster.retained_volumes_for(name));
+        let reused = if spec.reuses_volumes {
+            self.clusters.find(&name.cluster).and_then(|cluster| cluster.retained_volumes_for(name))
+        } else {
+            None
+        };
         let Some(reused) = reused else { return allocation };
         let template = allocation.storage_bytes / u64::from(spec.replicas().max(1));
         let mounted = reused.volumes.iter().take(spec.replicas().into());

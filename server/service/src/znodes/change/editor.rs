@@ -36,10 +36,12 @@ fn to_hex(bytes: &[u8]) -> String {
 
 /// Merges an exact form with the `current` data, which becomes its `original`. The explorer computes the diffs itself.
 pub fn exact_conflict(form: &mut ZnodeForm, version: i32, current: &[u8]) -> Conflict {
-    let text = decode::as_text(current).filter(|_| form.format() != InputFormat::Hex);
+    let text = if form.format() == InputFormat::Hex { None } else { decode::as_text(current) };
     let is_small = form.original.len().max(form.data.len()).max(current.len()) <= MAX_MERGE_BYTES;
-    let merged =
-        text.filter(|_| is_small && !form.original.is_empty()).and_then(|text| diffy::merge(&form.original, &form.data, text).ok());
+    let merged = match text {
+        Some(text) if is_small && !form.original.is_empty() => diffy::merge(&form.original, &form.data, text).ok(),
+        _ => None,
+    };
     form.original = text.map_or_else(|| to_hex(current), str::to_owned);
     Conflict { version, theirs: Vec::new(), ours: Vec::new(), merged }
 }

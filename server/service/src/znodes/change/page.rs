@@ -226,7 +226,10 @@ async fn load_conflict(session: &Session, path: &ZnodePath, form: &mut ZnodeForm
     let (current, stat) = session.data_and_stat(path).await?;
     form.version = stat.version.to_string();
     let is_text = form.format() != InputFormat::Hex && !form.needs_file();
-    let Some(current) = editor::as_text(current.as_deref().unwrap_or_default()).filter(|_| is_text) else { return Ok(None) };
+    if !is_text {
+        return Ok(None);
+    }
+    let Some(current) = editor::as_text(current.as_deref().unwrap_or_default()) else { return Ok(None) };
     let base = Some(form.restore_line_endings(&form.original)).filter(|base| !base.is_empty());
     let conflict = diff::conflict(stat.version, base.as_deref(), current, &form.restore_line_endings(&form.data));
     form.original = current.to_owned();

@@ -112,7 +112,10 @@ impl Previewer<'_> {
     /// Describes new data. `current` is `None` if the viewer can't read the znode.
     fn compare(&mut self, current: Option<&[u8]>, new: &[u8]) -> DataPreview {
         let bytes = new.len() as u64;
-        let Some(current) = current.filter(|_| self.shows_data) else { return DataPreview::Hidden { bytes } };
+        let current = match current {
+            Some(current) if self.shows_data => current,
+            _ => return DataPreview::Hidden { bytes },
+        };
         if let Some(remaining) = self.remaining_bytes.checked_sub(current.len() + new.len())
             && let Some((current, new)) = as_text(current).zip(as_text(new))
         {

@@ -90,7 +90,8 @@ impl ZnodeService {
             let sasl = sasl_login(&cluster, name, user, generation).await;
             results.push((generation.login(user), sasl.is_some() && is_served(required.transport.clone(), sasl).await == Some(true)));
         }
-        for generation in security.super_user.all().filter(|_| security.super_user != before.super_user) {
+        let changed_generations = if security.super_user == before.super_user { Vec::new() } else { security.super_user.all().collect() };
+        for generation in changed_generations {
             let password = cluster.read_super_secret(&name.namespace, &generation.secret(&name.name, SUPER_USER)).await.ok();
             let is_accepted = match password.zip(resolve(required.transport.clone(), required.sasl.clone()).await) {
                 // Before 3.7 a member can't tell.
@@ -120,7 +121,9 @@ async fn serves_plaintext(cluster: &Cluster, port: &PodPort) -> bool {
 
 async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security) -> MemberAccess {
     let mut access = MemberAccess::default();
-    if let Some(source) = security.certificate_source().filter(|_| !security.allows_plaintext()) {
+    if !security.allows_plaintext()
+        && let Some(source) = security.certificate_source()
+    {
         access.transport = tls_transport(cluster, name, source).await;
     }
     if security.requires_sasl {

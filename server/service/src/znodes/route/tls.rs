@@ -59,8 +59,11 @@ impl ZnodeService {
         let encrypted = credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
         let certificates = encrypted.and_then(|encrypted| self.access().credentials().password(encrypted));
         let certificates = certificates.and_then(|text| Certificates::parse(text.expose_secret()).ok());
-        let secure_port =
-            observed.startup.secure_port.filter(|_| certificates.as_ref().is_some_and(|certificates| certificates.has_client_certificate));
+        let secure_port = if certificates.as_ref().is_some_and(|certificates| certificates.has_client_certificate) {
+            observed.startup.secure_port
+        } else {
+            None
+        };
         let port = if is_required { Some(found_port.unwrap_or(observed.client_port)) } else { secure_port };
         let has_passwords = credentials.iter().any(|encrypted| encrypted.credential.scheme != Scheme::Tls);
         TlsPolicy {

@@ -119,7 +119,7 @@ proptest! {
                 apply(&mut shown, &update);
             }
             let visible = |page: &FleetPage| {
-                let rows: Vec<_> = page.rows.iter().map(|row| (row.health, row.clients.filter(|_| are_counters_due))).collect();
+                let rows: Vec<_> = page.rows.iter().map(|row| (row.health, if are_counters_due { row.clients } else { None })).collect();
                 (page.tally.all, rows)
             };
             prop_assert_eq!(visible(&shown), visible(&page));

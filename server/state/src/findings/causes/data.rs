@@ -11,7 +11,10 @@ use super::{Cause, MemberView, Scene};
 /// A server runs standalone beside another member that serves.
 pub fn standalone(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
-    let srvr = member.current_srvr().filter(|_| member.state == MemberState::Standalone)?;
+    if member.state != MemberState::Standalone {
+        return None;
+    }
+    let srvr = member.current_srvr()?;
     let is_other_server = |other: &MemberView<'_>| other.member.myid != member.myid && other.member.keeps_serving();
     if !member.keeps_serving() || !scene.views.iter().any(is_other_server) {
         return None;
@@ -23,7 +26,10 @@ pub fn standalone(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
 
 /// The voters that have data are no quorum, and the empty ones wait for them.
 pub fn lost(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    let sighting = find_emptiness(scene, view).filter(|_| scene.leader.is_none() && view.member.votes())?;
+    if scene.leader.is_some() || !view.member.votes() {
+        return None;
+    }
+    let sighting = find_emptiness(scene, view)?;
     let has_enough_data = scene.is_quorum(|voter| find_emptiness(scene, voter).is_none());
     (!has_enough_data).then(|| Cause::new(view, ServerFault::DataLost, [sighting.to_clue(view.member.myid)]))
 }

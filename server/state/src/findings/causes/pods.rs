@@ -62,7 +62,10 @@ fn pod_of(event: &KubeEvent) -> Option<&str> {
 
 /// The pod waits for an image or an object.
 pub fn missing_input(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    let facts = view.member.facts.as_deref().filter(|_| view.member.state == MemberState::Down)?;
+    if view.member.state != MemberState::Down {
+        return None;
+    }
+    let facts = view.member.facts.as_deref()?;
     let reason = facts.reason.as_deref()?;
     let message = facts.message.as_deref().unwrap_or_default();
     let members = vec![view.member.myid];
@@ -87,7 +90,10 @@ fn find_missing_object(message: &str) -> Option<String> {
 pub fn unschedulable(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let facts = view.member.facts.as_deref().filter(|facts| facts.reason.as_deref() == Some(UNSCHEDULABLE) && !facts.terminating)?;
     let is_new = facts.pod_since.is_some_and(|since| since.plus_ms(CREATION_MS) > scene.now);
-    let message = facts.message.as_deref().filter(|_| !is_new && view.member.is_out_for(CREATION_MS, scene.now))?;
+    if is_new || !view.member.is_out_for(CREATION_MS, scene.now) {
+        return None;
+    }
+    let message = facts.message.as_deref()?;
     // The rest says why preemption doesn't help.
     let obstacles = message.split(" preemption: ").next()?;
     let fault = match (obstacles.contains("Insufficient "), obstacles.contains("PersistentVolume") || obstacles.contains(" volume")) {

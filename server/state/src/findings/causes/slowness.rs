@@ -14,11 +14,14 @@ const START_MS: i64 = 45_000;
 pub fn throttled(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
     let is_slow_to_start = !member.state.responds() && member.is_out_for(START_MS, scene.now);
-    from_sign(scene, view, &Sign::Throttled, ServerFault::CpuThrottled).filter(|_| member.is_sluggish(scene.now) || is_slow_to_start)
+    if !member.is_sluggish(scene.now) && !is_slow_to_start {
+        return None;
+    }
+    from_sign(scene, view, &Sign::Throttled, ServerFault::CpuThrottled)
 }
 
 pub fn long_pauses(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    from_sign(scene, view, &Sign::LongPause, ServerFault::LongPauses).filter(|_| view.member.is_sluggish(scene.now))
+    if view.member.is_sluggish(scene.now) { from_sign(scene, view, &Sign::LongPause, ServerFault::LongPauses) } else { None }
 }
 
 pub fn suspended(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {

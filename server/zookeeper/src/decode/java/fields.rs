@@ -84,8 +84,8 @@ impl<'a> Reader<'a> {
     /// Renders a block of raw data as a string, a timestamp or, failing that, hex.
     pub fn render_block(&mut self, depth: usize, bytes: &'a [u8]) {
         let mut source = Source(bytes);
-        match (source.read_string().filter(|_| source.0.is_empty()), millis_from_bytes(bytes)) {
-            (Some(text), _) => self.lines.add(depth, format_args!("{}", quote_if_empty(&text))),
+        match (source.read_string(), millis_from_bytes(bytes)) {
+            (Some(text), _) if source.0.is_empty() => self.lines.add(depth, format_args!("{}", quote_if_empty(&text))),
             (_, Some(time)) => self.lines.add(depth, format_args!("{}", MaybeTimestamp(time))),
             _ => self.lines.add(depth, format_args!("{}", Hex(bytes))),
         }

@@ -26,7 +26,10 @@ pub fn suggestions(context: &SearchContext) -> impl Iterator<Item = SearchHit> +
 
 /// Returns the open ensemble's znode if the query is a path. Doesn't check that it exists.
 pub fn znode_at(context: &SearchContext, query: &str) -> Option<SearchHit> {
-    let ensemble = context.ensemble.filter(|_| query.starts_with('/'))?.clone();
+    if !query.starts_with('/') {
+        return None;
+    }
+    let ensemble = context.ensemble?.clone();
     Some(SearchHit::Znode { ensemble, path: ZnodePath::parse_input(query).ok()?, action: None })
 }
 

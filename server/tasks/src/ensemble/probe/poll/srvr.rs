@@ -38,8 +38,12 @@ impl ActivePoll<'_> {
         let is_unchanged = prober.state.update_probe(name, &target.pod, |probe| {
             let is_unchanged = probe.is_unchanged(uid, &response);
             probe.record_srvr(uid, valid_for_ms, now, response, source);
-            probe.polled_at = mode.map(|_| started_at).or(probe.polled_at);
-            probe.client_port_served_at = mode.filter(|_| source == Source::Srvr).map(|_| now).or(probe.client_port_served_at);
+            if mode.is_some() {
+                probe.polled_at = Some(started_at);
+            }
+            if mode.is_some() && source == Source::Srvr {
+                probe.client_port_served_at = Some(now);
+            }
             is_unchanged
         });
         self.is_routine &= is_unchanged == Some(true);
