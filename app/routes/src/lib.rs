@@ -24,6 +24,7 @@ mod self_service;
 pub mod timeline;
 pub mod znodes;
 
+use menagerie_view::checkbox;
 use std::fmt;
 
 use menagerie_model::{
@@ -224,7 +225,8 @@ pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
 
 /// Links to the form that expands volumes, or to its plan.
 pub fn expand_volumes(name: &EnsembleName, form: &ExpandForm) -> Href {
-    let pairs = [("volume", form.volume.key().to_owned()), ("storage", form.storage.clone()), ("review", form.review.clone())];
+    let pairs =
+        [("volume", form.volume.key().to_owned()), ("storage", form.storage.clone()), ("review", checkbox::value(form.review).to_owned())];
     Href(format!("{}?{}", action_path(name, ActionKind::ExpandVolumes), query::encode_pairs(&pairs)))
 }
 

@@ -9,6 +9,7 @@ pub mod actions;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
+pub mod checkbox;
 pub mod clusters;
 pub mod ensemble;
 pub mod fleet;

@@ -107,7 +107,7 @@ actions! {
     ///
     /// The present data is saved first. The caller must also administer the source.
     restore("restore", "restoreEnsemble", body: RestoreTo) =>
-        RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: String::new() };
+        RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: false };
 
     /// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most recent volume or exact backup.
     recover("recover", "recoverEnsemble", body: Recover) => Intent::Recover { lost: body.lost };

@@ -25,6 +25,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_routes::{Href, SubmitForm};
 use menagerie_service::operations::Confirmation;
+use menagerie_view::checkbox;
 use menagerie_view::{
     actions::{
         create::CreateForm,
@@ -75,12 +76,12 @@ fn read_input(action: ActionKind, pairs: Vec<(String, String)>) -> Option<Action
     Some(match action {
         ActionKind::Configure => ConfigureForm::from_pairs(pairs).into(),
         ActionKind::Delete => Intent::Delete { volumes: form_field(&pairs, "volumes") == routes::DELETE_VOLUMES }.into(),
-        ActionKind::ExpandVolumes => ExpandForm { review: "yes".into(), ..read_form(&pairs)? }.into(),
+        ActionKind::ExpandVolumes => ExpandForm { review: true, ..read_form(&pairs)? }.into(),
         ActionKind::PodTemplate => PodForm::from_pairs(pairs).into(),
         ActionKind::Recover => read_form::<RecoverQuery>(&pairs)?.into(),
         ActionKind::Replace => read_form::<ReplaceForm>(&pairs)?.into(),
         ActionKind::Restart => read_form::<RestartForm>(&pairs)?.into(),
-        ActionKind::Restore => RestorePointForm { review: "yes".into(), ..read_form(&pairs)? }.into(),
+        ActionKind::Restore => RestorePointForm { review: true, ..read_form(&pairs)? }.into(),
         ActionKind::Scale => read_form::<ScaleForm>(&pairs)?.into(),
         ActionKind::Security => read_form::<SecurityForm>(&pairs)?.into(),
         ActionKind::Upgrade => Intent::Upgrade { version: form_field(&pairs, "version"), image: String::new() }.into(),
@@ -100,9 +101,9 @@ pub struct ConfirmCreate {
     form: CreateForm,
     #[serde(flatten)]
     confirm: ConfirmForm,
-    /// `yes` for the one-click creation of an empty fleet's first ensemble, whose plan the user hasn't seen.
-    #[serde(default)]
-    first: String,
+    /// Whether this is the one-click creation of an empty fleet's first ensemble, whose plan the user hasn't seen.
+    #[serde(default, with = "checkbox")]
+    first: bool,
 }
 
 /// Confirms a new ensemble.
@@ -110,10 +111,10 @@ pub(crate) async fn create(
     Caller(services, cx): Caller,
     WithSubmit(ConfirmCreate { form, confirm, first }, submit): WithSubmit<ConfirmCreate>,
 ) -> Response {
-    if first == "yes" && services.actions().needs_create_form(&cx).await {
+    if first && services.actions().needs_create_form(&cx).await {
         return Redirect::to(&routes::create(&CreateForm::default()).to_string()).into_response();
     }
-    let (form, fingerprint) = if first == "yes" {
+    let (form, fingerprint) = if first {
         (services.actions().first_ensemble_form(&cx).unwrap_or_default(), None)
     } else {
         (form, Some(confirm.fingerprint.as_str()))

@@ -28,6 +28,7 @@ use menagerie_service::{
     Services,
     opensaola::{ChangeOutcome, Confirmation, PackageRequest, UpdateConfirmation},
 };
+use menagerie_view::checkbox;
 use menagerie_view::{opensaola::CheckedUpload, requests::page::Submitted};
 use serde::Deserialize;
 
@@ -110,8 +111,9 @@ pub(crate) async fn change(
 pub struct ConfirmUpdate {
     reason: String,
     seen: String,
-    /// `yes` to withdraw the requested update.
-    back: String,
+    /// Whether to withdraw the requested update.
+    #[serde(with = "checkbox")]
+    back: bool,
 }
 
 /// Updates an ensemble's package, or withdraws a requested update. Success redirects to the ensemble's page, which shows the outcome.
@@ -120,7 +122,7 @@ pub(crate) async fn update(
     EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmUpdate>,
 ) -> Response {
-    let confirmation = UpdateConfirmation { cancel: form.back == "yes", reason: &form.reason, reviewed_version: Some(&form.seen) };
+    let confirmation = UpdateConfirmation { cancel: form.back, reason: &form.reason, reviewed_version: Some(&form.seen) };
     let submitted = async { services.opensaola().update_package(&submit_context(&cx, &submit)?, &name, confirmation).await };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::ensemble(&name).to_string(),

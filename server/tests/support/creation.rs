@@ -25,7 +25,7 @@ pub fn form(name: &EnsembleName, members: u16) -> CreateForm {
         heap_mb: "96".into(),
         storage: "100Mi".into(),
         storage_class: String::new(),
-        review: "yes".into(),
+        review: true,
         ..CreateForm::default()
     }
 }

@@ -344,9 +344,9 @@ impl NewEnsemble {
             member_sasl: SecurityForm::flag(self.member_sasl),
             require_sasl: SecurityForm::flag(self.require_sasl),
             tls_name: String::new(),
-            reuse_volumes: if self.take_over { "yes".into() } else { String::new() },
+            reuse_volumes: self.take_over,
             preset: String::new(),
-            review: "yes".into(),
+            review: true,
         };
         self.preset.into_iter().fold(form, CreateForm::with_features_of)
     }

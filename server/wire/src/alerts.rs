@@ -202,6 +202,6 @@ pub struct NewThreshold {
 impl From<NewThreshold> for ThresholdForm {
     fn from(NewThreshold { scope, labels, rule, limit, seconds, off }: NewThreshold) -> Self {
         let [limit, seconds] = [limit, seconds].map(|number| number.map(|number| number.to_string()).unwrap_or_default());
-        Self { scope, labels: labels.unwrap_or_default(), rule, limit, seconds, off: if off == Some(true) { "yes" } else { "" }.into() }
+        Self { scope, labels: labels.unwrap_or_default(), rule, limit, seconds, off: off == Some(true) }
     }
 }

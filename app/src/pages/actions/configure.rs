@@ -41,7 +41,7 @@ fn Body(page: ConfigurePage, confirming: Confirming) -> impl IntoView {
     let Some(plan) = page.plan else { return view! { <EditForm page form_error=confirming.error()/> }.into_any() };
     let name = page.ensemble;
     let form = page.form;
-    let edit = ConfigureForm { review: String::new(), ..form.clone() };
+    let edit = ConfigureForm { review: false, ..form.clone() };
     let plan_form = PlanForm {
         cancel: if plan.steps.is_empty() { routes::ensemble(&name) } else { routes::configure_with(&name, &edit) },
         ..PlanForm::new(&plan, routes::configure_with(&name, &form), form.pairs())
@@ -54,7 +54,7 @@ fn EditForm(page: ConfigurePage, form_error: FormError) -> impl IntoView {
     let text = messages();
     let name = page.ensemble.clone();
     let fields = view! { <Fields page=page.clone()/> };
-    let timing = view! { <RestartTiming later=page.form.defers_restart()/> };
+    let timing = view! { <RestartTiming later=page.form.later/> };
     let ignored = page.settings.iter().filter(|setting| setting.effect == SettingEffect::Ignored).count() as u64;
     view! {
         <div class="view create-page">

@@ -15,6 +15,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::checkbox;
 use menagerie_view::{
     actions::{
         create::{CreateForm, preset::CUSTOM_SIZE},
@@ -56,7 +57,7 @@ fn Body(page: CreatePage, confirming: Confirming) -> impl IntoView {
     }
     match page.plan {
         Some(plan) => {
-            let edit = CreateForm { review: String::new(), ..page.form.clone() };
+            let edit = CreateForm { review: false, ..page.form.clone() };
             let plan_form = PlanForm {
                 confirm_name: None,
                 action: routes::create(&CreateForm::default()),
@@ -86,7 +87,7 @@ fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
             <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::create(&CreateForm::default()).to_string()>
                 <input type="hidden" name="review" value="yes"/>
-                <input type="hidden" name="kept" value=page.form.reuse_volumes.clone()/>
+                <input type="hidden" name="kept" value=checkbox::value(page.form.reuse_volumes)/>
                 <div class="stack gap">
                     <FormFields page=page.clone()/>
                 </div>
@@ -144,8 +145,8 @@ fn hidden_fields(form: &CreateForm) -> Vec<(&'static str, String)> {
         ("memberSasl", form.member_sasl),
         ("requireSasl", form.require_sasl),
         ("addUsers", form.add_users),
-        ("kept", form.reuse_volumes),
-        ("review", form.review),
+        ("kept", checkbox::value(form.reuse_volumes).to_owned()),
+        ("review", checkbox::value(form.review).to_owned()),
     ]
 }
 

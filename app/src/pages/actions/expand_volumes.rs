@@ -31,7 +31,7 @@ pub fn ExpandVolumes() -> impl IntoView {
         }
         let Some(plan) = page.plan.take() else { return size_form(page) };
         let plan_form = PlanForm {
-            cancel: routes::expand_volumes(&page.name, &ExpandForm { review: String::new(), ..page.form.clone() }),
+            cancel: routes::expand_volumes(&page.name, &ExpandForm { review: false, ..page.form.clone() }),
             ..PlanForm::new(
                 &plan,
                 routes::expand_volumes(&page.name, &page.form),

@@ -44,7 +44,7 @@ fn Body(page: PodTemplatePage, confirming: Confirming) -> impl IntoView {
     let Some(plan) = page.plan else { return view! { <EditForm page form_error=confirming.error()/> }.into_any() };
     let name = page.ensemble;
     let form = page.form;
-    let edit = PodForm { review: String::new(), ..form.clone() };
+    let edit = PodForm { review: false, ..form.clone() };
     let plan_form = PlanForm {
         cancel: if plan.steps.is_empty() { routes::ensemble(&name) } else { routes::pod_template_with(&name, &edit) },
         ..PlanForm::new(&plan, routes::pod_template_with(&name, &form), form.pairs())

@@ -28,7 +28,7 @@ pub fn Restore() -> impl IntoView {
         }
         let Some(plan) = page.plan.take() else { return time_form(page) };
         let plan_form = PlanForm {
-            cancel: routes::restore(&page.name, &RestorePointForm { review: String::new(), ..page.form.clone() }),
+            cancel: routes::restore(&page.name, &RestorePointForm { review: false, ..page.form.clone() }),
             ..PlanForm::new(
                 &plan,
                 routes::restore(&page.name, &page.form),

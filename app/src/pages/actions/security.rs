@@ -43,13 +43,8 @@ pub fn Security() -> impl IntoView {
         }
         let Some(plan) = page.plan.take() else { return overview(page, confirming.error()) };
         // The buttons of the users' table aren't fields of the form.
-        let edit = SecurityForm {
-            remove_users: String::new(),
-            rotate: String::new(),
-            retire: String::new(),
-            review: String::new(),
-            ..page.form.clone()
-        };
+        let edit =
+            SecurityForm { remove_users: String::new(), rotate: String::new(), retire: String::new(), review: false, ..page.form.clone() };
         let plan_form = PlanForm {
             cancel: routes::security(&page.name, &edit),
             ..PlanForm::new(&plan, routes::security(&page.name, &page.form), page.form.pairs())

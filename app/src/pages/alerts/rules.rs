@@ -155,7 +155,7 @@ fn edit_url(page: &RulesPage, row: &RuleRow, scope: &str) -> Option<routes::Href
         rule: row.rule.key().into(),
         limit: settings.limit.map(|limit| limit.to_string()).unwrap_or_default(),
         seconds: settings.for_s.to_string(),
-        off: if settings.is_off { "yes".into() } else { String::new() },
+        off: settings.is_off,
     }))
 }
 
@@ -221,7 +221,7 @@ fn threshold_form(scopes: Vec<String>, form: ThresholdForm, cancel_url: String) 
             <div class="row">
                 <button class="btn primary">{text.set}</button>
                 <a class="btn plain" href=cancel_url data-key="Escape" data-noscroll="">{messages().plan.cancel}</a>
-                <label class="check"><input type="checkbox" name="off" value="yes" checked=!off.is_empty()/><span>{text.turn_off}</span></label>
+                <label class="check"><input type="checkbox" name="off" value="yes" checked=off/><span>{text.turn_off}</span></label>
             </div>
         </form>
     })

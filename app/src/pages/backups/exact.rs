@@ -133,7 +133,7 @@ fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRan
 /// Each link leads to the target's own form, where the time can still be changed.
 pub fn restore_destination_form(page: &BackupsPage, chosen: routes::RestoreTargetsQuery) -> AnyView {
     let text = &messages().exact_backups;
-    let form = RestorePointForm { source: page.ensemble.to_string(), time: chosen.point, backup: chosen.backup, review: String::new() };
+    let form = RestorePointForm { source: page.ensemble.to_string(), time: chosen.point, backup: chosen.backup, review: false };
     let targets = page.exact.targets.iter().map(|target| {
         let label = if *target == page.ensemble { text.in_place.to_owned() } else { target.to_string() };
         view! { <a class="btn" href=routes::restore(target, &form).to_string()>{label}</a> }

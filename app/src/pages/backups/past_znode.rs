@@ -80,7 +80,7 @@ fn subtree_actions(page: &PastPage) -> AnyView {
     let text = &messages().exact_backups;
     let query = PastQuery::new(&page.path, page.at);
     let file = page.version.as_ref().map(|_| routes::past_export(&page.ensemble, &query).to_string());
-    let compare = routes::past_znode(&page.ensemble, &PastQuery { compare: "yes".into(), ..query.clone() }).to_string();
+    let compare = routes::past_znode(&page.ensemble, &PastQuery { compare: true, ..query.clone() }).to_string();
     let action = routes::import_znodes(&page.ensemble).to_string();
     let import = (page.can_import && file.is_some()).then(|| {
         view! {

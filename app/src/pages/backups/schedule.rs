@@ -16,7 +16,7 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
     let text = &messages().backups;
     let form_error = use_form_error().get_untracked();
     let entered = use_query::<ScheduleForm>().get_untracked();
-    let is_reset = entered.is_reset();
+    let is_reset = entered.reset;
     let current = settings.effective();
     let [every_hours, keep] = if is_reset || entered == ScheduleForm::default() {
         [current.every_hours, current.keep].map(|number| number.to_string())

@@ -80,7 +80,7 @@ fn retained_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
         name: retained.ensemble.name.clone(),
         members: retained.members().map(|members| members.to_string()).unwrap_or_default(),
         storage: retained.volumes.first().and_then(|volume| volume.size.clone()).unwrap_or_else(|| CreateForm::default().storage),
-        reuse_volumes: "yes".into(),
+        reuse_volumes: true,
         ..CreateForm::default()
     };
     let reuse = can_reuse.then(|| view! { <a class="btn s" href=routes::create(&form).to_string()>{text.reuse}</a> });

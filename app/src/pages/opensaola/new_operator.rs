@@ -7,6 +7,7 @@ use menagerie_model::{
     opensaola::operator::{OperatorPlan, Topology, parse_watch_namespaces},
 };
 use menagerie_routes as routes;
+use menagerie_view::checkbox;
 use menagerie_view::opensaola::operator::{OperatorPage, check::OperatorForm};
 
 use super::operator::OperatorPlanView;
@@ -117,7 +118,7 @@ fn TopologyOption(topology: Topology, checked: bool) -> impl IntoView {
 #[component]
 fn Review(form: OperatorForm, plan: OperatorPlan) -> impl IntoView {
     let text = messages();
-    let edit = routes::new_operator(&OperatorForm { review: String::new(), ..form.clone() }).to_string();
+    let edit = routes::new_operator(&OperatorForm { review: false, ..form.clone() }).to_string();
     let action = routes::new_operator(&OperatorForm { cluster: form.cluster.clone(), ..OperatorForm::default() }).to_string();
     let summary = view! { <FormSummary form=form.clone()/> };
     let back = view! { <a class="btn plain" data-key="Escape" href=edit>{text.operator.edit}</a> };
@@ -164,6 +165,6 @@ fn hidden_fields(form: OperatorForm) -> [(&'static str, String); 7] {
         ("repository", form.repository),
         ("project", form.project),
         ("watch", form.watch),
-        ("review", form.review),
+        ("review", checkbox::value(form.review).to_owned()),
     ]
 }

@@ -5,6 +5,7 @@ pub mod defaults;
 mod features;
 pub mod preset;
 
+use crate::checkbox;
 use menagerie_model::{
     actions::{
         create::{ClusterOffer, VersionOffer, VolumePolicy},
@@ -103,13 +104,14 @@ pub struct CreateForm {
     pub require_sasl: String,
     #[serde(rename = "addUsers")]
     pub add_users: String,
-    /// `yes` to reuse the volumes left by an earlier ensemble of the same name.
-    #[serde(rename = "kept")]
-    pub reuse_volumes: String,
+    /// Whether to reuse the volumes left by an earlier ensemble of the same name.
+    #[serde(rename = "kept", with = "checkbox")]
+    pub reuse_volumes: bool,
     /// The key of a preset that fills in the sizes, or [`CUSTOM_SIZE`].
     pub preset: String,
-    /// `yes` to see the review page.
-    pub review: String,
+    /// Whether to see the review page.
+    #[serde(with = "checkbox")]
+    pub review: bool,
 }
 
 impl Default for CreateForm {
@@ -153,19 +155,14 @@ impl Default for CreateForm {
             member_sasl: text(""),
             require_sasl: text("no"),
             add_users: text(""),
-            reuse_volumes: text(""),
+            reuse_volumes: false,
             preset: text(""),
-            review: text(""),
+            review: false,
         }
     }
 }
 
 impl CreateForm {
-    /// Returns whether to reuse the volumes left by an earlier ensemble of the same name.
-    pub fn reuses_volumes(&self) -> bool {
-        self.reuse_volumes == "yes"
-    }
-
     /// Returns the pod template fields other than the requests and the heap.
     pub fn pod_form(&self) -> PodForm {
         let fields = [
@@ -186,7 +183,7 @@ impl CreateForm {
             (PodKey::ReadOnlyRoot, &self.read_only_root),
         ];
         let inputs = fields.into_iter().map(|(key, value)| PodFieldInput { key, value: value.clone() }).collect();
-        PodForm { inputs, review: String::new() }
+        PodForm { inputs, review: false }
     }
 
     pub fn security_form(&self) -> SecurityForm {

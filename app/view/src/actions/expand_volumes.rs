@@ -1,5 +1,6 @@
 //! The form and the page that expand volumes.
 
+use crate::checkbox;
 use menagerie_model::{
     EnsembleName, Timestamp,
     actions::{
@@ -20,13 +21,14 @@ pub struct ExpandForm {
     /// The new size of each volume.
     pub storage: String,
     pub volume: VolumePurpose,
-    /// Asks for the plan unless it is empty.
-    pub review: String,
+    /// Whether the plan is asked for.
+    #[serde(with = "checkbox")]
+    pub review: bool,
 }
 
 impl ExpandForm {
     pub fn for_review(volume: VolumePurpose, storage: &str) -> Self {
-        Self { storage: storage.to_owned(), volume, review: "yes".into() }
+        Self { storage: storage.to_owned(), volume, review: true }
     }
 
     pub fn to_intent(&self) -> Result<Intent, InvalidField> {

@@ -1,5 +1,6 @@
 //! The forms and the page of a restore or a recovery.
 
+use crate::checkbox;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Zxid,
     form_field::InvalidField,
@@ -20,15 +21,16 @@ pub struct RestorePointForm {
     pub time: String,
     /// For a zxid that several ensembles of that name have had: the time of any backup of the one that is meant.
     pub backup: String,
-    /// Asks for the plan unless it is empty.
-    pub review: String,
+    /// Whether the plan is asked for.
+    #[serde(with = "checkbox")]
+    pub review: bool,
 }
 
 impl RestorePointForm {
     /// Takes the fields of [`Intent::Restore`](crate::plan::Intent::Restore).
     pub fn for_review(source: &EnsembleName, at: Timestamp, zxid: Option<Zxid>) -> Self {
         let (time, backup) = zxid.map_or_else(|| (at.rfc3339(), String::new()), |zxid| (zxid.to_string(), at.rfc3339()));
-        Self { source: source.to_string(), time, backup, review: "yes".into() }
+        Self { source: source.to_string(), time, backup, review: true }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The forms that mute an alert and change a rule.
 
+use crate::checkbox;
 use serde::{Deserialize, Serialize};
 
 /// The form that creates a mute.
@@ -26,6 +27,7 @@ pub struct ThresholdForm {
     pub limit: String,
     /// Empty for the rule's default.
     pub seconds: String,
-    /// Any non-empty value disables the rule.
-    pub off: String,
+    /// Whether the rule is disabled.
+    #[serde(with = "checkbox")]
+    pub off: bool,
 }

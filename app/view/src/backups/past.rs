@@ -1,5 +1,6 @@
 //! The page of a znode's past, which is read from backups and shipped logs.
 
+use crate::checkbox;
 use menagerie_model::{EnsembleName, Timestamp, Zxid, backups::past::ChangeSeries, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
 
@@ -12,13 +13,14 @@ pub struct PastQuery {
     pub path: String,
     /// A backup's time, or one that the logs cover. Empty for the latest.
     pub at: String,
-    /// Asks for a comparison with the live subtree unless it is empty.
-    pub compare: String,
+    /// Whether to compare it with the live subtree.
+    #[serde(with = "checkbox")]
+    pub compare: bool,
 }
 
 impl PastQuery {
     pub fn new(path: &ZnodePath, at: Timestamp) -> Self {
-        Self { path: path.to_string(), at: at.rfc3339(), compare: String::new() }
+        Self { path: path.to_string(), at: at.rfc3339(), compare: false }
     }
 }
 

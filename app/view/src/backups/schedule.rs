@@ -1,5 +1,6 @@
 //! The form that schedules backups.
 
+use crate::checkbox;
 use menagerie_model::{Timestamp, backups::schedule::BackupSchedule};
 use serde::{Deserialize, Serialize};
 
@@ -35,17 +36,14 @@ pub struct SchedulePlan {
 pub struct ScheduleForm {
     pub every_hours: String,
     pub keep: String,
-    /// `yes` to return to the configuration file's schedule. The two numbers are then ignored.
-    pub reset: String,
+    /// Whether to return to the configuration file's schedule. The two numbers are then ignored.
+    #[serde(with = "checkbox")]
+    pub reset: bool,
 }
 
 impl ScheduleForm {
     pub fn reset() -> Self {
-        Self { reset: "yes".into(), ..Self::default() }
-    }
-
-    pub fn is_reset(&self) -> bool {
-        self.reset == "yes"
+        Self { reset: true, ..Self::default() }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The overview of the backup storage, with the backups of earlier ensembles.
 
+use crate::checkbox;
 use menagerie_model::{EnsembleName, Timestamp, backups::stored::StoreScan};
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +31,8 @@ pub struct StoreOverview {
 pub struct DeleteEarlierForm {
     /// The number of backups, as confirmation.
     pub count: String,
-    /// Deletes the assigned backups instead of the others, unless it is empty.
-    pub assigned: String,
+    /// Whether to delete the assigned backups instead of the others.
+    #[serde(with = "checkbox")]
+    pub assigned: bool,
     pub reason: String,
 }

@@ -27,8 +27,7 @@ pub(crate) fn to_inputs(settings: &BTreeMap<String, SettingValue>) -> Result<Vec
 }
 
 pub(super) fn to_form(body: &Configure) -> Result<ConfigureForm> {
-    let later = if body.later { "yes" } else { "" };
-    Ok(ConfigureForm { inputs: to_inputs(&body.settings)?, later: later.into(), review: "yes".into() })
+    Ok(ConfigureForm { inputs: to_inputs(&body.settings)?, later: body.later, review: true })
 }
 
 fn unknown_setting(name: &str) -> Error {

@@ -149,7 +149,7 @@ pub fn parse_confirmation<'a>(reason: &'a str, typed_name: &'a str, czxid: &str)
 
 fn recursive_form(count: Option<u64>) -> ZnodeForm {
     let count = count.map(|count| count.to_string());
-    ZnodeForm { recursive: count.as_ref().map_or("", |_| "yes").into(), count: count.unwrap_or_default(), ..ZnodeForm::default() }
+    ZnodeForm { recursive: count.is_some(), count: count.unwrap_or_default(), ..ZnodeForm::default() }
 }
 
 /// Parses a change through the web form, so that API clients get the same validation.

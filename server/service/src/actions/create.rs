@@ -43,7 +43,7 @@ impl ActionService {
             [first, others @ ..] if form == CreateForm::default() && others.iter().all(|other| other == first) => form.located_in(first),
             _ => form.apply_preset(),
         };
-        let (errors, plan) = if form.review == "yes" {
+        let (errors, plan) = if form.review {
             match self.validate_create_within(&form, &options, &scopes).await {
                 Ok((name, spec)) => (Vec::new(), Some(self.plan_create(cx, name, spec).await?)),
                 Err(errors) => (errors, None),
@@ -133,7 +133,7 @@ impl ActionService {
     async fn validate_create(&self, form: &CreateForm, options: &CreateOffer) -> Result<(EnsembleName, CreateSpec), Vec<InvalidField>> {
         let taken_by = |name: &EnsembleName| {
             let cluster = self.clusters.find(&name.cluster)?;
-            if form.reuses_volumes() { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
+            if form.reuse_volumes { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
         };
         // If the policies can't be read, the plan says so and can't start.
         let policies = self.self_service().covering_policies(&requested_name(form)).await.unwrap_or_default();

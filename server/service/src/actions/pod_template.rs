@@ -36,7 +36,7 @@ impl ActionService {
         let (mut page, current) = self.pod_template_page(name, form).await?;
         match current {
             None => page.plan = Some(self.plan(cx, name, &Intent::PodTemplate { changes: Vec::new() }).await?),
-            Some(_) if !page.form.is_review() => page.blocked_by = self.form_blocker(name, ActionKind::PodTemplate),
+            Some(_) if !page.form.review => page.blocked_by = self.form_blocker(name, ActionKind::PodTemplate),
             Some((object, live)) => match page.form.changes(object.source, &live.values, &live.unsupported) {
                 Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::PodTemplate { changes }).await?),
                 Err(errors) => page.errors = errors,

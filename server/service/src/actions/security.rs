@@ -31,7 +31,7 @@ impl ActionService {
     pub async fn get_security(&self, cx: &RequestContext, name: &EnsembleName, form: SecurityForm) -> Result<SecurityPage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
         let (errors, plan) = match form.to_change() {
-            _ if !form.is_review() => (Vec::new(), None),
+            _ if !form.review => (Vec::new(), None),
             Ok(change) => (Vec::new(), Some(self.plan(cx, name, &Intent::Security(Box::new(change))).await?)),
             Err(errors) => (errors, None),
         };

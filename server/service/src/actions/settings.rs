@@ -42,10 +42,10 @@ impl ActionService {
     pub async fn get_configure(&self, cx: &RequestContext, name: &EnsembleName, form: ConfigureForm) -> Result<ConfigurePage> {
         cx.authorize(Verb::Configure, name)?;
         let (mut page, current) = self.settings_page(name, form).await?;
-        let later = page.form.defers_restart();
+        let later = page.form.later;
         match current {
             None => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes: Vec::new(), later }).await?),
-            Some(_) if !page.form.is_review() => page.blocked_by = self.form_blocker(name, ActionKind::Configure),
+            Some(_) if !page.form.review => page.blocked_by = self.form_blocker(name, ActionKind::Configure),
             Some(current) => match page.form.changes(current.source, &current.values) {
                 Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::Configure { changes, later }).await?),
                 Err(errors) => page.errors = errors,
@@ -55,7 +55,7 @@ impl ActionService {
     }
 
     pub(super) async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
-        let later = form.defers_restart();
+        let later = form.later;
         let Some(current) = self.current_settings(name).await? else { return Ok(Intent::Configure { changes: Vec::new(), later }) };
         let changes = form.changes(current.source, &current.values).map_err(|errors| {
             let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });

@@ -80,7 +80,7 @@ impl AlertService {
             _ if !labels.is_empty() && !rule.is_ensemble_rule() => return Err(invalid(Field::Labels, FieldError::ScopeTooNarrow)),
             _ => {}
         }
-        let settings = RuleSettings { limit: limit.or(rule.limit()), for_s: for_s.unwrap_or(rule.for_s()), is_off: !form.off.is_empty() };
+        let settings = RuleSettings { limit: limit.or(rule.limit()), for_s: for_s.unwrap_or(rule.for_s()), is_off: form.off };
         let threshold = Threshold { id: Uuid::now_v7().to_string(), scope, labels, rule, settings, by: cx.actor.clone() };
         let intent = self.alert_intent(cx, AuditAction::SetThreshold, &threshold.scope).with_change(None, Some(threshold_json(&threshold)));
         self.change_alerts(AlertChange::SetThreshold(&threshold), &intent).await.map(|()| threshold.id)

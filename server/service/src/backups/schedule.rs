@@ -127,7 +127,7 @@ impl BackupService {
 
 /// Returns `None` for a reset. The default's own values and the retention in force are always valid.
 fn parse(form: &ScheduleForm, current: ScheduleSettings) -> Result<Option<BackupSchedule>> {
-    if form.is_reset() {
+    if form.reset {
         return Ok(None);
     }
     let default = current.default;
@@ -174,7 +174,7 @@ mod tests {
         let earlier = Some(BackupSchedule { every_hours: 1, keep: 24 });
         let current = ScheduleSettings { default: BackupSchedule { every_hours: 24, keep: 14 }, custom: None, earlier };
         for (keep, is_valid) in [("336", true), ("337", false)] {
-            let form = ScheduleForm { every_hours: "1".into(), keep: keep.into(), reset: String::new() };
+            let form = ScheduleForm { every_hours: "1".into(), keep: keep.into(), reset: false };
             assert_eq!(parse(&form, current).is_ok(), is_valid, "{keep}");
         }
     }
@@ -192,7 +192,7 @@ mod tests {
             ("1", "0", Err(Field::Keep)),
             ("1", "65537", Err(Field::Keep)),
         ] {
-            let form = ScheduleForm { every_hours: every_hours.into(), keep: keep.into(), reset: String::new() };
+            let form = ScheduleForm { every_hours: every_hours.into(), keep: keep.into(), reset: false };
             let parsed = match parse(&form, ScheduleSettings { default, custom: None, earlier: None }).map_err(|error| error.kind) {
                 Ok(Some(schedule)) => Ok((schedule.every_hours, schedule.keep)),
                 Err(AppError::Invalid { field, .. }) => Err(field),

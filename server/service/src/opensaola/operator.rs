@@ -43,7 +43,7 @@ impl OpenSaolaService {
     pub async fn get_operator(&self, cx: &RequestContext, form: OperatorForm) -> Result<OperatorPage> {
         let cluster = self.opensaola_cluster(cx, &form.cluster)?;
         let namespaces = cluster.offer().namespaces;
-        if form.review != "yes" {
+        if !form.review {
             return Ok(OperatorPage { namespaces, form: self.prefill_operator_form(form), errors: Vec::new(), plan: None });
         }
         let (errors, plan) = match check(&form, &namespaces) {

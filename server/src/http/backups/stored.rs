@@ -60,7 +60,7 @@ pub(crate) async fn delete_earlier(
     EnsemblePath(name): EnsemblePath,
     Form(form): Form<DeleteEarlierForm>,
 ) -> Response {
-    let are_assigned = !form.assigned.is_empty();
+    let are_assigned = form.assigned;
     let result =
         services.backups().delete_earlier_backups(&cx, &name, are_assigned, form.count.trim().parse().unwrap_or(0), &form.reason).await;
     // Without backups, a deleted ensemble has no page.

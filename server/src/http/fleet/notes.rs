@@ -9,6 +9,7 @@ use axum::{
 use menagerie_api::caller::{Caller, EnsemblePath};
 use menagerie_model::{EnsembleName, access::Scope};
 use menagerie_routes as routes;
+use menagerie_view::checkbox;
 use menagerie_view::fleet::{FleetQuery, findings::AcceptForm};
 use serde::Deserialize;
 
@@ -51,14 +52,14 @@ pub struct ViewForm {
     view: String,
     #[serde(default)]
     query: String,
-    #[serde(default)]
-    shared: String,
+    #[serde(default, with = "checkbox")]
+    shared: bool,
 }
 
 /// Saves a view of the fleet.
 pub(crate) async fn save_view(Caller(services, cx): Caller, Form(form): Form<ViewForm>) -> Response {
     let query: FleetQuery = routes::parse_query(&form.query);
-    let saved = services.fleet().save_view(&cx, &form.view, &form.query, !form.shared.is_empty()).await;
+    let saved = services.fleet().save_view(&cx, &form.view, &form.query, form.shared).await;
     let page = if saved.is_ok() { routes::fleet(&query) } else { routes::save_view(&query) };
     redirect(saved, &cx, &page)
 }
@@ -74,7 +75,7 @@ pub(crate) async fn bookmark_znode(Caller(services, cx): Caller, EnsemblePath(na
     let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();
     let result = services.znodes().bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await;
-    if result.is_ok() && form_field(&pairs, "background") == "yes" {
+    if result.is_ok() && checkbox::is_checked(&form_field(&pairs, "background")) {
         return StatusCode::NO_CONTENT.into_response();
     }
     redirect(result, &cx, &routes::znode(&name, &path))

@@ -38,8 +38,7 @@ use crate::support::{
 
 pub fn settings_form(settings: &[(SettingKey, &str)], later: bool) -> ConfigureForm {
     let to_setting = |(key, value): &(SettingKey, &str)| SettingInput { key: *key, value: (*value).to_owned() };
-    let later = if later { "yes" } else { "" };
-    ConfigureForm { inputs: settings.iter().map(to_setting).collect(), later: later.into(), review: "yes".into() }
+    ConfigureForm { inputs: settings.iter().map(to_setting).collect(), later, review: true }
 }
 
 /// Reviews a valid form until nothing blocks its plan.

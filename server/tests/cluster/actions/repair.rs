@@ -131,7 +131,7 @@ async fn repair_restores_settings_after_failed_change() {
     let before = ensemble.pod_uids().await;
 
     let settings = vec![SettingInput { key: SettingKey::InitLimit, value: "5".into() }];
-    let form = ConfigureForm { inputs: settings, later: String::new(), review: "yes".into() };
+    let form = ConfigureForm { inputs: settings, later: false, review: true };
     let id = services
         .operations()
         .request(&admin(), &name, form.clone(), "a test wants it", None)

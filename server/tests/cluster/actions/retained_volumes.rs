@@ -46,7 +46,7 @@ async fn check_takeover(form: CreateForm, kind: &str, server: &TestServer, ensem
     drop(client);
     delete_retaining_volumes(services, ensemble, &form, 3).await;
 
-    let takeover = CreateForm { reuse_volumes: "yes".into(), ..form };
+    let takeover = CreateForm { reuse_volumes: true, ..form };
     let wrong_size = services.actions().get_create(&admin(), CreateForm { members: "5".into(), ..takeover.clone() }).await.unwrap();
     assert_eq!(wrong_size.errors, [InvalidField { field: Field::Members, error: FieldError::RetainedSizeMismatch { members: Some(3) } }]);
     assert_succeeded(&create_from_form(services, &takeover, kind).await);
@@ -108,7 +108,7 @@ async fn takeover_uses_last_size_and_corrects_record() {
 
     let objects = services.fleet().list_objects(&admin()).await;
     assert_eq!(objects.retained.iter().find(|row| row.retained.ensemble == name).unwrap().retained.members(), Some(3));
-    assert_succeeded(&create_from_form(services, &CreateForm { reuse_volumes: "yes".into(), ..form }, "ZookeeperCluster").await);
+    assert_succeeded(&create_from_form(services, &CreateForm { reuse_volumes: true, ..form }, "ZookeeperCluster").await);
     assert_eq!(connect().await.get_data(SIZE_RECORD).await.unwrap().0, b"CLUSTER_SIZE=3");
 }
 
@@ -130,7 +130,7 @@ async fn takeover_reports_unwritable_size_record() {
     assert!(node::exec(&ensemble.namespace, "zk-0", enforce_acls).status.success());
     delete_retaining_volumes(services, &ensemble, &form, 1).await;
 
-    let operation = create_from_form(services, &CreateForm { reuse_volumes: "yes".into(), ..form }, "ZookeeperCluster").await;
+    let operation = create_from_form(services, &CreateForm { reuse_volumes: true, ..form }, "ZookeeperCluster").await;
     assert_succeeded(&operation);
     let unmet = operation.steps.iter().flat_map(|step| &step.checks).filter(|check| !check.met);
     assert_eq!(Vec::from_iter(unmet.map(|check| check.evidence.as_str())), ["/zookeeper-operator/zk CLUSTER_SIZE=1: NoAuth"]);
@@ -151,6 +151,6 @@ async fn takeover_keeps_ttl_znodes() {
     connect().await.create("/lease", b"held", &with_ttl).await.unwrap();
 
     delete_retaining_volumes(services, &ensemble, &form(&name, 1), 1).await;
-    assert_succeeded(&create_from_form(services, &CreateForm { reuse_volumes: "yes".into(), ..form(&name, 1) }, "StatefulSet").await);
+    assert_succeeded(&create_from_form(services, &CreateForm { reuse_volumes: true, ..form(&name, 1) }, "StatefulSet").await);
     assert_eq!(connect().await.get_data("/lease").await.unwrap().0, b"held");
 }

@@ -52,7 +52,7 @@ pub async fn create_on_old_version(services: &Services, name: &EnsembleName) {
         memory: "256Mi".into(),
         heap_mb: "96".into(),
         storage: "100Mi".into(),
-        review: "yes".into(),
+        review: true,
         ..CreateForm::default()
     };
     let knows_namespace = async || {

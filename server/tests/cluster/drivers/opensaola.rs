@@ -72,7 +72,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
         memory: "384Mi".into(),
         heap_mb: "96".into(),
         storage: "100Mi".into(),
-        review: "yes".into(),
+        review: true,
         ..CreateForm::default()
     };
     with_pod_options(form, "preferred_hostname")
@@ -297,8 +297,8 @@ async fn check_settings_change(services: &Services, ensemble: &TestEnsemble) {
     let name = ensemble.name();
     let form = |settings: &[(SettingKey, &str)]| ConfigureForm {
         inputs: settings.iter().map(|(key, value)| SettingInput { key: *key, value: (*value).to_owned() }).collect(),
-        later: "yes".into(),
-        review: "yes".into(),
+        later: true,
+        review: true,
     };
     // The package's schema drops this setting.
     let error = services.actions().plan_input(&admin(), &name, form(&[(SettingKey::MaxClientCnxns, "77")])).await.unwrap_err();

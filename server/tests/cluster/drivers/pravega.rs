@@ -68,7 +68,7 @@ pub fn form(ensemble: &TestEnsemble) -> CreateForm {
         memory: "384Mi".into(),
         heap_mb: "96".into(),
         storage: "100Mi".into(),
-        review: "yes".into(),
+        review: true,
         ..CreateForm::default()
     }
 }
@@ -153,7 +153,7 @@ async fn pravega_lifecycle_goes_through_zookeeper_cluster() {
     // The operator updates its ConfigMap from the `ZookeeperCluster`, but restarts nothing.
     let before = ensemble.pod_uids().await;
     let settings = vec![SettingInput { key: SettingKey::MaxClientCnxns, value: "77".into() }];
-    let form = ConfigureForm { inputs: settings, later: "yes".into(), review: "yes".into() };
+    let form = ConfigureForm { inputs: settings, later: true, review: true };
     let id = configure::start_configure(services, &name, &form).await;
     let operation = wait_for_end(services, &id, 120).await;
     assert_succeeded(&operation);

@@ -50,7 +50,7 @@ fn form(ensemble: &TestEnsemble) -> CreateForm {
         cpu: "20m".into(),
         memory: "384Mi".into(),
         storage: "1Gi".into(),
-        review: "yes".into(),
+        review: true,
         ..CreateForm::default()
     }
 }

@@ -112,7 +112,7 @@ async fn check_changes_wait_for_operator(services: &Services, ensemble: &TestEns
     wait_until_healthy(services, &name).await;
     scale_operator(ensemble, 0).await;
     let settings = vec![SettingInput { key: SettingKey::MaxClientCnxns, value: "77".into() }];
-    let form = ConfigureForm { inputs: settings, later: String::new(), review: "yes".into() };
+    let form = ConfigureForm { inputs: settings, later: false, review: true };
     let plan = async || services.actions().plan_input(&admin(), &name, form.clone()).await.expect("a plan");
     wait_until("the plan is not blocked", 60, async || plan().await.blocker().is_none()).await;
     let fingerprint = plan().await.fingerprint;

@@ -68,7 +68,7 @@ async fn read_only_server_reports_missing_permissions() {
         cluster: "test".into(),
         namespace: name.namespace.clone(),
         name: "zk-new".into(),
-        review: "yes".into(),
+        review: true,
         version: "3.9.7".into(),
         ..CreateForm::default()
     };

@@ -233,7 +233,7 @@ async fn create_form_leaves_a_team_only_the_name_to_enter() {
     let page = services.actions().get_create(&member, CreateForm::default()).await.unwrap();
     assert_eq!(page.permitted_namespaces, Some(vec![page.form.namespace.clone()]));
     assert_eq!((page.presets, page.form.selected_preset()), (vec![Preset::Development], Some(Preset::Development)));
-    let review = services.actions().get_create(&member, CreateForm { name: "zk".into(), review: "yes".into(), ..page.form }).await.unwrap();
+    let review = services.actions().get_create(&member, CreateForm { name: "zk".into(), review: true, ..page.form }).await.unwrap();
     assert_eq!(review.errors, []);
     let plan = review.plan.unwrap();
     assert_eq!(plan.blocker(), None);

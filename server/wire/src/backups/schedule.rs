@@ -62,6 +62,6 @@ impl From<SchedulePlan> for BackupSchedule {
 
 impl From<BackupSchedule> for ScheduleForm {
     fn from(schedule: BackupSchedule) -> Self {
-        Self { every_hours: schedule.every_hours.to_string(), keep: schedule.keep.to_string(), reset: String::new() }
+        Self { every_hours: schedule.every_hours.to_string(), keep: schedule.keep.to_string(), reset: false }
     }
 }

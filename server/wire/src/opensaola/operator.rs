@@ -53,7 +53,7 @@ impl NewOperator {
             repository: self.repository,
             project: self.project.unwrap_or(default.project),
             watch: self.watch.unwrap_or_default(),
-            review: String::new(),
+            review: false,
         };
         (form, self.reason, self.plan)
     }

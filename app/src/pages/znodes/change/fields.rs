@@ -5,6 +5,7 @@ use menagerie_model::{
     form_field::Field as FieldName,
     znodes::change::{MAX_DATA_BYTES, QuotaLimit, ZnodeMode},
 };
+use menagerie_view::checkbox;
 use menagerie_view::znodes::{
     change::{
         action::ZnodeAction,
@@ -45,7 +46,7 @@ pub fn hidden_values(page: &ZnodeChangePage) -> Vec<(&'static str, String)> {
         ("was", form.original.clone()),
         ("lines", form.line_endings.clone()),
         ("count", count),
-        ("undoable", if page.no_undo.is_none() { "yes".into() } else { String::new() }),
+        ("undoable", checkbox::value(page.no_undo.is_none()).to_owned()),
         ("czxid", form.czxid.clone()),
         ("newest", subtree.as_ref().and_then(|subtree| subtree.newest).map_or_else(|| form.newest.clone(), |newest| newest.to_string())),
     ];
@@ -141,11 +142,11 @@ pub fn confirmations(page: &ZnodeChangePage) -> AnyView {
     let ZnodeChangePage { path, form, owner, .. } = page;
     let action = page.action;
     let subtree = if matches!(action, ZnodeAction::Acl | ZnodeAction::Delete) { page.subtree.as_ref() } else { None };
-    let recursive = subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive == "yes"/> });
+    let recursive = subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive/> });
     let name_field = (owner.is_some() || action == ZnodeAction::Clear)
         .then(|| view! { <Field name="typed" label=(text.confirm_name)(path.name()) value=form.confirmation.clone()/> });
     let lockout = page.locks_out.then(|| {
-        view! { <label class="check"><input type="checkbox" name="lockout" value="yes" checked=form.lockout == "yes"/><span>{text.accept_lockout}</span></label> }
+        view! { <label class="check"><input type="checkbox" name="lockout" value="yes" checked=form.lockout/><span>{text.accept_lockout}</span></label> }
     });
     erased(view! { {recursive}{lockout}{name_field} })
 }

@@ -96,7 +96,7 @@ pub fn check(
             pods: pods?,
             package: select_package(&name, driver, cluster?),
             network_policy: network_policy?,
-            reuses_volumes: form.reuses_volumes(),
+            reuses_volumes: form.reuse_volumes,
             settings: settings?,
             security: security?,
         })

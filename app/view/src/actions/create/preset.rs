@@ -23,7 +23,7 @@ impl CreateForm {
             namespace: cluster.and_then(|cluster| cluster.only_namespace.clone()).unwrap_or_else(|| "zookeeper".into()),
             name: "zookeeper".into(),
             version: offer.versions.iter().find(is_stateful_set).map(|version| version.version.clone()).unwrap_or_default(),
-            review: "yes".into(),
+            review: true,
             ..Self::default()
         }
     }
@@ -78,7 +78,7 @@ impl CreateForm {
     /// Returns whether a field differs from its default, other than those that a preset sets, the location and the version.
     pub fn has_advanced_input(&self) -> bool {
         let defaults = self.selected_preset().map_or_else(Self::default, |preset| Self::default().with_preset(preset));
-        let rest = Self { version: String::new(), preset: String::new(), review: String::new(), ..self.clone() };
+        let rest = Self { version: String::new(), preset: String::new(), review: false, ..self.clone() };
         rest.located_in(&Scope::Everything) != defaults
     }
 
@@ -96,10 +96,10 @@ mod tests {
 
     #[test]
     fn preset_fills_only_sizes() {
-        let input = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: "yes".into(), ..CreateForm::default() };
+        let input = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: true, ..CreateForm::default() };
         let form = input.apply_preset();
         assert!(form.matches_preset(Preset::Production) && !form.matches_preset(Preset::Development));
-        assert_eq!((form.name.as_str(), form.review.as_str(), form.preset.as_str()), ("zk-shop", "yes", ""));
+        assert_eq!((form.name.as_str(), form.review, form.preset.as_str()), ("zk-shop", true, ""));
     }
 
     #[test]

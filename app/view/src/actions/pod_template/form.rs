@@ -2,6 +2,7 @@
 //!
 //! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed.
 
+use crate::checkbox;
 use menagerie_model::{
     actions::pod_template::{
         DEFAULT_SERVICE_ACCOUNT, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, PodValues, ReadOnlyReason,
@@ -19,9 +20,9 @@ pub struct PodForm {
     #[serde(default)]
     #[serde(rename = "typed")]
     pub inputs: Vec<PodFieldInput>,
-    /// `yes` to see the review page.
-    #[serde(default)]
-    pub review: String,
+    /// Whether to see the review page.
+    #[serde(default, with = "checkbox")]
+    pub review: bool,
 }
 
 /// The raw input for one field.
@@ -38,7 +39,7 @@ impl PodForm {
         for (name, value) in pairs {
             match (name.as_str(), PodKey::from_key(&name)) {
                 (_, Some(key)) => form.inputs.push(PodFieldInput { key, value }),
-                ("review", _) => form.review = value,
+                ("review", _) => form.review = checkbox::is_checked(&value),
                 _ => {}
             }
         }
@@ -48,18 +49,13 @@ impl PodForm {
     /// Builds the form that requests exactly these changes.
     pub fn from_changes(changes: &[PodChange]) -> Self {
         let input = |change: &PodChange| PodFieldInput { key: change.key, value: change.after.clone().unwrap_or_default() };
-        Self { inputs: changes.iter().map(input).collect(), review: "yes".to_owned() }
+        Self { inputs: changes.iter().map(input).collect(), review: true }
     }
 
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let input = self.inputs.iter().map(|input| (input.key.key(), input.value.clone()));
-        input.chain([("review", self.review.clone())]).collect()
-    }
-
-    /// Returns whether the user requested the review.
-    pub fn is_review(&self) -> bool {
-        self.review == "yes"
+        input.chain([("review", checkbox::value(self.review).to_owned())]).collect()
     }
 
     /// Returns the last input for `key`.

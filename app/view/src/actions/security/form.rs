@@ -1,5 +1,6 @@
 //! The security form, which the page, REST and the create form share.
 
+use crate::checkbox;
 use menagerie_model::{
     actions::security::{MAX_USERS, SecurityChange, SecurityField, TlsChoice},
     ensemble::security::{CertificateSource, MENAGERIE_USER, SUPER_USER},
@@ -29,14 +30,15 @@ pub struct SecurityForm {
     pub remove_users: String,
     pub rotate: String,
     pub retire: String,
-    /// `yes` to see the plan.
-    pub review: String,
+    /// Whether to see the plan.
+    #[serde(with = "checkbox")]
+    pub review: bool,
 }
 
 impl SecurityForm {
     /// Returns the form that asks for no change, and so finishes an unfinished one.
     pub fn for_review() -> Self {
-        Self { review: "yes".into(), ..Self::default() }
+        Self { review: true, ..Self::default() }
     }
 
     /// Builds the form that requests exactly this change.
@@ -59,10 +61,6 @@ impl SecurityForm {
         value.map_or("", |is_on| if is_on { "yes" } else { "no" }).to_owned()
     }
 
-    pub fn is_review(&self) -> bool {
-        self.review == "yes"
-    }
-
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let fields = [
@@ -76,7 +74,11 @@ impl SecurityForm {
             (SecurityField::Rotate, &self.rotate),
             (SecurityField::Retire, &self.retire),
         ];
-        fields.into_iter().map(|(field, value)| (field.key(), value.clone())).chain([("review", self.review.clone())]).collect()
+        fields
+            .into_iter()
+            .map(|(field, value)| (field.key(), value.clone()))
+            .chain([("review", checkbox::value(self.review).to_owned())])
+            .collect()
     }
 
     /// Returns the requested change, or all validation errors.

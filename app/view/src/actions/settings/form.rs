@@ -2,6 +2,7 @@
 //!
 //! Omitted settings stay unchanged. An empty value restores the default.
 
+use crate::checkbox;
 use menagerie_model::{
     actions::settings::{SettingChange, SettingError, SettingKey, SettingValues, SettingsSource, table::FROM_TICK_TIME},
     form_field::{Field, FieldError, InvalidField},
@@ -14,12 +15,12 @@ pub struct ConfigureForm {
     #[serde(default)]
     #[serde(rename = "typed")]
     pub inputs: Vec<SettingInput>,
-    /// `yes` to apply the change without restarting the members.
-    #[serde(default)]
-    pub later: String,
-    /// `yes` to see the review page.
-    #[serde(default)]
-    pub review: String,
+    /// Whether to apply the change without restarting the members.
+    #[serde(default, with = "checkbox")]
+    pub later: bool,
+    /// Whether to see the review page.
+    #[serde(default, with = "checkbox")]
+    pub review: bool,
 }
 
 /// The raw input for one setting.
@@ -37,8 +38,8 @@ impl ConfigureForm {
         for (name, value) in pairs {
             match (name.as_str(), SettingKey::from_key(&name)) {
                 (_, Some(key)) => form.inputs.push(SettingInput { key, value }),
-                ("later", _) => form.later = value,
-                ("review", _) => form.review = value,
+                ("later", _) => form.later = checkbox::is_checked(&value),
+                ("review", _) => form.review = checkbox::is_checked(&value),
                 _ => {}
             }
         }
@@ -48,22 +49,13 @@ impl ConfigureForm {
     /// Builds the form that requests exactly these changes.
     pub fn from_changes(changes: &[SettingChange], defer_restart: bool) -> Self {
         let input = |change: &SettingChange| SettingInput { key: change.key, value: change.after.clone().unwrap_or_default() };
-        Self { inputs: changes.iter().map(input).collect(), later: flag(defer_restart), review: flag(true) }
+        Self { inputs: changes.iter().map(input).collect(), later: defer_restart, review: true }
     }
 
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let input = self.inputs.iter().map(|input| (input.key.key(), input.value.clone()));
-        input.chain([("later", self.later.clone()), ("review", self.review.clone())]).collect()
-    }
-
-    /// Returns whether the user requested the review.
-    pub fn is_review(&self) -> bool {
-        self.review == "yes"
-    }
-
-    pub fn defers_restart(&self) -> bool {
-        self.later == "yes"
+        input.chain([("later", checkbox::value(self.later).to_owned()), ("review", checkbox::value(self.review).to_owned())]).collect()
     }
 
     /// Returns the last input for `key`.
@@ -109,10 +101,6 @@ fn new_value(source: SettingsSource, key: SettingKey, input: &str, before: Optio
         FROM_TICK_TIME if source.default(key) == Some(FROM_TICK_TIME) => Ok(None),
         input => key.check(input, source.bounds(key).unwrap_or_default()).map(Some),
     }
-}
-
-fn flag(is_set: bool) -> String {
-    if is_set { "yes".to_owned() } else { String::new() }
 }
 
 #[cfg(test)]
@@ -222,7 +210,7 @@ mod tests {
     fn form_round_trips_through_changes_and_url() {
         let changes = [SettingChange { key: SettingKey::SyncLimit, before: Some("4".into()), after: None }];
         let form = ConfigureForm::from_changes(&changes, true);
-        assert!(form.defers_restart() && form.is_review());
+        assert!(form.later && form.review);
         let pairs = form.pairs().into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         assert_eq!(ConfigureForm::from_pairs(pairs), form);
     }

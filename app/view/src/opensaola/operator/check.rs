@@ -3,6 +3,7 @@
 //! The package's templates insert these values verbatim, and OpenSaola checks none of them. An empty registry, for example, results in a
 //! third party's image.
 
+use crate::checkbox;
 use menagerie_model::{
     actions::create::platform::is_yaml_string,
     form_field::{Field, FieldError, InvalidField},
@@ -32,8 +33,9 @@ pub struct OperatorForm {
     pub project: String,
     /// Comma-separated namespaces to watch. Empty means all.
     pub watch: String,
-    /// `yes` to see the review.
-    pub review: String,
+    /// Whether to see the review.
+    #[serde(with = "checkbox")]
+    pub review: bool,
 }
 
 impl Default for OperatorForm {
@@ -47,7 +49,7 @@ impl Default for OperatorForm {
             repository: text(""),
             project: text("middleware"),
             watch: text(""),
-            review: text(""),
+            review: false,
         }
     }
 }

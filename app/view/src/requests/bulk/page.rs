@@ -1,5 +1,6 @@
 //! The page that plans a bulk change: its URL parameters and its content.
 
+use crate::checkbox;
 use menagerie_model::{
     Timestamp,
     actions::settings::SettingKey,
@@ -35,7 +36,7 @@ impl BulkQuery {
                 ("action", _) => form.action = value,
                 ("version", _) => form.version = value,
                 ("concurrency", _) => form.concurrency = value,
-                ("review", _) => query.is_review = value == "yes",
+                ("review", _) => query.is_review = checkbox::is_checked(&value),
                 (_, Some(key)) => match value.trim() {
                     "" => {}
                     DEFAULT_VALUE => form.settings.push(SettingInput { key, value: String::new() }),

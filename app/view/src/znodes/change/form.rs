@@ -1,5 +1,6 @@
 //! The form for changing a znode, and its conversion to a `ZnodeChange`.
 
+use crate::checkbox;
 use menagerie_model::{
     Zxid,
     form_field::{Field, FieldError},
@@ -94,17 +95,19 @@ pub struct ZnodeForm {
     pub newest: String,
     /// The destination of a copy or a move.
     pub to: String,
-    /// `yes` to include the subtree.
-    #[serde(rename = "below")]
-    pub recursive: String,
+    /// Whether to include the subtree.
+    #[serde(rename = "below", with = "checkbox")]
+    pub recursive: bool,
     /// The maximum number of children to delete.
     pub batch: String,
     /// The number of znodes that were seen in the subtree.
     pub count: String,
-    /// `yes` if an ACL may lock Menagerie out.
-    pub lockout: String,
-    /// `yes` if the page promised an undo.
-    pub undoable: String,
+    /// Whether an ACL may lock Menagerie out.
+    #[serde(with = "checkbox")]
+    pub lockout: bool,
+    /// Whether the page promised an undo.
+    #[serde(with = "checkbox")]
+    pub undoable: bool,
     /// The znode's name, typed to confirm a change to a znode that a session or an operator owns.
     #[serde(rename = "typed")]
     pub confirmation: String,
@@ -241,7 +244,7 @@ impl ZnodeForm {
     }
 
     fn subtree_count(&self) -> Result<Option<u64>, InvalidInput> {
-        if self.recursive == "yes" { parse_number(Field::Members, &self.count).map(Some) } else { Ok(None) }
+        if self.recursive { parse_number(Field::Members, &self.count).map(Some) } else { Ok(None) }
     }
 }
 

@@ -24,7 +24,7 @@ impl ActionService {
         let claims = self.member_claims(&*self.status_of(name)?);
         let mut page = ExpandPage { name: name.clone(), claims, form, error: None, blocked_by: None, plan: None, now: self.clock.now() };
         match page.form.to_intent() {
-            _ if page.form.review.is_empty() => page.blocked_by = self.form_blocker(name, ACTION),
+            _ if !page.form.review => page.blocked_by = self.form_blocker(name, ACTION),
             Ok(intent) => page.plan = Some(self.plan(cx, name, &intent).await?),
             Err(error) => page.error = Some(error),
         }

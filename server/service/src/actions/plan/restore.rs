@@ -35,7 +35,7 @@ impl ActionService {
         let blocker = restore::blocker(&self.plan_context(&status, &observed, running.as_ref(), &missing), self.backups().is_enabled());
         let mut error = None;
         let mut plan = None;
-        if !form.review.is_empty() {
+        if form.review {
             match self.plan_input(cx, name, form.clone()).await {
                 Ok(planned) => plan = Some(planned),
                 Err(failure) if matches!(failure.kind, AppError::BadParameter { .. } | AppError::BackupBlocked { .. }) => {

@@ -80,10 +80,8 @@ impl BackupService {
         });
         let Past { zxid, znode, children, child_count, writes, has_earlier_writes, series } = past.await.map_err(read_error)?;
 
-        let comparison = match query.compare.is_empty() {
-            true => None,
-            false => Some(Box::pin(self.compare_past_znodes(cx, name, &PastQuery::new(&path, at))).await?),
-        };
+        let comparison =
+            if query.compare { Some(Box::pin(self.compare_past_znodes(cx, name, &PastQuery::new(&path, at))).await?) } else { None };
 
         let is_live = znode.as_ref().is_some_and(|znode| Some(znode.stat.czxid) == live_czxid);
         let version = znode.map(|znode| Version { data: znode.data, acl: znode.acl.unwrap_or_default() });

@@ -111,7 +111,7 @@ impl ZnodeService {
         // then silently apply to the top znode alone.
         if action == ZnodeAction::Delete && refusal.is_some_and(|refusal| RejectionCause::of(refusal, &form.path) == RejectionCause::Stale)
         {
-            form.recursive.clear();
+            form.recursive = false;
         }
         let ephemeral = stat.is_ephemeral() || subtree.as_ref().is_some_and(|subtree| subtree.ephemeral > 0);
         let is_modifying = !matches!(action, ZnodeAction::Create | ZnodeAction::Copy);

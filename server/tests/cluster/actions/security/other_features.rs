@@ -36,7 +36,7 @@ async fn only_an_administrator_gives_users_to_kept_volumes() {
     wait_until("the volumes are offered", 20, async || operator.post("/ensembles?dryRun=true", &request("")).await.0 == 200).await;
     assert_eq!(operator.post("/ensembles?dryRun=true", &request("app")).await.0, 403);
 
-    let form = CreateForm { reuse_volumes: "yes".into(), add_users: "app".into(), ..creation::form(&fixture.name, 1) };
+    let form = CreateForm { reuse_volumes: true, add_users: "app".into(), ..creation::form(&fixture.name, 1) };
     assert_succeeded(&create_from_form(fixture.services(), &form, "StatefulSet").await);
     assert_eq!(fixture.services().status_of(&fixture.name).unwrap().quorum_bar.observers.len(), 1);
     assert_eq!(kazoo(&fixture.ensemble.client_address().await, "/kept", &["result = zk.get(root)[0].decode()"]).await, "paid");

@@ -22,7 +22,7 @@ fn errors_name_their_field() {
     assert_eq!(invalid_field(ZnodeAction::Acl, |form| form.acl = "world:anyone:xyz".into()), Field::Acl);
     assert_eq!(invalid_field(ZnodeAction::Quota, |form| form.hard_bytes = "many".into()), Field::Quota(QuotaLimit::HardBytes));
     assert_eq!(invalid_field(ZnodeAction::Quota, |form| form.znodes = "-1".into()), Field::Quota(QuotaLimit::Znodes));
-    assert_eq!(invalid_field(ZnodeAction::Delete, |form| form.recursive = "yes".into()), Field::Members);
+    assert_eq!(invalid_field(ZnodeAction::Delete, |form| form.recursive = true), Field::Members);
 }
 
 #[test]
