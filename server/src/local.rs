@@ -14,7 +14,10 @@ use std::{
 };
 
 use clap::Args;
-use menagerie_core::config::{CargoLeptos, ClusterConfig, Config};
+use menagerie_core::{
+    config::{CargoLeptos, ClusterConfig, Config},
+    error::LogError,
+};
 use menagerie_service::Services;
 use secrecy::SecretString;
 
@@ -119,7 +122,7 @@ async fn announce(services: &Services, address_file: &Path, address: SocketAddr,
     let secret = services.accounts.create_sign_in_secret().await;
     let sign_in_url = format!("http://{address}{}", menagerie_routes::login_link(&secret));
     // The file only improves the error message of a second instance.
-    let _ = fs::write(address_file, format!("http://{address}/"));
+    fs::write(address_file, format!("http://{address}/")).ok_or_debug("could not save the address");
     println!("Menagerie is at http://{address}/. Sign in with this one-time link:\n\n    {sign_in_url}\n");
     if open_browser && open::that_detached(&sign_in_url).is_err() {
         println!("Could not open a browser. Open the link manually.");

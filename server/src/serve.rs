@@ -13,7 +13,10 @@ use std::{
     time::Duration,
 };
 
-use menagerie_core::config::{Config, LogConfig};
+use menagerie_core::{
+    config::{Config, LogConfig},
+    error::LogError,
+};
 use menagerie_service::Services;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
@@ -82,7 +85,7 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
 /// Menagerie keeps a connection to each member, and many runtimes default to 1,024 files. If this fails, fewer connections stay open.
 fn raise_file_limit() {
     let limit = getrlimit(Resource::Nofile);
-    let _ = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit });
+    setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit }).ok_or_debug("could not raise the limit of open files");
 }
 
 /// Binds the main listener and, if configured, the metrics listener.

@@ -3,6 +3,7 @@
 use std::{error::Error as StdError, fmt};
 
 use menagerie_model::{Verb, error::AppError, form_field::InvalidField};
+use tracing::{debug, warn};
 
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
@@ -38,19 +39,9 @@ impl Error {
         Self::new(AppError::Internal { request_id: String::new() }, message)
     }
 
-    /// Formats the message and all causes as one log line. Skips a cause that the previous one already ends with.
+    /// Formats the message and all causes as one log line.
     pub fn chain(&self) -> String {
-        let mut text = self.message.clone();
-        let mut source = self.source.as_deref().map(|s| s as &dyn StdError);
-        while let Some(cause) = source {
-            let message = cause.to_string();
-            if !text.ends_with(&message) {
-                text.push_str(": ");
-                text.push_str(&message);
-            }
-            source = cause.source();
-        }
-        text
+        chain(self)
     }
 }
 
@@ -70,6 +61,40 @@ impl StdError for Error {
     fn source(&self) -> Option<&(dyn StdError + 'static)> {
         self.source.as_deref().map(|s| s as &(dyn StdError + 'static))
     }
+}
+
+/// Logs the error of a result that the caller can do without. The message names the failed attempt, such as "could not list alerts".
+pub trait LogError<T> {
+    /// Logs a warning, for a failure that an administrator should know of.
+    fn ok_or_warn(self, message: &str) -> Option<T>;
+
+    /// Logs at the debug level, for a failure that is routine or repeats with every poll: a member is down, or a permission is missing.
+    fn ok_or_debug(self, message: &str) -> Option<T>;
+}
+
+impl<T, E: StdError> LogError<T> for Result<T, E> {
+    fn ok_or_warn(self, message: &str) -> Option<T> {
+        self.inspect_err(|error| warn!(error = chain(error), "{message}")).ok()
+    }
+
+    fn ok_or_debug(self, message: &str) -> Option<T> {
+        self.inspect_err(|error| debug!(error = chain(error), "{message}")).ok()
+    }
+}
+
+/// Joins the messages of an error and its causes. Skips a cause that the previous one already ends with.
+fn chain(error: &dyn StdError) -> String {
+    let mut text = error.to_string();
+    let mut source = error.source();
+    while let Some(cause) = source {
+        let message = cause.to_string();
+        if !text.ends_with(&message) {
+            text.push_str(": ");
+            text.push_str(&message);
+        }
+        source = cause.source();
+    }
+    text
 }
 
 /// Extracts the message from a panic payload.

@@ -1,5 +1,6 @@
 //! Records how the work on an operation stopped. Completed work is never reported as failed just because recording it was delayed.
 
+use menagerie_core::error::LogError;
 use menagerie_model::operations::{OperationState, StepState};
 use menagerie_store::{Lease, OperationOutcome};
 use tokio::time::sleep;
@@ -64,8 +65,11 @@ impl Run<'_> {
             Halt::LeaseLost => return Ok(Lease::Lost),
             Halt::ShuttingDown => {
                 // One attempt is enough, because a lease that isn't released expires.
-                store.save_progress(&self.id, self.holder, &self.progress).await.ok();
-                store.release_lease(&self.id, self.holder).await.ok();
+                store
+                    .save_progress(&self.id, self.holder, &self.progress)
+                    .await
+                    .ok_or_warn("could not save the progress before shutting down");
+                store.release_lease(&self.id, self.holder).await.ok_or_warn("could not release the lease before shutting down");
                 return Ok(Lease::Held { control_request: None });
             }
             Halt::Paused => return store.pause_operation(&self.id, self.holder, None).await,

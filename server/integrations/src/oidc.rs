@@ -17,6 +17,7 @@ use menagerie_core::{
     cipher::Cipher,
     clock::Clock,
     config::{Config, ConfigError, OidcConfig},
+    error::LogError,
 };
 use openidconnect::{
     AsyncHttpClient, AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, HttpRequest,
@@ -191,7 +192,7 @@ impl OidcProvider {
     /// Returns the URL that ends the session at the provider, if it supports that.
     pub async fn logout_url(&self, tokens: &str) -> Option<String> {
         let tokens: SessionTokens = self.cipher.decrypt(tokens)?;
-        let provider = self.metadata().await.ok()?;
+        let provider = self.metadata().await.ok_or_warn("could not discover the provider's URL for signing out")?;
         token::end_session_url(&provider, &self.config.client_id, &tokens.id_token, &format!("{}/login", self.public_url))
     }
 

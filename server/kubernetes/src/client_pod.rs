@@ -5,6 +5,7 @@ use std::time::Duration;
 use futures::{StreamExt, stream};
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, api::ListParams};
+use menagerie_core::error::LogError;
 use menagerie_model::ensemble::client::ClientPod;
 use moka::future::Cache;
 
@@ -47,7 +48,8 @@ impl Cluster {
             None => Api::all(self.client.clone()),
         };
         let params = ListParams::default().fields(&format!("status.podIP={address}")).limit(2);
-        let matching = with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok()?.items;
+        let matching =
+            with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok_or_debug("could not find a client's pod")?.items;
         let [pod] = <[Pod; 1]>::try_from(matching).ok()?;
         let workload = controller(&pod.metadata).map(|owner| match owner.kind.as_str() {
             // Show the Deployment, since the hash in a ReplicaSet's name is meaningless to users.

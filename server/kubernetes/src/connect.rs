@@ -18,7 +18,7 @@ use std::{
     time::Duration,
 };
 
-use menagerie_core::config::Route;
+use menagerie_core::{config::Route, error::LogError};
 use parking_lot::Mutex;
 use tokio::{
     io::{AsyncRead, AsyncWrite},
@@ -127,6 +127,11 @@ impl Cluster {
         }
     }
 
+    /// Opens a stream to a member, or gives up after `time_limit`.
+    pub async fn open_stream_within(&self, target: &PodPort, time_limit: Duration) -> Result<Box<dyn MemberStream>, ConnectError> {
+        timeout(time_limit, self.open_stream(target)).await.unwrap_or(Err(ConnectError::TimedOut))
+    }
+
     /// Opens a port-forward in place of direct connections that got no response, or returns to those if it can't.
     async fn try_forward(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
         if self.missing_permissions(&[PORT_FORWARD], &target.namespace).is_empty() {
@@ -163,7 +168,11 @@ impl Cluster {
 
     /// Connects to the pod's address. Returns `None` if that fails, or if members are only reached by port-forward.
     pub async fn open_directly(&self, target: &PodPort) -> Option<Box<dyn MemberStream>> {
-        if self.transport(target) == Some(Transport::Direct) { connect_direct(target).await.ok() } else { None }
+        if self.transport(target) == Some(Transport::Direct) {
+            connect_direct(target).await.ok_or_debug("could not connect to a member directly")
+        } else {
+            None
+        }
     }
 
     /// Returns a plaintext loopback endpoint that forwards to a TLS port.

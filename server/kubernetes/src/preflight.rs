@@ -16,17 +16,16 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::PodSpec};
 use kube::Api;
-use menagerie_core::observed::ObservedEnsemble;
+use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_model::{
     Permission,
     ensemble::driver::ScalingMethod,
     kubernetes::node::{Node, NodeFit, PodRequirements},
     plan::preflight::{PodPreflight, Preflight},
 };
-use tracing::debug;
 
 pub use self::admission::PodsChange;
-use super::{Cluster, WriteError, write::with_timeout};
+use super::{Cluster, write::with_timeout};
 
 const GET_VOLUMES: Permission = Permission::new("get", "", "persistentvolumes");
 const LIST_QUOTAS: Permission = Permission::new("list", "", "resourcequotas");
@@ -83,7 +82,10 @@ impl Cluster {
 
     async fn load_set_context<'a>(&self, request: &'a PreflightRequest<'a>, name: &str) -> Option<SetContext<'a>> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), &request.observed.name.namespace);
-        let stateful_set = ok_or_log(with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await).flatten()?;
+        let stateful_set = with_timeout(format!("StatefulSet {name}"), sets.get_opt(name))
+            .await
+            .ok_or_debug("could not read what a new pod needs")
+            .flatten()?;
         let pod_spec = stateful_set.spec.as_ref()?.template.spec.clone()?;
         Some(SetContext { stateful_set, pod_spec, request, nodes: self.nodes() })
     }
@@ -112,9 +114,4 @@ impl Cluster {
 /// Strips the ordinal from a pod name.
 fn stateful_set_name(pod: &str) -> &str {
     pod.rsplit_once('-').map_or(pod, |(set, _)| set)
-}
-
-/// Logs a failed read and treats the value as unknown.
-fn ok_or_log<T>(result: Result<T, WriteError>) -> Option<T> {
-    result.inspect_err(|error| debug!(error = %error, "could not read what a new pod needs")).ok()
 }

@@ -20,7 +20,7 @@ pub mod validate;
 pub use credential::{Credentials, Secrets};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     access::{Scope, Verb},
@@ -86,7 +86,7 @@ impl AccessService {
         let error = match self.store.change_access(change, &intent, now).await? {
             ChangeOutcome::Done => {
                 // The change is committed. If this refresh fails, the background task catches up shortly.
-                let _ = self.accounts.refresh().await;
+                self.accounts.refresh().await.ok_or_warn("could not reload the access cache");
                 return Ok(());
             }
             ChangeOutcome::NotFound => not_found_error(change),

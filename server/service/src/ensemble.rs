@@ -12,7 +12,10 @@ mod status_link;
 
 use std::sync::Arc;
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, plan::GuardFact};
 use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 
@@ -39,7 +42,12 @@ impl EnsembleService {
     pub async fn get_ensemble_summary(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsembleSummary> {
         let status = self.get_status(cx, name)?;
         let name = &status.name;
-        let operations = self.store.recent_operations(name, MAX_RECENT_OPERATIONS).await.unwrap_or_default();
+        let operations = self
+            .store
+            .recent_operations(name, MAX_RECENT_OPERATIONS)
+            .await
+            .ok_or_debug("could not list the recent operations")
+            .unwrap_or_default();
         let rights = cx.rights();
         let abilities = self.actions().abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
         let diagnoses = status.findings.iter().map(|finding| self.actions().diagnose_finding(Some(&rights), &status, finding)).collect();

@@ -8,7 +8,7 @@ mod refuse;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName, OperationId, QuorumBar, Verb,
@@ -149,7 +149,12 @@ impl OperationService {
     /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
     pub async fn get_operation_in_frame(&self, cx: &RequestContext, id: &OperationId) -> Result<OperationPage> {
         let page = self.get_operation(cx, id).await?;
-        let frame = self.ensembles().get_ensemble(cx, &page.operation.row.ensemble).await.ok().map(Box::new);
+        let frame = self
+            .ensembles()
+            .get_ensemble(cx, &page.operation.row.ensemble)
+            .await
+            .ok_or_debug("could not read an operation's ensemble")
+            .map(Box::new);
         Ok(OperationPage { frame, ..page }.at(self.clock.now()))
     }
 

@@ -5,7 +5,11 @@ pub(crate) mod time_window;
 
 use std::{cmp::Reverse, collections::HashSet, ops::Range};
 
-use menagerie_core::{context::RequestContext, error::Result, time_zone::Zone};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+    time_zone::Zone,
+};
 use menagerie_integrations::prometheus::Prometheus;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb,
@@ -109,7 +113,9 @@ impl TimelineService {
         cx.authorize(Verb::View, name)?;
         self.status_of(name)?;
         let hour = Series::new(self.clock.now().floor(MINUTE).plus_ms(-HOUR), HOUR, MINUTE);
-        let Ok(mut series) = self.store.read_series(name, hour).await else { return Ok(None) };
+        let Some(mut series) = self.store.read_series(name, hour).await.ok_or_debug("could not read the last hour's series") else {
+            return Ok(None);
+        };
         series.lines.retain(|line| OVERVIEW_METRICS.contains(&line.metric));
         Ok(Some(series.without_before(self.ensembles().timeline_start(&cx.rights(), name))))
     }

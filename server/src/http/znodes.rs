@@ -17,7 +17,10 @@ use menagerie_api::{
     caller::{Caller, EnsemblePath, EnsemblePathWith},
     problem::{self, problem},
 };
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName,
@@ -85,7 +88,12 @@ pub(crate) async fn change_znode(
             let cause = RejectionCause::of(&error, &form.path);
             // A dialog keeps its input, and needs the current values to go on. A write gets them with its conflict.
             let refusal = (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
-            let page = state.services.znodes().plan_znode_change(&cx, &name, (action, form), refusal).await.ok();
+            let page = state
+                .services
+                .znodes()
+                .plan_znode_change(&cx, &name, (action, form), refusal)
+                .await
+                .ok_or_debug("could not plan the refused change again");
             reply_rejected(&parts.headers, &error, cause, page)
         }
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),

@@ -12,6 +12,7 @@ use menagerie_core::config::path_dirs;
 use secrecy::SecretString;
 use tempfile::TempDir;
 use tokio::process::Command;
+use tracing::debug;
 
 use super::data_dir::DataDir;
 
@@ -65,7 +66,9 @@ impl Postgres {
             this.run("initdb", &["--username=menagerie", "--auth=trust", "--encoding=UTF8", "--locale=C"]).await?;
         }
         // Stop a Postgres left behind by a killed process, because its socket is in another directory.
-        let _ = this.run("pg_ctl", &["stop", "--mode=fast", "--wait"]).await;
+        if let Err(error) = this.run("pg_ctl", &["stop", "--mode=fast", "--wait"]).await {
+            debug!(error, "stopped no earlier Postgres");
+        }
         let log = if runs_as_nobody { &this.data } else { dir.path() }.join("postgres.log");
         let options = format!("-c listen_addresses='' -c unix_socket_directories='{}' -c max_connections=40", this.socket.path().display());
         this.run("pg_ctl", &["start", "--wait", "--log", &log.display().to_string(), "--options", &options])

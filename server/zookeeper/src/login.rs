@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use menagerie_core::error::LogError;
 use secrecy::SecretString;
 use tokio::time::timeout;
 
@@ -14,7 +15,8 @@ const LOGIN_TIMEOUT: Duration = Duration::from_secs(3);
 /// `None` if none does.
 pub async fn is_super_password(hosts: &Hosts, password: &str) -> Option<bool> {
     for host in &hosts.hosts {
-        if let Ok(Ok(is_super)) = timeout(LOGIN_TIMEOUT, try_login(host, password)).await {
+        let login = timeout(LOGIN_TIMEOUT, try_login(host, password)).await.unwrap_or(Err(zookeeper_client::Error::Timeout));
+        if let Some(is_super) = login.ok_or_debug("could not check the superuser's password") {
             return Some(is_super);
         }
     }
@@ -24,7 +26,7 @@ pub async fn is_super_password(hosts: &Hosts, password: &str) -> Option<bool> {
 /// Returns whether the member serves a session with the host's SASL login, or without one. `None` if it doesn't respond in time.
 pub async fn is_served(host: &Host) -> Option<bool> {
     let request = async { host.connector().with_fail_eagerly().connect(&host.address.to_string()).await?.get_config().await };
-    timeout(LOGIN_TIMEOUT, request).await.ok().map(|response| response.is_ok())
+    timeout(LOGIN_TIMEOUT, request).await.ok_or_debug("could not check a login").map(|response| response.is_ok())
 }
 
 /// Returns whether the member gives this login a SASL identity (ZooKeeper 3.7 and later). `None` if that can't be told.
@@ -32,7 +34,7 @@ pub async fn accepts_sasl(host: &Host, user: &str, password: &SecretString) -> O
     let login = SaslLogin { user: user.to_owned(), password: password.clone() };
     let connector = Host { sasl: Some(login), ..host.clone() }.connector().with_fail_eagerly();
     let request = async { connector.connect(&host.address.to_string()).await?.list_auth_users().await };
-    match timeout(LOGIN_TIMEOUT, request).await.ok()? {
+    match timeout(LOGIN_TIMEOUT, request).await.ok_or_debug("could not check a login")? {
         Ok(users) => Some(users.iter().any(|user| user.scheme() == "sasl")),
         Err(zookeeper_client::Error::AuthFailed) => Some(false),
         // A refusal can look like a lost connection, so a session without the login must work.

@@ -16,6 +16,7 @@ mod write;
 use std::time::Duration;
 
 use futures::future::join_all;
+use menagerie_core::error::LogError;
 use menagerie_model::znodes::{Acl, Child, Stat, ZnodePath};
 use tokio::time::timeout;
 use zookeeper_client::Error;
@@ -115,7 +116,10 @@ impl Session {
         if !self.supports_multi_read {
             return None;
         }
-        with_timeout(self.client.count_descendants_number(path.as_str())).await.ok().map(|descendants| descendants as u64 + 1)
+        with_timeout(self.client.count_descendants_number(path.as_str()))
+            .await
+            .ok_or_debug("could not count a znode's descendants")
+            .map(|descendants| descendants as u64 + 1)
     }
 
     /// Reads a znode's data. Null data is returned as empty.

@@ -8,7 +8,7 @@ use kube::{
     Api,
     api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
 };
-use menagerie_core::config::Route;
+use menagerie_core::{config::Route, error::LogError};
 use menagerie_model::{EnsembleName, Timestamp, actions::create::CreateSpec, plan::Write};
 use secrecy::SecretString;
 
@@ -49,7 +49,14 @@ impl Cluster {
             Dependency::added_by(&spec.security).iter().flat_map(|dependency| dependency.describe(&parent)).collect();
         if metrics_switch(&spec.settings) == Some(true) {
             // The dry run reports an error.
-            optional.extend(metrics::describe(name, &self.metrics_objects(&parent, METRICS_PORT).await.unwrap_or_default()));
+            optional.extend(metrics::describe(
+                name,
+                &self
+                    .metrics_objects(&parent, METRICS_PORT)
+                    .await
+                    .ok_or_debug("could not build the objects for metrics")
+                    .unwrap_or_default(),
+            ));
         }
         let mut writes = writes(name, spec, &self.bundle_target(name).await);
         let before_last = writes.len().saturating_sub(1);

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
+use menagerie_core::error::LogError;
 use menagerie_model::{Permission, actions::create::platform::ReadyOperator, opensaola::OperatorRow};
 
 use crate::{Cluster, write::with_timeout};
@@ -38,7 +39,9 @@ impl Cluster {
             return None;
         }
         let config_maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
-        let lock = with_timeout(format!("ConfigMap {LOCK}"), config_maps.get_metadata_opt(LOCK)).await.ok()??;
+        let lock = with_timeout(format!("ConfigMap {LOCK}"), config_maps.get_metadata_opt(LOCK))
+            .await
+            .ok_or_debug("could not read OpenSaola's lock")??;
         lock.metadata.owner_references?.into_iter().find(|owner| owner.kind == "Pod").map(|owner| owner.name)
     }
 }

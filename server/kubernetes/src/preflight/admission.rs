@@ -14,6 +14,7 @@ use kube::{
     api::{ListParams, Patch, PostParams},
     core::Selector,
 };
+use menagerie_core::error::LogError;
 use menagerie_model::{
     EnsembleName, Permission,
     actions::{
@@ -29,7 +30,7 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
-use super::{LIST_LIMIT_RANGES, ok_or_log};
+use super::LIST_LIMIT_RANGES;
 use crate::{
     Cluster, WriteError, mark,
     write::{image_patch, patch_params, pod_template_patch, with_timeout},
@@ -65,7 +66,9 @@ impl Cluster {
             PodsChange::Image(image) => image_patch(image),
             PodsChange::Replicas(replicas) => json!({"spec": {"replicas": replicas}}),
         };
-        let changed = ok_or_log(with_timeout(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch))).await)?;
+        let changed = with_timeout(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch)))
+            .await
+            .ok_or_debug("could not read what a new pod needs")?;
         self.check_admission(namespace, changed, Some(change)).await
     }
 
@@ -125,7 +128,10 @@ impl Cluster {
             Err(WriteError::Refused { message, .. }) if !INCONCLUSIVE.iter().any(|text| message.contains(text)) => {
                 Err(AdmissionFact::PodRefused { message })
             }
-            result => ok_or_log(result).and_then(|admitted| admitted.spec).ok_or(AdmissionFact::PodUnchecked),
+            result => result
+                .ok_or_debug("could not read what a new pod needs")
+                .and_then(|admitted| admitted.spec)
+                .ok_or(AdmissionFact::PodUnchecked),
         }
     }
 
@@ -134,7 +140,9 @@ impl Cluster {
             return None;
         }
         let api: Api<LimitRange> = Api::namespaced(self.client.clone(), namespace);
-        let ranges = ok_or_log(with_timeout("the LimitRanges".into(), api.list(&ListParams::default())).await)?;
+        let ranges = with_timeout("the LimitRanges".into(), api.list(&ListParams::default()))
+            .await
+            .ok_or_debug("could not read what a new pod needs")?;
         Some(ranges.iter().flat_map(limits_of).collect())
     }
 
@@ -148,7 +156,12 @@ impl Cluster {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let params = ListParams::default().labels_from(&Selector::try_from(set.selector.clone()).ok()?);
         let mut amounts = Vec::new();
-        for pod in ok_or_log(with_timeout("the members' pods".into(), pods.list(&params)).await)?.into_iter().filter_map(|pod| pod.spec) {
+        for pod in with_timeout("the members' pods".into(), pods.list(&params))
+            .await
+            .ok_or_debug("could not read what a new pod needs")?
+            .into_iter()
+            .filter_map(|pod| pod.spec)
+        {
             amounts.push(Amounts::from([("pods".to_owned(), Quantity::from_units(1))]));
             let kept = running_containers(&pod).filter(|old| running_containers(new).any(|container| container.name == old.name));
             amounts.extend(kept.map(container_amounts));

@@ -4,9 +4,9 @@
 
 use k8s_openapi::api::core::v1::{Node as KubeNode, PodSpec};
 use kube::{Api, api::ListParams};
+use menagerie_core::error::LogError;
 use menagerie_model::kubernetes::{image::canonical, node::Node};
 
-use super::ok_or_log;
 use crate::{Cluster, pod::Pod, write::with_timeout};
 
 /// The kubelet's limit on images in a node's status.
@@ -50,7 +50,11 @@ impl Cluster {
     async fn images_on(&self, node: &str) -> Option<(Vec<String>, bool)> {
         let nodes: Api<KubeNode> = Api::all(self.client.clone());
         let params = ListParams::default().fields(&format!("metadata.name={node}"));
-        let object = ok_or_log(with_timeout(format!("Node {node}"), nodes.list(&params)).await)?.items.pop()?;
+        let object = with_timeout(format!("Node {node}"), nodes.list(&params))
+            .await
+            .ok_or_debug("could not read what a new pod needs")?
+            .items
+            .pop()?;
         let images = object.status?.images?;
         let is_complete = images.len() < MAX_REPORTED_IMAGES;
         Some((images.into_iter().flat_map(|image| image.names.unwrap_or_default()).collect(), is_complete))

@@ -9,9 +9,9 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject},
 };
+use menagerie_core::error::LogError;
 use menagerie_model::Permission;
 
-use super::ok_or_log;
 use crate::{Cluster, write::with_timeout};
 
 const GET_SECRETS: Permission = Permission::new("get", "", "secrets");
@@ -44,7 +44,9 @@ impl Cluster {
         let mut absent = Vec::new();
         for name in names {
             let object = format!("{} {name}", K::kind(&()));
-            if let Some(None) = ok_or_log(with_timeout(object.clone(), api.get_metadata_opt(name)).await) {
+            if let Some(None) =
+                with_timeout(object.clone(), api.get_metadata_opt(name)).await.ok_or_debug("could not read what a new pod needs")
+            {
                 absent.push(object);
             }
         }

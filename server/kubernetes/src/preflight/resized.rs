@@ -5,13 +5,13 @@ use k8s_openapi::api::{
     core::v1::{Container, PersistentVolumeClaim, Pod, PodSpec},
 };
 use kube::Api;
-use menagerie_core::observed::ObservedEnsemble;
+use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_model::{
     kubernetes::quantity::Quantity,
     plan::{GuardFact, preflight::PreflightFact},
 };
 
-use super::{ok_or_log, stateful_set_name};
+use super::stateful_set_name;
 use crate::{Cluster, write::with_timeout};
 
 impl Cluster {
@@ -37,7 +37,8 @@ impl Cluster {
         let api: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let mut resized = Vec::new();
         for name in pods {
-            let pod = ok_or_log(with_timeout(format!("Pod {name}"), api.get_opt(name)).await).flatten();
+            let pod =
+                with_timeout(format!("Pod {name}"), api.get_opt(name)).await.ok_or_debug("could not read what a new pod needs").flatten();
             let Some(pod) = pod.filter(was_resized) else { continue };
             let template = self.read_set(namespace, stateful_set_name(name)).await.and_then(|set| set.spec?.template.spec);
             if template.zip(pod.spec).is_some_and(|(template, pod)| resources_differ(&template, &pod)) {
@@ -49,7 +50,7 @@ impl Cluster {
 
     async fn read_set(&self, namespace: &str, name: &str) -> Option<StatefulSet> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        ok_or_log(with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await).flatten()
+        with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await.ok_or_debug("could not read what a new pod needs").flatten()
     }
 }
 

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::{NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume};
 use kube::Api;
-use menagerie_core::observed::ObservedMember;
+use menagerie_core::{error::LogError, observed::ObservedMember};
 use menagerie_model::{
     actions::pod_template::AntiAffinity,
     kubernetes::node::{Node, NodeTerms, PodRequirements, Requirement},
 };
 
-use super::{GET_VOLUMES, SetContext, ok_or_log};
+use super::{GET_VOLUMES, SetContext};
 use crate::{Cluster, write::with_timeout};
 
 impl Cluster {
@@ -26,7 +26,10 @@ impl Cluster {
         for claim in set.claims(pod) {
             let bound = self.objects.claims.find(namespace, &claim).and_then(|claim| claim.spec.as_ref()?.volume_name.clone());
             let Some(volume) = bound else { continue };
-            let object = ok_or_log(with_timeout(format!("PersistentVolume {volume}"), volumes.get_opt(&volume)).await).flatten();
+            let object = with_timeout(format!("PersistentVolume {volume}"), volumes.get_opt(&volume))
+                .await
+                .ok_or_debug("could not read what a new pod needs")
+                .flatten();
             let required = object.and_then(|volume| volume.spec?.node_affinity?.required);
             affinities.extend(required.map(|required| to_node_terms(&required.node_selector_terms)));
         }

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     access::{Scope, Verb},
     form_field::{Field, FieldError},
@@ -24,9 +27,12 @@ impl AccessService {
                 let visible: BTreeSet<_> = self.state.names().into_iter().filter(|name| rights.may(Verb::View, name)).collect();
                 visible.iter().take(MAX_SUGGESTIONS).map(ToString::to_string).collect()
             }
-            NameKind::User if rights.may_somewhere(Verb::Admin) => {
-                self.store.account_names(MAX_SUGGESTIONS as i64).await.unwrap_or_default()
-            }
+            NameKind::User if rights.may_somewhere(Verb::Admin) => self
+                .store
+                .account_names(MAX_SUGGESTIONS as i64)
+                .await
+                .ok_or_warn("could not list the accounts to suggest")
+                .unwrap_or_default(),
             NameKind::User => Vec::new(),
         }
     }

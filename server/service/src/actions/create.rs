@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_kubernetes::{Cluster, MANAGE_NETWORK_POLICY, initial_settings};
 use menagerie_model::{
@@ -54,7 +54,12 @@ impl ActionService {
         // These only narrow the form's choices. The plan enforces them, and reports if they can't be read.
         let policies = match plan {
             Some(_) => Vec::new(),
-            None => self.self_service().enclosing_policies(&known_location(&form, &scopes)).await.unwrap_or_default(),
+            None => self
+                .self_service()
+                .enclosing_policies(&known_location(&form, &scopes))
+                .await
+                .ok_or_warn("could not read the policies for the create form")
+                .unwrap_or_default(),
         };
         Ok(CreatePage { errors, plan, permitted_namespaces: permitted_namespaces(&scopes), ..form_page(form, options, &policies) })
     }
@@ -74,7 +79,12 @@ impl ActionService {
         let Ok(form) = self.first_ensemble_form(cx) else { return false };
         let name = requested_name(&form);
         !cx.rights().may(Verb::Create, &name)
-            || self.self_service().covering_policies(&name).await.is_ok_and(|policies| !policies.is_empty())
+            || self
+                .self_service()
+                .covering_policies(&name)
+                .await
+                .ok_or_warn("could not read the policies for the create form")
+                .is_some_and(|policies| !policies.is_empty())
     }
 
     /// Plans the creation from a complete form. Fails with the first validation error.
@@ -136,7 +146,12 @@ impl ActionService {
             if form.reuse_volumes { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
         };
         // If the policies can't be read, the plan says so and can't start.
-        let policies = self.self_service().covering_policies(&requested_name(form)).await.unwrap_or_default();
+        let policies = self
+            .self_service()
+            .covering_policies(&requested_name(form))
+            .await
+            .ok_or_warn("could not read the policies for the create form")
+            .unwrap_or_default();
         let result = check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
         let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
         self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
@@ -209,7 +224,9 @@ impl ActionService {
         let retained = if spec.reuses_volumes { cluster.retained_volumes_for(&name) } else { None };
         // If the lookup fails, assume that the volumes belong to something else.
         let owns_volumes = match spec.driver {
-            DriverKind::StatefulSet if retained.is_some() => cluster.owns_volumes(&name).await.unwrap_or(false),
+            DriverKind::StatefulSet if retained.is_some() => {
+                cluster.owns_volumes(&name).await.ok_or_debug("could not find out who owns the retained volumes").unwrap_or(false)
+            }
             _ => true,
         };
         let retained = retained

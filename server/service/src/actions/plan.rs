@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
     observed::ObservedEnsemble,
 };
 use menagerie_kubernetes::restart_permissions;
@@ -63,7 +63,12 @@ impl ActionService {
         }
         // Only informative, so the plan neither fails without Postgres nor waits for it twice.
         if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) && !matches!(intent, Intent::RestartMember { .. }) {
-            plan.last = self.store.last_successful_run(name, intent.action()).await.ok().flatten();
+            plan.last = self
+                .store
+                .last_successful_run(name, intent.action())
+                .await
+                .ok_or_warn("could not read the duration of the last run")
+                .flatten();
         }
         Ok(with_fingerprint(plan))
     }
@@ -221,7 +226,7 @@ impl ActionService {
     /// The cache lags Postgres by up to a second. An API client may see its operation end and plan the next one within that time.
     async fn sync_ended_operation(&self, name: &EnsembleName) {
         let Some(id) = self.running_operation(name) else { return };
-        let newest = self.store.recent_operations(name, 1).await.unwrap_or_default();
+        let newest = self.store.recent_operations(name, 1).await.ok_or_warn("could not read the last operation").unwrap_or_default();
         if newest.iter().any(|row| row.id == id && row.ended_at.is_some()) {
             self.notify_operations_changed();
             let is_cleared = |open: &OpenOperations| open.as_ref().and_then(|open| open.get(name)).is_none_or(|row| row.id != id);

@@ -1,6 +1,9 @@
 //! The alerts page of the fleet, and the alerts tab of an ensemble.
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     MyId, Verb,
     access::Scope,
@@ -32,7 +35,8 @@ impl AlertService {
         let scope = if is_tab { &query.ensemble } else { &query.scope };
         let window = page_window(&time, self.clock.now())?;
         let scopes = visible_scopes(cx, scope);
-        let stored = self.store.resolved_alerts_within(&scopes, &(window.from..window.to)).await.ok();
+        let stored =
+            self.store.resolved_alerts_within(&scopes, &(window.from..window.to)).await.ok_or_warn("could not list the resolved alerts");
         let is_truncated = matches!(stored, Some((_, true)));
         let resolved_row = |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
         let resolved: Option<Vec<AlertRow>> = stored.map(|(alerts, _)| alerts.into_iter().map(resolved_row).collect());

@@ -10,7 +10,7 @@ use flate2::{Compression, write::GzEncoder};
 use futures::{StreamExt, stream};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName, Verb,
@@ -205,7 +205,14 @@ impl BackupWriter<'_> {
     async fn report_progress(&mut self) -> io::Result<()> {
         if self.reported_at.elapsed() > PROGRESS_INTERVAL {
             // A brief database outage doesn't abort the backup.
-            if !self.services.store.update_backup(self.claim, self.services.clock.now(), &self.backup).await.unwrap_or(true) {
+            if !self
+                .services
+                .store
+                .update_backup(self.claim, self.services.clock.now(), &self.backup)
+                .await
+                .ok_or_warn("could not record the progress of a backup")
+                .unwrap_or(true)
+            {
                 return Err(io::Error::other("it was marked as interrupted"));
             }
             self.reported_at = Instant::now();

@@ -53,10 +53,7 @@ impl BackupService {
             logins.push((credential.user, password));
         }
         for (user, password) in logins {
-            let stream = timeout(CONNECT_TIMEOUT, cluster.open_stream(target))
-                .await
-                .map_err(|_| unavailable())?
-                .map_err(|error| unavailable().with_source(error))?;
+            let stream = cluster.open_stream_within(target, CONNECT_TIMEOUT).await.map_err(|error| unavailable().with_source(error))?;
             return match snapshot(stream, &user, &password).await {
                 Ok(file) => Ok(Download { name: format!("snapshot.{:x}", file.zxid), bytes: file.bytes, content: file.content }),
                 Err(SnapshotError::Denied) => continue,

@@ -218,8 +218,7 @@ impl EnsembleService {
 /// Returns `None` if the member keeps no digests.
 async fn read_digest_log(cluster: &Cluster, target: PodPort) -> Result<Option<DigestLog>> {
     let failed = || Error::internal(format!("could not read the digests of {}", target.pod));
-    let opened = timeout(DIGEST_TIMEOUT, cluster.open_stream(&target)).await.map_err(|error| failed().with_source(error))?;
-    let stream = opened.map_err(|error| failed().with_source(error))?;
+    let stream = cluster.open_stream_within(&target, DIGEST_TIMEOUT).await.map_err(|error| failed().with_source(error))?;
     let log = admin_server::digests(stream, DIGEST_TIMEOUT).await.map_err(|error| failed().with_source(error))?;
     Ok(log.filter(|log| !log.is_off()))
 }

@@ -10,7 +10,10 @@ mod cache;
 use std::{collections::HashMap, time::Duration};
 
 use futures::future::join_all;
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_kubernetes::PodPort;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
@@ -174,23 +177,38 @@ impl EnsembleService {
     /// Queries a member's connections through its AdminServer, falling back to four-letter words on the client port.
     async fn query_connections(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<MemberReport> {
         let cluster = self.clusters.find(&name.cluster)?;
-        let open = async |port: u16| timeout(QUERY_TIMEOUT, cluster.open_stream(&PodPort { port, ..target.clone() })).await.ok()?.ok();
+        let open = async |port: u16| {
+            cluster
+                .open_stream_within(&PodPort { port, ..target.clone() }, QUERY_TIMEOUT)
+                .await
+                .ok_or_debug("could not connect to a member")
+        };
         if let Some(port) = admin_port
             && let Some(stream) = open(port).await
-            && let Ok(connections) = admin_server::connections(stream, QUERY_TIMEOUT).await
+            && let Some(connections) =
+                admin_server::connections(stream, QUERY_TIMEOUT).await.ok_or_debug("could not list the connections through the AdminServer")
         {
             let znodes = match open(port).await {
-                Some(stream) => admin_server::ephemerals(stream, QUERY_TIMEOUT).await.unwrap_or_default(),
+                Some(stream) => admin_server::ephemerals(stream, QUERY_TIMEOUT)
+                    .await
+                    .ok_or_debug("could not list the ephemeral znodes")
+                    .unwrap_or_default(),
                 None => PathsBySession::new(),
             };
             let limit_per_address = match open(port).await {
-                Some(stream) => admin_server::max_client_connections(stream, QUERY_TIMEOUT).await.ok(),
+                Some(stream) => {
+                    admin_server::max_client_connections(stream, QUERY_TIMEOUT).await.ok_or_debug("could not read the limit of connections")
+                }
                 None => None,
             };
             return Some(MemberReport { connections, znodes, limit_per_address });
         }
-        let connections = four_letter::cons(open(target.port).await?, QUERY_TIMEOUT).await.ok()?;
-        let znodes = four_letter::dump(open(target.port).await?, QUERY_TIMEOUT).await.unwrap_or_default();
+        let connections =
+            four_letter::cons(open(target.port).await?, QUERY_TIMEOUT).await.ok_or_debug("could not list the connections with `cons`")?;
+        let znodes = four_letter::dump(open(target.port).await?, QUERY_TIMEOUT)
+            .await
+            .ok_or_debug("could not list the ephemeral znodes with `dump`")
+            .unwrap_or_default();
         Some(MemberReport { connections, znodes, limit_per_address: None })
     }
 
@@ -228,9 +246,12 @@ impl EnsembleService {
     async fn fetch_watches(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<PathsBySession> {
         let cluster = self.clusters.find(&name.cluster)?;
         let target = PodPort { port: admin_port?, ..target.clone() };
-        let open = async || timeout(QUERY_TIMEOUT, cluster.open_stream(&target)).await.ok()?.ok();
-        admin_server::watch_count(open().await?, QUERY_TIMEOUT).await.ok()?.filter(|count| *count <= MAX_WATCHES)?;
-        admin_server::watches(open().await?, QUERY_TIMEOUT).await.ok()?
+        let open = async || cluster.open_stream_within(&target, QUERY_TIMEOUT).await.ok_or_debug("could not connect to a member");
+        admin_server::watch_count(open().await?, QUERY_TIMEOUT)
+            .await
+            .ok_or_debug("could not count the watches")?
+            .filter(|count| *count <= MAX_WATCHES)?;
+        admin_server::watches(open().await?, QUERY_TIMEOUT).await.ok_or_debug("could not list the watches")?
     }
 }
 

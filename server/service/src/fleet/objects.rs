@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
@@ -82,11 +82,11 @@ impl FleetService {
 
     /// Like [`Self::last_size`], with the number of observers.
     pub(crate) async fn last_roles(&self, retained: &RetainedVolumes) -> Option<(u16, u16)> {
-        let last = self.store.recent_operations(&retained.ensemble, 1).await.ok()?.pop()?;
+        let last = self.store.recent_operations(&retained.ensemble, 1).await.ok_or_warn("could not read the last operation")?.pop()?;
         if last.action != ActionKind::Delete || retained.created_at.is_some_and(|created_at| created_at > last.requested_at) {
             return None;
         }
-        let deletion = self.store.find_operation(&last.id).await.ok()??;
+        let deletion = self.store.find_operation(&last.id).await.ok_or_warn("could not read the last operation")??;
         // Without a quorum, the voters in the plan may be a guess from the replicas.
         let is_certain = last.state == OperationState::Succeeded && deletion.plan.now.has_quorum();
         is_certain.then_some((deletion.plan.now.voters.len() as u16, deletion.plan.now.observers.len() as u16))

@@ -3,7 +3,7 @@
 
 mod index;
 
-use menagerie_core::context::RequestContext;
+use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_model::{Verb, znodes::ZnodePath};
 use menagerie_view::{
     access::account::UsersQuery,
@@ -43,7 +43,7 @@ impl FleetService {
         let running: Vec<SearchHit> = running.map(|row| SearchHit::Operation { row: row.clone() }).collect();
         hits.extend(running);
         if self.backups().is_enabled()
-            && let Ok(earlier) = self.backups().list_earlier_backups(cx).await
+            && let Some(earlier) = self.backups().list_earlier_backups(cx).await.ok_or_debug("could not search the backups")
         {
             let text = query.to_lowercase();
             let names = earlier.into_iter().filter(|earlier| !earlier.is_recreated).map(|earlier| earlier.name);
@@ -51,7 +51,11 @@ impl FleetService {
             hits.extend(found.take(MAX_STORED_RESULTS).map(|ensemble| SearchHit::Subpage { ensemble, page: Subpage::Backups }));
         }
         if rights.may_somewhere(Verb::Admin)
-            && let Ok(page) = self.access().list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() }).await
+            && let Some(page) = self
+                .access()
+                .list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() })
+                .await
+                .ok_or_debug("could not search the users")
         {
             hits.extend(page.rows.into_iter().take(MAX_STORED_RESULTS).map(|row| SearchHit::User { name: row.name }));
         }

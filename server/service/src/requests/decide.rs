@@ -2,7 +2,7 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     alerts::notice::NoticeKind,
@@ -87,7 +87,7 @@ impl RequestService {
         }
         if matches!(effect, Some(RequestEffect::Grant(..))) {
             // The role is committed. If this refresh fails, the background task catches up shortly.
-            let _ = self.accounts.refresh().await;
+            self.accounts.refresh().await.ok_or_warn("could not reload the access cache");
         }
         self.notify_operations_changed();
         Ok(())

@@ -6,7 +6,7 @@ mod measure;
 
 use std::collections::HashMap;
 
-use menagerie_core::error::{Error, Result};
+use menagerie_core::error::{Error, LogError, Result};
 use menagerie_model::{
     access::Scope,
     plan::Plan,
@@ -50,7 +50,7 @@ impl PolicyService {
         let message = format!("could not reserve capacity: {exceeded}");
         let check = *exceeded.0;
         // The policy only adds whom to ask, so the refusal stands without it.
-        let policies = self.enclosing_policies(&check.scope).await.unwrap_or_default();
+        let policies = self.enclosing_policies(&check.scope).await.ok_or_warn("could not read the policies of a scope").unwrap_or_default();
         let policy = policies.into_iter().find(|policy| policy.scope == check.scope).unwrap_or_else(|| Policy::new(check.scope.clone()));
         Error::new(policy.check(CheckResult::Refuses, PolicyFact::Ceiling(check)).into_error(), message)
     }

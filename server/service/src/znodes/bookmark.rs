@@ -1,6 +1,9 @@
 //! A user's bookmarks in an ensemble. They outlive their znodes, because an ephemeral znode may come back.
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
 use tokio::time::timeout;
 
@@ -21,7 +24,10 @@ impl ZnodeService {
 
     /// Returns the bookmarks that the caller may still read, or `None` if Postgres is unavailable.
     pub(super) async fn bookmarks(&self, cx: &RequestContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
-        let all = timeout(DATABASE_TIMEOUT, self.store.bookmarks(cx.account(), name)).await.ok()?.ok()?;
+        let all = timeout(DATABASE_TIMEOUT, self.store.bookmarks(cx.account(), name))
+            .await
+            .ok_or_debug("could not list the bookmarks in time")?
+            .ok_or_debug("could not list the bookmarks")?;
         let rights = cx.rights();
         Some(all.into_iter().filter(|path| rights.may_at(Verb::ZnodeRead, name, path)).collect())
     }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_core::context::RequestContext;
+use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_view::znodes::page::{Queue, QueueEntry, QueueKind, ZnodePage};
 use menagerie_zookeeper::{name_list::NameList, znodes::StatResult};
@@ -31,11 +31,11 @@ impl ZnodeService {
         is_refresh: bool,
     ) -> Option<Queue> {
         parse_entry(children?.iter().next()?)?;
-        let session = self.session(cx, name, &page.path).await.ok()?;
-        let names = self.child_names(name, &session, &page.path, &page.stat, !is_refresh).await.ok()??;
+        let session = self.session(cx, name, &page.path).await.ok_or_debug("could not open a session to read a queue")?;
+        let names = self.child_names(name, &session, &page.path, &page.stat, !is_refresh).await.ok_or_debug("could not list a queue")??;
         let (kind, order) = first_in_order(names.iter())?;
         let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
-        let stats = session.stats(&first).await.ok()?;
+        let stats = session.stats(&first).await.ok_or_debug("could not read the head of a queue")?;
         let mut entries = Vec::with_capacity(first.len());
         for (path, result) in first.into_iter().zip(stats) {
             // Skip clients that have left since the children were listed.

@@ -7,7 +7,7 @@ mod tls;
 
 use std::time::Duration;
 
-use menagerie_core::context::RequestContext;
+use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_kubernetes::{MemberEndpoint, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
@@ -212,14 +212,22 @@ impl ZnodeService {
 
     /// Returns `None` if a member refuses the login. That would cost the session, and with it the znodes that anyone may read.
     async fn login_of_middleware(&self, name: &EnsembleName, credential: &Credential, hosts: &Hosts) -> Option<Login> {
-        let live = self.actions().platform_login(&*self.clusters.find(&name.cluster)?, name).await.ok()?;
+        let live = self
+            .actions()
+            .platform_login(&*self.clusters.find(&name.cluster)?, name)
+            .await
+            .ok_or_debug("could not read the platform's login")?;
         let result = timeout(LOGIN_CHECK_TIMEOUT, login::first_accepts_sasl(hosts, &live.user, &live.password)).await;
         (result != Ok(Some(false))).then(|| (Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() }, live.password))
     }
 
     async fn super_password(&self, name: &EnsembleName) -> Option<SecretString> {
         let secret = self.state.observed(name)?.super_secret.clone()?;
-        self.clusters.find(&name.cluster)?.read_super_secret(&name.namespace, &secret).await.ok()
+        self.clusters
+            .find(&name.cluster)?
+            .read_super_secret(&name.namespace, &secret)
+            .await
+            .ok_or_debug("could not read the superuser's Secret")
     }
 
     /// Returns the members to try, in order, with the handles that keep them reachable.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use menagerie_core::context::RequestContext;
+use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_model::{OperationId, operations::query::OperationQuery};
 use menagerie_service::Services;
 use menagerie_view::{
@@ -76,7 +76,7 @@ impl Feed for OperationsFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationsPage>> {
-        let page = self.services.operations().list_operations(&self.cx, &self.query).await.ok()?;
+        let page = self.services.operations().list_operations(&self.cx, &self.query).await.ok_or_debug("could not list the operations")?;
         let is_unchanged = self.sent.as_ref().is_some_and(|sent| OperationsPage { now: page.now, ..sent.clone() } == page);
         (!is_unchanged).then(|| {
             self.sent = Some(page.clone());

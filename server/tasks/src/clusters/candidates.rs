@@ -8,7 +8,7 @@ use std::{
 };
 
 use futures::{StreamExt, stream};
-use menagerie_core::error::Error;
+use menagerie_core::error::{Error, LogError};
 use menagerie_kubernetes::{Candidate, Cluster};
 use menagerie_service::Services;
 use menagerie_zookeeper::{four_letter, four_letter::CommandError};
@@ -107,7 +107,7 @@ async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut 
 /// Returns whether the pod responds like a ZooKeeper server, or `None` if it doesn't respond.
 async fn identify(services: &Services, cluster: &Cluster, candidate: &Candidate) -> Option<bool> {
     let limit = Duration::from_millis(services.config.probe.timeout_ms);
-    let stream = timeout(limit, cluster.open_stream(&candidate.target)).await.ok()?.ok()?;
+    let stream = cluster.open_stream_within(&candidate.target, limit).await.ok_or_debug("could not connect to a member")?;
     match four_letter::srvr(stream, limit).await {
         // ClickHouse Keeper also responds to `srvr`, but identifies itself.
         Ok(_) | Err(CommandError::NotWhitelisted) => Some(true),

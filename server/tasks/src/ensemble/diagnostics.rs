@@ -8,6 +8,7 @@ use std::{
 };
 
 use futures::{StreamExt, stream};
+use menagerie_core::error::LogError;
 use menagerie_kubernetes::PodPort;
 use menagerie_model::{EnsembleName, Member, Timestamp, ensemble::diagnostics::ConnectionUsage};
 use menagerie_service::Services;
@@ -76,22 +77,25 @@ async fn poll_member(services: &Services, name: &EnsembleName, uid: &str, last_p
     let meter = Meter::default();
     let open = async |port: Option<u16>| {
         let target = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip: facts.ip.clone(), port: port? };
-        Some(meter.track_new(timeout(REQUEST_TIMEOUT, cluster.open_stream(&target)).await.ok()?.ok()?))
+        Some(meter.track_new(cluster.open_stream_within(&target, REQUEST_TIMEOUT).await.ok_or_debug("could not connect to a member")?))
     };
     let mut diagnostics = member.diagnostics;
     let mut certificate_at = last_poll.map_or_else(Instant::now, |last_poll| last_poll.certificate_at);
     let before = services.clock.now();
     if let Some(stream) = open(observed.admin_port).await
-        && let Ok((limit, remote_time)) = admin_server::max_client_connections_and_time(stream, REQUEST_TIMEOUT).await
+        && let Some((limit, remote_time)) = admin_server::max_client_connections_and_time(stream, REQUEST_TIMEOUT)
+            .await
+            .ok_or_debug("could not read the limit of connections")
     {
         diagnostics.clock_offset_s = remote_time.map(|remote_time| clock_offset_s(before, remote_time, services.clock.now()));
         let total = member.clients().unwrap_or_default();
-        let busiest = match limit > 0 && total > limit / 2 {
-            true => {
-                async { Some(max_per_host(&admin_server::connections(open(observed.admin_port).await?, REQUEST_TIMEOUT).await.ok()?)) }
-                    .await
-            }
-            false => Some(total),
+        let busiest = if limit == 0 || total <= limit / 2 {
+            Some(total)
+        } else if let Some(stream) = open(observed.admin_port).await {
+            let connections = admin_server::connections(stream, REQUEST_TIMEOUT).await.ok_or_debug("could not list the connections");
+            connections.map(|connections| max_per_host(&connections))
+        } else {
+            None
         };
         diagnostics.connections = if limit > 0 { busiest.map(|busiest| ConnectionUsage { total, busiest, limit }) } else { None };
     }

@@ -8,6 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use menagerie_core::error::LogError;
 use menagerie_model::{
     EnsembleStatus, Permission,
     actions::settings::{SettingsObject, SettingsSource},
@@ -56,7 +57,7 @@ async fn check_open(services: &Services, status: &EnsembleStatus, object: &Setti
     let name = &status.name;
     let cluster =
         services.clusters.find(&name.cluster).filter(|cluster| cluster.has_permissions(&REQUIRED_PERMISSIONS, &name.namespace))?;
-    let is_open = cluster.has_open_snapshots(&name.namespace, object).await.ok()??;
+    let is_open = cluster.has_open_snapshots(&name.namespace, object).await.ok_or_debug("could not check for open snapshot commands")??;
     services.state.set_snapshots_open(name, is_open, services.clock.now());
     Some(is_open)
 }

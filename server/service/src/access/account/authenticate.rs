@@ -7,7 +7,7 @@ use std::{
 
 use menagerie_core::{
     context::{Access, AuthMethod, RequestContext},
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{error::AppError, requests::SubmitOptions};
 use tower_sessions::session::Id;
@@ -47,7 +47,7 @@ impl Accounts {
         if last_refresh.is_none_or(|last_refresh| last_refresh < arrived_at) {
             *last_refresh = Some(Instant::now());
             // Unboxed, this rare future would be part of every request's.
-            let _ = Box::pin(self.refresh()).await;
+            Box::pin(self.refresh()).await.ok_or_debug("could not reload the access cache");
         }
     }
 

@@ -8,7 +8,7 @@
 
 use std::time::Duration;
 
-use menagerie_core::error::{Error, Result};
+use menagerie_core::error::{Error, LogError, Result};
 use menagerie_integrations::oidc::{CallbackParams, OidcError, OidcIdentity, OidcProvider};
 use menagerie_model::error::AppError;
 use menagerie_store::{Identity, OidcSession};
@@ -63,7 +63,7 @@ impl Accounts {
             return Err(Error::new(AppError::AccountDisabled, "could not sign in: the account is disabled"));
         }
         // Apply a new user's group roles immediately.
-        let _ = self.refresh().await;
+        self.refresh().await.ok_or_warn("could not reload the access cache");
         let user = User { account: stored.account, name: stored.name, origin: visitor.origin.clone() };
         Ok(OidcSignIn { user, next, identity, tokens, is_renewable })
     }
@@ -79,7 +79,8 @@ impl Accounts {
     /// Returns `None` if the session didn't come from OIDC, or if Postgres is unavailable.
     pub async fn revoke_oidc_session(&self, id: &Id) -> Option<String> {
         let oidc = self.oidc()?;
-        oidc.sign_out(&self.store.oidc_session(&storage_key(id)).await.ok()??).await
+        oidc.sign_out(&self.store.oidc_session(&storage_key(id)).await.ok_or_warn("could not read the session at the identity provider")??)
+            .await
     }
 
     /// Renews every session that is due. Ends those whose user the provider no longer knows. An unreachable provider ends no session.

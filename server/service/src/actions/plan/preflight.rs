@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use menagerie_core::observed::ObservedEnsemble;
+use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
@@ -46,7 +46,7 @@ impl ActionService {
     /// Warns of each deployed setting that can cost data. None blocks, because a restart is also how a user applies one on purpose.
     async fn warn_of_deployed_settings(&self, plan: &mut Plan, inputs: PlanInputs) {
         let deployed = match inputs.deployed {
-            None => self.deployed_inputs(&plan.ensemble, &[]).await.ok().flatten(),
+            None => self.deployed_inputs(&plan.ensemble, &[]).await.ok_or_debug("could not read the deployed settings").flatten(),
             read => read,
         };
         let Some(Ok(deployed)) = deployed else { return };

@@ -6,7 +6,7 @@ use std::{io, mem, sync::Arc, time::Duration};
 use menagerie_backup::{Copied, Error as FileError, Files, Folder, Keys, Manifest, RemoteFile, Summary, Volume, write_backup};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_datadir::has_reached;
 use menagerie_integrations::archive::Archive;
@@ -231,7 +231,13 @@ impl BackupService {
         loop {
             sleep(PROGRESS_INTERVAL).await;
             let progress = ExactBackup { bytes: size.bytes(), ..started.clone() };
-            if !self.store.update_exact_backup(name, &progress, self.clock.now()).await.unwrap_or(true) {
+            if !self
+                .store
+                .update_exact_backup(name, &progress, self.clock.now())
+                .await
+                .ok_or_warn("could not record the progress of a backup")
+                .unwrap_or(true)
+            {
                 return;
             }
         }

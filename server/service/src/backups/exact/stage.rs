@@ -7,7 +7,7 @@ use futures::{
     future::{try_join, try_join_all},
 };
 use menagerie_backup::{Error as FileError, Files, fingerprint_snapshot};
-use menagerie_core::error::{Error, Result};
+use menagerie_core::error::{Error, LogError, Result};
 use menagerie_datadir::FileName;
 use menagerie_engine::services::{RestoreMember, Staged};
 use menagerie_kubernetes::LoadResult;
@@ -66,7 +66,7 @@ impl BackupService {
         for name in [name, &point.name] {
             seen_epoch = seen_epoch.max(self.highest_epoch(name).await?);
         }
-        let open = self.opener(&point)?;
+        let open = self.opener(&point).await?;
         let targets: Arc<[RestoreMember]> = members.into();
         let now = self.clock.now();
         let unpacked = self.replay(move |runtime| {
@@ -120,7 +120,7 @@ impl BackupService {
         let failed = |error: FileError| Error::internal("could not read the restored tree").with_source(error);
         let mut written = None;
         for member in members {
-            let Ok(listed) = own_files(member).list().await else { continue };
+            let Some(listed) = own_files(member).list().await.ok_or_warn("could not list a member's files") else { continue };
             written =
                 Files::from(listed).snapshots.into_iter().find(|(zxid, _)| *zxid == staged).map(|(_, file)| (own_files(member), file));
             if written.is_some() {
@@ -130,7 +130,7 @@ impl BackupService {
         let (member, file) = written.ok_or_else(|| Error::internal(format!("no member has written a snapshot of zxid {staged}")))?;
         let pod = member.container.pod.clone();
         let actual = blocking::run(move |runtime| fingerprint_snapshot(&mut member.into_volume(runtime), &file));
-        let open = self.opener(&self.find_planned_point(name, intent, Zxid(u64::from(staged.epoch()) << 32)).await?)?;
+        let open = self.opener(&self.find_planned_point(name, intent, Zxid(u64::from(staged.epoch()) << 32)).await?).await?;
         let now = self.clock.now();
         let expected = self.replay(move |runtime| {
             let mut point = open(&runtime);

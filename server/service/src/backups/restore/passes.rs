@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, time::Duration};
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName,
@@ -49,7 +49,14 @@ pub(crate) async fn run(
     passes.save_progress().await?;
     if let Err(error) = passes.create(&mut target).await {
         // A restore that wrote nothing must not be resumable: any znodes that the next attempt finds belong to clients.
-        if !target.may_have_written() || services.znodes().is_empty(cx, &into).await.unwrap_or(false) {
+        if !target.may_have_written()
+            || services
+                .znodes()
+                .is_empty(cx, &into)
+                .await
+                .ok_or_debug("could not check whether the target of a restore is empty")
+                .unwrap_or(false)
+        {
             passes.restore.target_uid = None;
         }
         return Err(error);

@@ -2,7 +2,7 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName,
@@ -74,8 +74,13 @@ impl ZnodeService {
             return;
         }
         let paths: Vec<ZnodePath> = unknown.iter().map(|created| created.path.clone()).collect();
-        let Ok(session) = self.session(cx, name, &paths[0]).await else { return };
-        for (created, result) in unknown.into_iter().zip(session.stats(&paths).await.unwrap_or_default()) {
+        let Some(session) = self.session(cx, name, &paths[0]).await.ok_or_debug("could not open a session to read the changed znodes")
+        else {
+            return;
+        };
+        for (created, result) in
+            unknown.into_iter().zip(session.stats(&paths).await.ok_or_debug("could not read the changed znodes").unwrap_or_default())
+        {
             if let StatResult::Stat(stat) = result
                 && stat.version == 0
                 && !stat.is_ephemeral()

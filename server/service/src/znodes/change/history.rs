@@ -1,6 +1,9 @@
 //! Lists the znode changes made through Menagerie, and the actions that a user may take on a znode.
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{EnsembleName, Verb, audit::znode_change::ZnodeChangeRecord, znodes::ZnodePath};
 use menagerie_view::znodes::change::action::ZnodeAction;
 use tokio::time::timeout;
@@ -33,7 +36,10 @@ impl ZnodeService {
         name: &EnsembleName,
         path: &ZnodePath,
     ) -> Option<Vec<ZnodeChangeRecord>> {
-        timeout(DATABASE_TIMEOUT, self.list_znode_changes(cx, name, path.as_str())).await.ok()?.ok()
+        timeout(DATABASE_TIMEOUT, self.list_znode_changes(cx, name, path.as_str()))
+            .await
+            .ok_or_debug("could not list a znode's changes in time")?
+            .ok_or_debug("could not list a znode's changes")
     }
 
     /// Returns the actions that the caller may take on a znode.

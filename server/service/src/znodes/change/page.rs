@@ -1,6 +1,9 @@
 //! The page for changing a znode: its form, filled with the current or submitted values, and a preview of what the change affects.
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     EnsembleName, Verb,
     error::AppError,
@@ -152,7 +155,7 @@ impl ZnodeService {
     /// Returns whether the submitted ACL may lock Menagerie out. An invalid ACL gives `false`, because it is rejected anyway.
     async fn submitted_acl_locks_out(&self, name: &EnsembleName, session: &Session, path: &ZnodePath, text: &str) -> bool {
         let Some(submitted) = parse_acl(text).ok().filter(|acl| !acl.is_empty()) else { return false };
-        let current = session.acl(path).await.unwrap_or_default();
+        let current = session.acl(path).await.ok_or_debug("could not read a znode's ACL").unwrap_or_default();
         prepare::unmask(path, &submitted, current).is_ok_and(|acl| self.locks_out(name, session, &acl))
     }
 }

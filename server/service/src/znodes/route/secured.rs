@@ -4,6 +4,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
+use menagerie_core::error::LogError;
 use menagerie_kubernetes::{Cluster, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member,
@@ -92,7 +93,10 @@ impl ZnodeService {
         }
         let changed_generations = if security.super_user == before.super_user { Vec::new() } else { security.super_user.all().collect() };
         for generation in changed_generations {
-            let password = cluster.read_super_secret(&name.namespace, &generation.secret(&name.name, SUPER_USER)).await.ok();
+            let password = cluster
+                .read_super_secret(&name.namespace, &generation.secret(&name.name, SUPER_USER))
+                .await
+                .ok_or_debug("could not read the superuser's Secret");
             let is_accepted = match password.zip(resolve(required.transport.clone(), required.sasl.clone()).await) {
                 // Before 3.7 a member can't tell.
                 Some((password, hosts)) => login::is_super_password(&hosts, password.expose_secret()).await != Some(false),

@@ -1,5 +1,6 @@
 //! Determines the outcome of a write whose response was lost.
 
+use menagerie_core::error::LogError;
 use menagerie_model::znodes::change::ZnodeMode;
 
 use super::Write;
@@ -12,7 +13,7 @@ impl Session {
     /// another member in order to close it: a 3.9.4 follower mixes up the requests of the two connections and exits (`Committed proposal
     /// cached out of order`).
     pub async fn is_applied(&self, write: &Write) -> Option<bool> {
-        self.sync().await.ok()?;
+        self.sync().await.ok_or_debug("could not sync before verifying a write")?;
         let current = self.data_and_stat(write.path()).await;
         match (write, current) {
             (Write::Create { mode: ZnodeMode::Sequential, .. }, _)

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use menagerie_core::error::LogError;
 use menagerie_kubernetes::MemberStream;
 use menagerie_zookeeper::admin_server::AdminError;
 
@@ -36,8 +37,9 @@ impl ActivePoll<'_> {
                 Err(_) => return None,
             }
         }
-        let mut stream = self.open(self.poll.admin_port?).await.ok()?;
-        let response = command(&mut self.meter.track_new(&mut stream), self.request_timeout).await.ok()?;
+        let mut stream = self.open(self.poll.admin_port?).await.ok_or_debug("could not connect to the AdminServer")?;
+        let response =
+            command(&mut self.meter.track_new(&mut stream), self.request_timeout).await.ok_or_debug("could not query the AdminServer")?;
         self.poll.connection = self.budget.try_keep(stream);
         Some(response)
     }

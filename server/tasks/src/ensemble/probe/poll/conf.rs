@@ -1,6 +1,6 @@
 //! Reads a member's running configuration, once after each server start.
 
-use menagerie_core::observed::RunningConfig;
+use menagerie_core::{error::LogError, observed::RunningConfig};
 use menagerie_zookeeper::{admin_server, four_letter};
 
 use super::ActivePoll;
@@ -17,8 +17,8 @@ impl ActivePoll<'_> {
     }
 
     async fn query_conf(&mut self) -> Option<RunningConfig> {
-        if let Ok(stream) = self.open_client_port().await
-            && let Ok(Some(conf)) = four_letter::conf(stream, self.request_timeout).await
+        if let Some(stream) = self.open_client_port().await.ok_or_debug("could not connect for `conf`")
+            && let Some(Some(conf)) = four_letter::conf(stream, self.request_timeout).await.ok_or_debug("could not run `conf`")
         {
             return Some(conf);
         }

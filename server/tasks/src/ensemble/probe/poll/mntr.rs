@@ -1,5 +1,6 @@
 //! Polls a member's metrics (`mntr`) and the voting view.
 
+use menagerie_core::error::LogError;
 use menagerie_model::{
     MyId,
     ensemble::member::{Mntr, Observation, Source},
@@ -55,7 +56,7 @@ impl ActivePoll<'_> {
         {
             return Some(response);
         }
-        let stream = self.open_client_port().await.ok()?;
+        let stream = self.open_client_port().await.ok_or_debug("could not connect for `mntr`")?;
         match four_letter::mntr(stream, self.request_timeout).await {
             Ok(mntr) => mntr.map(|mntr| (mntr, Source::Mntr)),
             Err(CommandError::NotWhitelisted) => self.query_monitor().await,
