@@ -40,10 +40,10 @@ use self::policy::PollSource;
 use super::{
     Cluster,
     custom::{Custom, Pravega, Stackable},
+    driver::pod_template::apply_pod_changes,
     mark,
     owned::Parent,
     security::template,
-    write::apply_pod_changes,
 };
 
 /// One object to be written.

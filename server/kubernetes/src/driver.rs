@@ -11,6 +11,7 @@ mod listed;
 mod opensaola;
 mod other_workloads;
 mod pod_facts;
+pub(crate) mod pod_template;
 mod pravega;
 pub(crate) mod recognise;
 mod stackable;

@@ -29,9 +29,10 @@ use self::dependency::Dependency;
 use crate::{
     Cluster, WriteError,
     bundle::config_map::{SCRIPT_KEY, add_launcher},
+    driver::pod_template::read::is_effective,
     mark,
     owned::Parent,
-    write::{is_template_effective, patch_params, with_timeout},
+    write::{patch_params, with_timeout},
 };
 
 pub use self::dependency::MANAGE_CERTIFICATES;
@@ -136,7 +137,7 @@ impl Cluster {
         Ok(Some(LiveSecurity {
             uid: self.ensemble_uid(set.metadata.uid.as_deref().unwrap_or_default()),
             security: from_metadata(spec.template.metadata.as_ref()),
-            is_effective: is_template_effective(&set),
+            is_effective: is_effective(&set),
             parent: Parent::new(self, name, &set, &config_map, now),
             set,
             config_map,

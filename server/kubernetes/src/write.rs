@@ -25,7 +25,7 @@ mod trigger;
 use menagerie_model::MyId;
 use std::time::Duration;
 
-pub(crate) use self::{image::image_patch, pod_template::pod_template_patch};
+pub(crate) use self::image::image_patch;
 pub(crate) use delete::is_part_of;
 pub use error::WriteError;
 pub use evict::EvictOutcome;
@@ -45,10 +45,6 @@ pub use owner::LiveSize;
 pub use package::LivePackage;
 pub use password::{LiveLogin, Rotation};
 pub use pod_template::LivePodTemplate;
-pub(crate) use pod_template::{
-    apply_pod_changes, declared_values as declared_pod_values, is_effective as is_template_effective,
-    template_values as template_pod_values,
-};
 pub use recreate::FullStatefulSet;
 pub use revisions::EarlierTemplate;
 use serde::de::DeserializeOwned;

@@ -14,8 +14,8 @@ use serde_json::Value;
 use super::{
     EnsembleObjects, OwnerObject,
     facts::{count_at, str_at, value_at},
+    pod_template::{declared_values, template_values},
 };
-use crate::write::{declared_pod_values, template_pod_values};
 
 /// Pod fields that OpenSaola's templates pass down unchanged. Anti-affinity isn't one, because the package sets its own.
 const PROPAGATED_KEYS: [PodKey; 6] =
@@ -26,8 +26,8 @@ pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObject
     let Some(spec) = objects.sets.first().and_then(|set| set.stateful_set.spec.as_ref()) else { return Vec::new() };
     let object = pod_object(PodTemplateSource::Pravega, owner);
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
-    let declared = declared_pod_values(&object, &owner.body.spec);
-    let actual = template_pod_values(&object, &template);
+    let declared = declared_values(&object, &owner.body.spec);
+    let actual = template_values(&object, &template);
     // The operator replaces these fields entirely, so removed entries must be gone too.
     let is_leftover = |key: &PodKey| matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !is_applied(*key, &actual, &declared);
     PodKey::ALL.into_iter().filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key)).collect()
@@ -71,8 +71,8 @@ fn settings_drift(declared: &Value, actual: &Value) -> Vec<DriftedField> {
 }
 
 fn pod_drift(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
-    let declared = declared_pod_values(&pod_object(PodTemplateSource::OpenSaola, parent), &parent.body.spec);
-    let actual = declared_pod_values(&pod_object(PodTemplateSource::Pravega, child), &child.body.spec);
+    let declared = declared_values(&pod_object(PodTemplateSource::OpenSaola, parent), &parent.body.spec);
+    let actual = declared_values(&pod_object(PodTemplateSource::Pravega, child), &child.body.spec);
     // Resources under `parameters` override those under `necessary`.
     let has_override = value_at(&parent.body.spec, &["parameters", "pod", "resources"]).is_some();
     let is_comparable = |key: &PodKey| !(has_override && matches!(key, PodKey::Cpu | PodKey::Memory));

@@ -3,6 +3,8 @@
 //! `state` reports how the last change was processed, not ZooKeeper's health: it stays `Available` while all pods are down, and `phase`
 //! keeps its last value forever. The conditions and `observedGeneration` are the useful fields.
 
+pub(crate) mod pod_template;
+
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
     operator_problem::OperatorProblem,

@@ -32,8 +32,10 @@ use serde_json::{Value, json};
 
 use super::LIST_LIMIT_RANGES;
 use crate::{
-    Cluster, WriteError, mark,
-    write::{image_patch, patch_params, pod_template_patch, with_timeout},
+    Cluster, WriteError,
+    driver::pod_template::pod_template_patch,
+    mark,
+    write::{image_patch, patch_params, with_timeout},
 };
 
 /// Optional, and not granted by default: Kubernetes can't limit it to dry runs.

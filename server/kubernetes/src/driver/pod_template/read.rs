@@ -17,16 +17,16 @@ use crate::{
 };
 
 /// The name of the ZooKeeper container in every deployment method.
-pub(super) const CONTAINER: &str = "zookeeper";
+pub(crate) const CONTAINER: &str = "zookeeper";
 /// The value shown for an anti-affinity that matches none of the presets.
 const OTHER: &str = "other";
 const DEFAULT_LOG_LEVEL: &str = "INFO";
 /// Goes into `JAVA_TOOL_OPTIONS` with the JVM options. The JVM reads that variable itself, so it works with every start script.
-pub(super) const JSON_LOG_OPTION: &str = "-Dlogback.configurationFile=/config/logback-json.xml";
-pub(super) const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub(crate) const JSON_LOG_OPTION: &str = "-Dlogback.configurationFile=/config/logback-json.xml";
+pub(crate) const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns the name of the variable that sets the heap in MiB.
-pub(super) const fn heap_var_name(source: PodTemplateSource) -> &'static str {
+pub(crate) const fn heap_var_name(source: PodTemplateSource) -> &'static str {
     match source {
         PodTemplateSource::StatefulSet => HEAP_MB_VAR,
         PodTemplateSource::Pravega | PodTemplateSource::OpenSaola | PodTemplateSource::Stackable => HEAP_VAR,
@@ -34,7 +34,7 @@ pub(super) const fn heap_var_name(source: PodTemplateSource) -> &'static str {
 }
 
 /// Converts an object's `spec` to a standard pod template.
-pub(super) fn template(object: &PodObject, spec: &Value) -> Value {
+pub(crate) fn template(object: &PodObject, spec: &Value) -> Value {
     match object.source {
         PodTemplateSource::StatefulSet => spec["template"].clone(),
         PodTemplateSource::Pravega => to_template(&spec["pod"], &spec["pod"]["resources"]),
@@ -75,7 +75,7 @@ fn role_group_template(servers: &Value, group: &str) -> Value {
 }
 
 /// Extracts the values from a pod template or a pod.
-pub(super) fn values(object: &PodObject, template: &Value) -> PodValues {
+pub(crate) fn values(object: &PodObject, template: &Value) -> PodValues {
     let spec = &template["spec"];
     let metadata = &template["metadata"];
     let container = container(spec);
@@ -128,7 +128,7 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 10] {
 }
 
 /// Returns `None` unless the server has the probes of `Probes.java`. A mesh may redirect a pod's HTTP probes to a port of its own.
-pub(super) fn probe_type(spec: &Value) -> Option<&'static str> {
+pub(crate) fn probe_type(spec: &Value) -> Option<&'static str> {
     let probe = &container(spec)["readinessProbe"];
     if probe["tcpSocket"]["port"] == "serving" { Some("tcp") } else { probe["httpGet"].is_object().then_some("http") }
 }
@@ -140,7 +140,7 @@ fn names(references: &Value) -> Option<String> {
 }
 
 /// Returns whether `JAVA_TOOL_OPTIONS` turns on the JSON log, and its other options.
-pub(super) fn tool_options(spec: &Value) -> (bool, Vec<String>) {
+pub(crate) fn tool_options(spec: &Value) -> (bool, Vec<String>) {
     let options = variable(container(spec), TOOL_OPTIONS_VAR).unwrap_or_default();
     let (log, others): (Vec<String>, Vec<String>) =
         options.split_whitespace().map(str::to_owned).partition(|option| option == JSON_LOG_OPTION);
@@ -148,12 +148,12 @@ pub(super) fn tool_options(spec: &Value) -> (bool, Vec<String>) {
 }
 
 /// Returns whether it has options that Menagerie wouldn't write. They may hold secrets.
-pub(super) fn has_custom_options(spec: &Value) -> bool {
+pub(crate) fn has_custom_options(spec: &Value) -> bool {
     !tool_options(spec).1.iter().all(|option| is_tuning(option))
 }
 
 /// Formats the required node affinity as sorted lines. Returns `None` if lines can't express it.
-pub(super) fn node_affinity(spec: &Value) -> Option<String> {
+pub(crate) fn node_affinity(spec: &Value) -> Option<String> {
     let terms = spec["affinity"]["nodeAffinity"][REQUIRED_AFFINITY]["nodeSelectorTerms"].as_array().map(Vec::as_slice).unwrap_or_default();
     let expressions = match terms {
         [] => return Some(String::new()),
@@ -170,13 +170,13 @@ pub(super) fn node_affinity(spec: &Value) -> Option<String> {
     Some(lines.join("\n"))
 }
 
-pub(super) fn container(spec: &Value) -> &Value {
+pub(crate) fn container(spec: &Value) -> &Value {
     let containers = spec["containers"].as_array();
     let named = containers.and_then(|containers| containers.iter().find(|container| container["name"] == CONTAINER));
     named.or_else(|| containers.and_then(|containers| containers.first())).unwrap_or(&Value::Null)
 }
 
-pub(super) fn text(value: &Value) -> Option<String> {
+pub(crate) fn text(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
 }
 

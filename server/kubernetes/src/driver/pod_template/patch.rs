@@ -190,7 +190,7 @@ fn expand_container(patch: &mut Value) {
 }
 
 /// Applies a JSON merge patch, in which `null` removes a field.
-pub(super) fn merge(tree: &mut Value, patch: Value) {
+pub(crate) fn merge(tree: &mut Value, patch: Value) {
     let Value::Object(fields) = patch else {
         *tree = patch;
         return;
@@ -209,7 +209,7 @@ pub(super) fn merge(tree: &mut Value, patch: Value) {
 }
 
 /// Sets the value at `path`, creating missing parents.
-pub(super) fn set_path(tree: &mut Value, path: &[&str], value: Value) {
+pub(crate) fn set_path(tree: &mut Value, path: &[&str], value: Value) {
     match path {
         [] => *tree = value,
         [key, rest @ ..] => {
@@ -300,7 +300,7 @@ fn tool_options(body: &Value, changes: &[PodChange]) -> Option<String> {
     Some(options.join(" "))
 }
 
-pub(super) fn node_affinity(after: &str) -> Value {
+pub(crate) fn node_affinity(after: &str) -> Value {
     let expression = |rule: NodeRule| json!({"key": rule.key, "operator": rule.operator, "values": rule.values});
     let expressions: Vec<Value> = after.lines().filter_map(NodeRule::parse).map(expression).collect();
     if expressions.is_empty() { Value::Null } else { json!({"nodeSelectorTerms": [{"matchExpressions": expressions}]}) }

@@ -1,3 +1,4 @@
+use menagerie_model::actions::pod_template::ReadOnlyReason;
 use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::json;
 

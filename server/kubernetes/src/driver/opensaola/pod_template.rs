@@ -5,7 +5,7 @@
 use menagerie_model::actions::pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodValues, ReadOnlyReason, is_tuning, pairs};
 use serde_json::{Value, json};
 
-use super::{
+use crate::driver::pod_template::{
     patch::{node_affinity, set_path},
     read::{self, REQUIRED_AFFINITY},
 };
@@ -24,7 +24,7 @@ const ANY_NODE: &str = "!menagerie.dev/no-such-label";
 const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
 
 /// Returns the values that a `Middleware` with this `spec` declares.
-pub(super) fn declared(spec: &Value) -> PodValues {
+pub(crate) fn declared(spec: &Value) -> PodValues {
     let parameters = &spec["parameters"];
     let logging = action_parameters(spec, LOGGING_ACTION);
     let fields = [
@@ -37,7 +37,7 @@ pub(super) fn declared(spec: &Value) -> PodValues {
 }
 
 /// Returns the values that a pod with this `spec` has.
-pub(super) fn running(spec: &Value) -> PodValues {
+pub(crate) fn running(spec: &Value) -> PodValues {
     let container = read::container(spec);
     let fields = [
         (PodKey::CpuLimit, read::text(&container["resources"]["limits"]["cpu"])),
@@ -49,14 +49,14 @@ pub(super) fn running(spec: &Value) -> PodValues {
 }
 
 /// Returns the fields whose declared value a form can't show.
-pub(super) fn read_only(spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
+pub(crate) fn read_only(spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
     let options = jvm_options(&spec["parameters"]["pod"]).is_none().then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
     let affinity = declared_affinity(spec).is_none().then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
     options.into_iter().chain(affinity).collect()
 }
 
 /// Adds a change of one of these fields to a merge patch for `body`.
-pub(super) fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
+pub(crate) fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
     let after = change.after.as_deref().unwrap_or_default();
     match change.key {
         PodKey::CpuLimit => set_path(patch, &["spec", "necessary", "resource", "zookeeper", "limits", "cpu"], json!(after)),
