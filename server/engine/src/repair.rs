@@ -3,8 +3,9 @@
 //! The StatefulSet then names that image again within one reconciliation. Replacing the pod that can't start is a separate step
 //! (`restart`).
 
-use menagerie_kubernetes::{Cluster, ImageTarget, WriteError};
+use menagerie_kubernetes::{Cluster, PatchTarget, WriteError};
 use menagerie_model::{
+    ensemble::driver::OwnerSize,
     kubernetes::image::may_stand_for,
     operations::{Condition, FailureReason},
 };
@@ -14,19 +15,19 @@ use super::{
     guard,
     halt::Halt,
     run::Run,
-    upgrade::{self, image_target},
+    upgrade::{self, patch_target},
     write::{Found, Write},
 };
 
 /// Writes the image, unless it is already set.
 pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let target = image_target(run).await?;
+    let target = patch_target(run).await?;
     run.apply(&mut RestoreImage { target, image }).await?;
     run.save_checks(vec![check(Condition::ImageWritten, true, image, run.engine.clock.now())]).await
 }
 
 struct RestoreImage<'a> {
-    target: ImageTarget,
+    target: PatchTarget,
     image: &'a str,
 }
 
@@ -56,8 +57,8 @@ impl Write for RestoreImage<'_> {
 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.
 pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let target = image_target(run).await?;
-    let (ImageTarget::Pravega(name) | ImageTarget::Middleware(name)) = &target else {
+    let target = patch_target(run).await?;
+    let PatchTarget::Owner(OwnerSize { name, .. }) = &target else {
         return Err(Halt::Failed(FailureReason::EnsembleGone));
     };
     let cluster = run.cluster()?;

@@ -2,7 +2,7 @@
 //!
 //! Then waits for the pods and, after a stop, verifies every claim. Waiting for the members to serve again is a separate step (`create`).
 
-use menagerie_kubernetes::{Cluster, LiveStopState, StopCommand, StopTarget, WriteError};
+use menagerie_kubernetes::{Cluster, LiveStopState, PatchTarget, StopCommand, WriteError};
 use menagerie_model::{
     ensemble::member::Volume,
     operations::{Check, Condition, FailureReason},
@@ -15,6 +15,7 @@ use super::{
     last_known_good,
     run::Run,
     snapshot::Snapshot,
+    upgrade::patch_target,
     write::{Found, Write},
 };
 
@@ -61,12 +62,12 @@ pub(super) async fn write(
     is_done: impl Fn(&LiveStopState) -> bool + Send + Sync,
     is_as_planned: impl Fn(&LiveStopState) -> bool + Send + Sync,
 ) -> Result<(), Halt> {
-    let target = find_target(run).await?;
+    let target = patch_target(run).await?;
     run.apply(&mut SetStopState { target, command, is_done, is_as_planned }).await
 }
 
 struct SetStopState<'a, D, P> {
-    target: StopTarget,
+    target: PatchTarget,
     command: &'a StopCommand,
     is_done: D,
     is_as_planned: P,
@@ -105,17 +106,7 @@ where
     }
 }
 
-async fn find_target(run: &mut Run<'_>) -> Result<StopTarget, Halt> {
-    loop {
-        if let Some(snapshot) = run.snapshot().await? {
-            return StopTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
-        }
-        run.check_deadline(Condition::RunStateWritten)?;
-        run.tick().await?;
-    }
-}
-
-async fn read(run: &mut Run<'_>, target: &StopTarget) -> Result<LiveStopState, Halt> {
+async fn read(run: &mut Run<'_>, target: &PatchTarget) -> Result<LiveStopState, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.fetch_stop_state(&namespace, target)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))

@@ -3,7 +3,7 @@
 //! With Menagerie's layout, each member is restarted in its own step (`restart`). If the pravega operator replaces the pods, `rollout`
 //! watches them.
 
-use menagerie_kubernetes::{Cluster, ImageTarget, LiveImage, WriteError};
+use menagerie_kubernetes::{Cluster, LiveImage, PatchTarget, WriteError};
 use menagerie_model::{
     Member,
     actions::{deployment::DeploymentFact, intent::Intent},
@@ -31,10 +31,10 @@ pub(super) const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageNa
 ///
 /// Then waits until the controller has seen it, because a pod deleted earlier would come back with the old image.
 pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let target = image_target(run).await?;
+    let target = patch_target(run).await?;
     last_known_good::record(run).await?;
     write(run, &target, image).await?;
-    let is_operator_managed = !matches!(target, ImageTarget::StatefulSet(_));
+    let is_operator_managed = !matches!(target, PatchTarget::StatefulSet(_));
     let now = run.engine.clock.now();
     if is_operator_managed {
         return run.save_checks(vec![check(Condition::ImageWritten, true, image, now)]).await;
@@ -109,23 +109,23 @@ pub(super) fn is_same_version(reported: &str, version: &str) -> bool {
     base(reported) == base(version)
 }
 
-pub(super) async fn image_target(run: &mut Run<'_>) -> Result<ImageTarget, Halt> {
+pub(super) async fn patch_target(run: &mut Run<'_>) -> Result<PatchTarget, Halt> {
     loop {
         if let Some(snapshot) = run.snapshot().await? {
-            return ImageTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
+            return PatchTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
         }
         run.check_deadline(Condition::ImageWritten)?;
         run.tick().await?;
     }
 }
 
-async fn write(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<(), Halt> {
+async fn write(run: &mut Run<'_>, target: &PatchTarget, image: &str) -> Result<(), Halt> {
     let Intent::Upgrade { version, .. } = run.plan.intent.clone() else { return Err(Halt::Failed(FailureReason::EnsembleGone)) };
     run.apply(&mut SetImage { target, image, release: version }).await
 }
 
 struct SetImage<'a> {
-    target: &'a ImageTarget,
+    target: &'a PatchTarget,
     image: &'a str,
     release: String,
 }
@@ -152,7 +152,7 @@ impl Write for SetImage<'_> {
     }
 }
 
-pub(super) async fn read(run: &mut Run<'_>, target: &ImageTarget, image: &str) -> Result<LiveImage, Halt> {
+pub(super) async fn read(run: &mut Run<'_>, target: &PatchTarget, image: &str) -> Result<LiveImage, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.fetch_image(&namespace, target, image)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))

@@ -1,5 +1,5 @@
-//! Drivers: turn Kubernetes objects into an observed ensemble, with one module per deployment method. They are pure, with no client or
-//! clock.
+//! Drivers: turn Kubernetes objects into an observed ensemble, and build the patches that change it, with one module per deployment
+//! method. They are pure, with no client or clock; `write` sends the patches.
 //!
 //! Members, volumes and ports come from the StatefulSets, which every supported operator creates. A driver adds what the custom resources
 //! above them report, and how to change those. Pods without a StatefulSet are shown too, but never changed.
@@ -8,14 +8,14 @@ mod drift;
 mod evidence;
 mod facts;
 mod listed;
-mod opensaola;
+pub(crate) mod opensaola;
 mod other_workloads;
 mod pod_facts;
 pub(crate) mod pod_template;
-mod pravega;
+pub(crate) mod pravega;
 pub(crate) mod recognise;
 mod stackable;
-mod stateful_set;
+pub(crate) mod stateful_set;
 
 use std::sync::Arc;
 
@@ -26,6 +26,7 @@ use k8s_openapi::{
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
+use kube::api::ApiResource;
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -37,6 +38,7 @@ use menagerie_model::{
         stopped::Stopped,
     },
 };
+use serde_json::Value;
 
 use super::{deployer, endpoint_slice::EndpointSlice, mark, owners::OwnerObject, pod::Pod};
 
@@ -51,6 +53,9 @@ pub use stateful_set::{POD_NAME, client_port, has_client_service, volume_from_cl
 
 /// Reads one operator's custom resource, and knows which of its fields to change.
 pub trait Driver: Sync {
+    /// Returns the type of the custom resource.
+    fn resource(&self) -> ApiResource;
+
     /// Summarises the resource's status as a layer of the ownership chain.
     fn layer(&self, owner: &OwnerObject) -> Layer;
 
@@ -80,6 +85,21 @@ pub trait Driver: Sync {
 
     /// Returns the known problems of this operator that currently apply. Their duration is tracked elsewhere.
     fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem>;
+
+    /// Builds the merge patch that gives `spec` the members' image. Returns `None` if the operator chooses the image.
+    fn image_patch(&self, spec: &Value, image: &str) -> Option<Value>;
+
+    /// Builds the merge patch for the spec that stops or starts the members. Returns `None` if the resource has no such field.
+    fn stop_patch(&self, _is_stopped: bool) -> Option<Value> {
+        None
+    }
+}
+
+/// A patch that removes a restart trigger, with the names of the fields that it removes.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Withdrawal {
+    pub patch: Value,
+    pub fields: Vec<&'static str>,
 }
 
 /// The Kubernetes objects that make up an ensemble.
@@ -121,9 +141,9 @@ pub struct StatefulSetObjects {
     pub events: Vec<Arc<KubeEvent>>,
 }
 
-/// Returns the driver for a custom resource.
-fn driver(owner: &OwnerObject) -> &'static dyn Driver {
-    match owner.driver {
+/// Returns the driver for a kind of custom resource.
+pub(crate) fn driver(kind: DriverKind) -> &'static dyn Driver {
+    match kind {
         DriverKind::OpenSaola => &opensaola::OpenSaola,
         DriverKind::Stackable => &stackable::Stackable,
         DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign => &pravega::Pravega,
@@ -139,7 +159,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
     let meta = top.or(objects.sets.first().map(|set| &set.stateful_set.metadata))?;
     let kind = objects.owners.first().map_or("StatefulSet", |owner| owner.kind);
     let sets = stateful_set::summarise(objects)?;
-    let size = objects.owners.first().map(|owner| driver(owner).size(owner));
+    let size = objects.owners.first().map(|owner| driver(owner.driver).size(owner));
     let has_unknown_owner = objects.sets.iter().any(|set| evidence::unknown_owner(objects, set).is_some());
     Some(ObservedEnsemble {
         name: EnsembleName::new(cluster, meta.namespace.clone()?, &objects.name),
@@ -163,14 +183,14 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         size,
         volumes_deleted_by: volumes_deleted_by(objects).or(sets.volumes_deleted_by),
         volumes_deleted_on_scale_by: sets.volumes_deleted_on_scale_by,
-        stale_finalizer: objects.owners.first().and_then(|owner| driver(owner).stale_finalizer(owner)),
+        stale_finalizer: objects.owners.first().and_then(|owner| driver(owner.driver).stale_finalizer(owner)),
         stopped: stopped_state(objects, sets.stopped),
-        is_reconciled: objects.owners.iter().all(|owner| driver(owner).is_reconciled(owner)),
+        is_reconciled: objects.owners.iter().all(|owner| driver(owner.driver).is_reconciled(owner)),
         default_password_works: None,
         operator_problems: objects
             .owners
             .iter()
-            .flat_map(|owner| driver(owner).problems(owner, objects))
+            .flat_map(|owner| driver(owner.driver).problems(owner, objects))
             .map(|problem| (problem, seen_at))
             .collect(),
         updated_replicas: sets.updated_replicas,
@@ -209,15 +229,15 @@ pub(crate) fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
 /// resource declares it.
 fn stopped_state(objects: &EnsembleObjects, from_sets: Option<Stopped>) -> Option<Stopped> {
     let Some(owner) = objects.owners.first() else { return from_sets };
-    let declared = driver(owner).size(owner).declared.filter(|members| *members > 0);
+    let declared = driver(owner.driver).size(owner).declared.filter(|members| *members > 0);
     let counted = from_sets.map_or(0, |stopped| stopped.members);
     let members = declared.unwrap_or(counted);
-    driver(owner).is_stopped(owner).then_some(Stopped { members, is_recorded: declared.is_some(), since: None, by: None })
+    driver(owner.driver).is_stopped(owner).then_some(Stopped { members, is_recorded: declared.is_some(), since: None, by: None })
 }
 
 /// Returns the topmost custom resource whose deletion also deletes the volumes.
 fn volumes_deleted_by(objects: &EnsembleObjects) -> Option<String> {
-    objects.owners.iter().find(|owner| driver(owner).deletes_volumes(owner)).map(facts::title)
+    objects.owners.iter().find(|owner| driver(owner.driver).deletes_volumes(owner)).map(facts::title)
 }
 
 /// Reads the annotations of `top`, the user's topmost resource. With several StatefulSets there is no single newest revision.
@@ -232,7 +252,7 @@ fn last_known_good(objects: &EnsembleObjects, top: &ObjectMeta) -> LastKnownGood
         recorded: if objects.owners.is_empty() { recorded.cloned() } else { None },
         settings: mark::settings_before(top),
         settings_at: mark::settings_written_at(top),
-        image: objects.owners.iter().find_map(|owner| driver(owner).previous_image(owner)),
+        image: objects.owners.iter().find_map(|owner| driver(owner.driver).previous_image(owner)),
     }
 }
 

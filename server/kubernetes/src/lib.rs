@@ -58,6 +58,7 @@ pub use clusters::contexts::clusters_from_kubeconfigs;
 pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
 pub use custom::DEFAULT_PASSWORD;
 pub use deployed_settings::LiveDeployment;
+pub use driver::stateful_set::patch::StopCommand;
 pub use exec::{Container, DirectoryEntry};
 pub use log::{LogRequest, READ_LOG};
 pub use metrics::{MANAGE_SERVICE_MONITORS, metrics_switch};
@@ -67,7 +68,7 @@ pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permi
 pub use preflight::{PodsChange, PreflightRequest};
 pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
 pub use write::{
-    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, ImageTarget, LeaseHolder, LeaseState, LiveImage, LiveLogin,
-    LiveOperator, LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, RestartRequest, Rotation,
-    StopCommand, StopTarget, WriteError, lease_name,
+    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, LeaseHolder, LeaseState, LiveImage, LiveLogin, LiveOperator,
+    LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, PatchTarget, RestartRequest, Rotation,
+    WriteError, lease_name,
 };

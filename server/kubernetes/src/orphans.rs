@@ -3,14 +3,12 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
-use kube::{
-    Api,
-    api::{Patch, PatchParams},
-};
+use kube::{Api, api::Patch};
 use menagerie_model::{EnsembleName, Timestamp, actions::create::RetainedVolumes};
 use serde_json::json;
 
 use super::{Cluster, WriteError, driver, gather::MAX_ORDINALS, leftovers::INSTANCE, mark, pod::Pod, write::with_timeout};
+use crate::write::patch_params;
 
 /// An ensemble's namespace and name, and whether an operator created its volumes.
 type OwnerKey = (String, String, bool);
@@ -72,7 +70,7 @@ impl Cluster {
     pub async fn set_zookeeper_label(&self, namespace: &str, stateful_set: &str, is_ensemble: bool) -> Result<(), WriteError> {
         let sets: Api<k8s_openapi::api::apps::v1::StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let patch = json!({"metadata": {"labels": {mark::IS_ZOOKEEPER: is_ensemble.to_string()}}});
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         with_timeout(format!("StatefulSet {stateful_set}"), sets.patch_metadata(stateful_set, &params, &Patch::Merge(&patch)))
             .await
             .map(drop)

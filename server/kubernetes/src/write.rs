@@ -20,17 +20,17 @@ mod replace;
 mod revisions;
 mod settings;
 mod stop;
+mod target;
 mod trigger;
 
 use menagerie_model::MyId;
 use std::time::Duration;
 
-pub(crate) use self::image::image_patch;
 pub(crate) use delete::is_part_of;
 pub use error::WriteError;
 pub use evict::EvictOutcome;
 pub use expand::Expansion;
-pub use image::{ImageTarget, LiveImage};
+pub use image::LiveImage;
 use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{PersistentVolume, PersistentVolumeClaim, Pod},
@@ -50,7 +50,8 @@ pub use revisions::EarlierTemplate;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 pub use settings::LiveSettings;
-pub use stop::{LiveStopState, StopCommand, StopTarget};
+pub use stop::LiveStopState;
+pub use target::PatchTarget;
 pub use trigger::{LiveTrigger, RestartRequest};
 
 use super::{Cluster, mark};
@@ -124,7 +125,7 @@ impl Cluster {
     ) -> Result<(), WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let patch = json!({"metadata": {"resourceVersion": resource_version}, "spec": {"replicas": replicas}});
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         with_timeout(format!("StatefulSet {name}"), sets.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 

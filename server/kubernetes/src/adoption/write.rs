@@ -26,7 +26,7 @@ use crate::{
     deployer, mark,
     preflight::references::required_references,
     reflect::service_selects,
-    write::with_timeout,
+    write::{patch_params, with_timeout},
 };
 
 /// The server's variables in a converted template.
@@ -243,7 +243,7 @@ impl Cluster {
         patch: &Value,
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         let api = self.namespaced_api::<K>(ensemble);
         with_timeout(format!("{} {name}", K::kind(&())), api.patch_metadata(name, &params, &Patch::Strategic(patch))).await.map(drop)
     }

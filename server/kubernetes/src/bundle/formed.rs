@@ -19,7 +19,10 @@ use menagerie_model::EnsembleName;
 use serde_json::{Value, json};
 
 use super::config_map;
-use crate::{Cluster, WriteError, mark, write::with_timeout};
+use crate::{
+    Cluster, WriteError, mark,
+    write::{patch_params, with_timeout},
+};
 
 impl Cluster {
     /// Sets the marker on the ensemble with this UID, and upgrades the start script for members that join later.
@@ -65,7 +68,7 @@ impl Cluster {
         mut patch: Value,
     ) -> Result<(), WriteError> {
         patch["metadata"]["uid"] = json!(current.uid);
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         let description = format!("{} {object}", K::kind(&()));
         with_timeout(description, self.namespaced_api::<K>(name).patch_metadata(object, &params, &Patch::Merge(&patch))).await.map(drop)
     }

@@ -15,7 +15,12 @@ use menagerie_model::{EnsembleName, Zxid};
 use serde_json::{Value, json};
 
 use super::config_map::{FORMED_KEY, SCRIPT_KEY};
-use crate::{Cluster, Container, WriteError, exec::COMMAND_TIMEOUT, mark, write::with_timeout};
+use crate::{
+    Cluster, Container, WriteError,
+    exec::COMMAND_TIMEOUT,
+    mark,
+    write::{patch_params, with_timeout},
+};
 
 const HOLD_KEY: &str = "hold";
 const RESTORED_KEY: &str = "restored";
@@ -78,7 +83,7 @@ impl Cluster {
     async fn patch_start_config_map(&self, name: &EnsembleName, seen: &ConfigMap, data: Value, dry_run: bool) -> Result<(), WriteError> {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
         let patch = json!({"metadata": {"resourceVersion": seen.metadata.resource_version}, "data": data});
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         with_timeout(title(name), maps.patch_metadata(&format!("{}-start", name.name), &params, &Patch::Merge(&patch))).await.map(drop)
     }
 }

@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::{
     EnsembleObjects, OwnerObject,
     facts::{count_at, str_at, value_at},
-    pod_template::{declared_values, template_values},
+    pod_template::{declared_values, read},
 };
 
 /// Pod fields that OpenSaola's templates pass down unchanged. Anti-affinity isn't one, because the package sets its own.
@@ -27,7 +27,7 @@ pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObject
     let object = pod_object(PodTemplateSource::Pravega, owner);
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
     let declared = declared_values(&object, &owner.body.spec);
-    let actual = template_values(&object, &template);
+    let actual = read::values(&object, &template);
     // The operator replaces these fields entirely, so removed entries must be gone too.
     let is_leftover = |key: &PodKey| matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !is_applied(*key, &actual, &declared);
     PodKey::ALL.into_iter().filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key)).collect()

@@ -3,18 +3,26 @@
 //! `state` reports how the last change was processed, not ZooKeeper's health: it stays `Available` while all pods are down, and `phase`
 //! keeps its last value forever. The conditions and `observedGeneration` are the useful fields.
 
-pub(crate) mod pod_template;
+mod pod_template;
+pub(crate) mod restart;
 
-use menagerie_model::ensemble::{
-    driver::{DriverKind, Layer, OwnerSize},
-    operator_problem::OperatorProblem,
+use kube::api::ApiResource;
+use menagerie_model::{
+    actions::create::platform::image_parameters,
+    ensemble::{
+        driver::{DriverKind, Layer, OwnerSize},
+        operator_problem::OperatorProblem,
+    },
+    kubernetes::image::split,
 };
+use serde_json::{Value, json};
 
 use super::{
     Driver, EnsembleObjects, OwnerObject, drift,
     evidence::{conditions, layer},
     facts::{condition, count_at, first_finalizer, has_pods, is_true, reason, str_at, title, value_at},
 };
+use crate::custom::{self, Custom};
 
 /// The largest odd size that the package's form allows.
 const MAX_MEMBERS: u16 = 9;
@@ -26,9 +34,13 @@ const SIZE_OVERRIDE_PATH: [&str; 3] = ["spec", "parameters", "replicas"];
 pub(super) struct OpenSaola;
 
 impl Driver for OpenSaola {
+    fn resource(&self) -> ApiResource {
+        ApiResource::erase::<Custom<custom::Middleware>>(&())
+    }
+
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let status = &owner.body.status;
-        let observed = value_at(status, &["observedGeneration"]).and_then(serde_json::Value::as_i64);
+        let observed = value_at(status, &["observedGeneration"]).and_then(Value::as_i64);
         Layer {
             summary: str_at(status, &["state"]).map(str::to_owned),
             replicas: count_at(&owner.body.spec, &size_path(owner)[1..]),
@@ -97,6 +109,25 @@ impl Driver for OpenSaola {
         }
         problems.extend(stuck_update(owner, &layer, object));
         problems
+    }
+
+    /// A value under `parameters` overrides the package's template, so it must follow too.
+    fn image_patch(&self, spec: &Value, image: &str) -> Option<Value> {
+        let (repository, tag) = split(image);
+        let (project, version) = image_parameters(image);
+        let overrides = &spec["parameters"];
+        let mut patch = json!({"necessary": {"version": version}});
+        match project {
+            Some(project) if overrides["image"]["repository"].is_null() => patch["necessary"]["repository"] = json!(project),
+            _ => patch["parameters"]["image"]["repository"] = json!(repository),
+        }
+        if !overrides["image"]["tag"].is_null() {
+            patch["parameters"]["image"]["tag"] = json!(tag);
+        }
+        if !overrides["version"].is_null() {
+            patch["parameters"]["version"] = json!(version);
+        }
+        Some(patch)
     }
 }
 

@@ -3,24 +3,55 @@
 pub(super) mod patch;
 pub(crate) mod read;
 
-use menagerie_model::actions::pod_template::{PodChange, PodKey, PodObject, PodTemplateSource, PodValues};
+use menagerie_model::actions::pod_template::{PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason};
 use serde_json::Value;
 
-pub(crate) use self::patch::build as pod_template_patch;
-pub(crate) use super::opensaola::pod_template as opensaola;
+use super::{opensaola::OpenSaola, pravega::Pravega, stackable::Stackable, stateful_set::pod_template::OwnTemplate};
+
+/// The way in which one kind of object declares its members' pods.
+pub(crate) trait PodFormat {
+    /// Converts the object's `spec` to a standard pod template, so that one parser reads every format, and pods too.
+    fn template(&self, object: &PodObject, spec: &Value) -> Value;
+
+    /// Builds a patch for `body` with only the changed fields.
+    fn patch(&self, object: &PodObject, body: &Value, changes: &[PodChange]) -> Value;
+
+    /// Returns the values that the object's `spec` declares outside of the template.
+    fn declared(&self, _spec: &Value) -> PodValues {
+        PodValues::new()
+    }
+
+    /// Returns the same values, as a pod with this `spec` has them.
+    fn running(&self, _spec: &Value) -> PodValues {
+        PodValues::new()
+    }
+
+    /// Returns the fields whose declared value a form can't show.
+    fn read_only(&self, _spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
+        Vec::new()
+    }
+}
+
+pub(crate) fn pod_format(source: PodTemplateSource) -> &'static dyn PodFormat {
+    match source {
+        PodTemplateSource::StatefulSet => &OwnTemplate,
+        PodTemplateSource::Pravega => &Pravega,
+        PodTemplateSource::OpenSaola => &OpenSaola,
+        PodTemplateSource::Stackable => &Stackable,
+    }
+}
+
+/// Builds a strategic merge patch for a StatefulSet, or a JSON merge patch for a custom resource.
+pub(crate) fn pod_template_patch(object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
+    pod_format(object.source).patch(object, body, changes)
+}
 
 /// Returns the pod values that an object with this `spec` declares.
 pub(crate) fn declared_values(object: &PodObject, spec: &Value) -> PodValues {
-    let mut values = read::values(object, &read::template(object, spec));
-    if object.source == PodTemplateSource::OpenSaola {
-        values.extend(opensaola::declared(spec));
-    }
+    let format = pod_format(object.source);
+    let mut values = read::values(object, &format.template(object, spec));
+    values.extend(format.declared(spec));
     values
-}
-
-/// Returns the pod values of a StatefulSet's template, in the terms of the object that declares it.
-pub(crate) fn template_values(object: &PodObject, template: &Value) -> PodValues {
-    read::values(object, template)
 }
 
 /// Applies pod template changes to the body of a new object.
@@ -31,7 +62,7 @@ pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[
     if changes.is_empty() {
         return body;
     }
-    let mut patch = patch::build(object, &body, &changes);
+    let mut patch = pod_template_patch(object, &body, &changes);
     // These are meant to be merged by name, but a merge patch would replace whole lists with them.
     if object.source == PodTemplateSource::StatefulSet {
         let pod = &mut body["spec"]["template"]["spec"];

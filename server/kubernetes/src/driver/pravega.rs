@@ -3,20 +3,27 @@
 //! The status lags by up to 30 s and can list stopped pods as ready. It is therefore used only for facts with no other source: versions,
 //! the operator's metadata znode, and the operator's errors.
 
+pub(super) mod pod_template;
+pub(crate) mod restart;
 mod unapplied;
+pub(crate) mod upgrade_status;
 
-use menagerie_model::ensemble::{
-    driver::{DriverKind, Layer, OwnerSize},
-    operator_problem::{OperatorProblem, UnappliedChange},
+use kube::api::ApiResource;
+use menagerie_model::{
+    ensemble::{
+        driver::{DriverKind, Layer, OwnerSize},
+        operator_problem::{OperatorProblem, UnappliedChange},
+    },
+    kubernetes::image::split,
 };
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{
     Driver, EnsembleObjects, OwnerObject,
     evidence::{conditions, layer},
     facts::{condition, count_at, desired_replicas, first_finalizer, has_pods, is_condition_true, is_true, reason, str_at, title},
 };
-use crate::custom::REDACTED_DEFAULT;
+use crate::custom::{self, Custom, REDACTED_DEFAULT};
 
 /// Below three members, an operator-managed ensemble doesn't recover by itself (pravega#575: scaling from 3 to 2 breaks it).
 pub(super) const MIN_MEMBERS: u16 = 3;
@@ -28,6 +35,10 @@ const PVC_FINALIZER: &str = "cleanUpZookeeperPVC";
 pub(super) struct Pravega;
 
 impl Driver for Pravega {
+    fn resource(&self) -> ApiResource {
+        ApiResource::erase::<Custom<custom::Pravega>>(&())
+    }
+
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let spec = &owner.body.spec;
         let status = &owner.body.status;
@@ -133,6 +144,11 @@ impl Driver for Pravega {
             problems.push(OperatorProblem::DefaultPassword { object, grants_access: None });
         }
         problems
+    }
+
+    fn image_patch(&self, _: &Value, image: &str) -> Option<Value> {
+        let (repository, tag) = split(image);
+        Some(json!({"image": {"repository": repository, "tag": tag}}))
     }
 }
 

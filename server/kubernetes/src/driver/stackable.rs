@@ -2,21 +2,29 @@
 //!
 //! An ensemble has one StatefulSet per role group.
 
+use serde_json::{Value, json};
+mod pod_template;
+
+use kube::api::ApiResource;
 use menagerie_model::ensemble::{
     driver::{DriverKind, Layer, OwnerSize},
     operator_problem::{OperatorProblem, UnappliedChange},
 };
-use serde_json::Value;
 
 use super::{
     Driver, EnsembleObjects, OwnerObject,
     evidence::{conditions, layer},
     facts::{condition, count_at, desired_replicas, first_finalizer, has_pods, is_true, title, value_at},
 };
+use crate::custom::{self, Custom};
 
 pub(super) struct Stackable;
 
 impl Driver for Stackable {
+    fn resource(&self) -> ApiResource {
+        ApiResource::erase::<Custom<custom::Stackable>>(&())
+    }
+
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let conditions = conditions(&owner.body.status);
         let layer = Layer { conditions, replicas: declared_replicas(owner), ..layer(owner.kind, &owner.api_version, &owner.metadata) };
@@ -88,6 +96,14 @@ impl Driver for Stackable {
             problems.push(OperatorProblem::DeletionHangs { object, finalizer: finalizer.clone() });
         }
         problems
+    }
+
+    fn image_patch(&self, _: &Value, _: &str) -> Option<Value> {
+        None
+    }
+
+    fn stop_patch(&self, is_stopped: bool) -> Option<Value> {
+        Some(json!({"clusterOperation": {"stopped": is_stopped}}))
     }
 }
 

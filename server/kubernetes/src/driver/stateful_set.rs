@@ -6,6 +6,8 @@ mod colocated;
 mod directories;
 mod layout;
 mod members;
+pub(crate) mod patch;
+pub(super) mod pod_template;
 mod requirements;
 pub(super) mod startup;
 mod stopped;

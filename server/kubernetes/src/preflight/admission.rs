@@ -33,9 +33,9 @@ use serde_json::{Value, json};
 use super::LIST_LIMIT_RANGES;
 use crate::{
     Cluster, WriteError,
-    driver::pod_template::pod_template_patch,
+    driver::{pod_template::pod_template_patch, stateful_set::patch::image_patch},
     mark,
-    write::{image_patch, patch_params, with_timeout},
+    write::{patch_params, with_timeout},
 };
 
 /// Optional, and not granted by default: Kubernetes can't limit it to dry runs.
@@ -62,9 +62,11 @@ impl Cluster {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let title = || format!("StatefulSet {name}");
         let patch = match change {
-            PodsChange::Template(object, changes) => {
-                pod_template_patch(object, &json!(ok_or_log(with_timeout(title(), sets.get(name)).await)?), changes)
-            }
+            PodsChange::Template(object, changes) => pod_template_patch(
+                object,
+                &json!(with_timeout(title(), sets.get(name)).await.ok_or_debug("could not read what a new pod needs")?),
+                changes,
+            ),
             PodsChange::Image(image) => image_patch(image),
             PodsChange::Replicas(replicas) => json!({"spec": {"replicas": replicas}}),
         };

@@ -16,7 +16,7 @@ use kube::{
 use menagerie_model::{EnsembleName, kubernetes::object::ObjectRef};
 use serde_json::json;
 
-use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
+use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
 use crate::{Cluster, MANAGE_NETWORK_POLICY, manifest::resource, mark};
 
 /// The number of pod names to look up. Member IDs go up to 255.
@@ -43,7 +43,7 @@ impl Cluster {
             return Ok(());
         }
         let patch = json!({"metadata": {"resourceVersion": meta.resource_version, "finalizers": remaining}});
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         with_timeout(display_name(object), api.patch_metadata(&object.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 

@@ -1,15 +1,12 @@
 //! Requests more storage for a PersistentVolumeClaim, and reads how far its expansion is.
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
-use kube::{
-    Api,
-    api::{Patch, PatchParams},
-};
+use kube::{Api, api::Patch};
 use menagerie_model::{actions::expand_volumes::GrowingClaim, kubernetes::quantity::Quantity};
 use serde_json::json;
 
-use super::{WriteError, with_timeout};
-use crate::{Cluster, claims, mark};
+use super::{WriteError, patch_params, with_timeout};
+use crate::{Cluster, claims};
 
 /// The progress of one claim's expansion.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +43,7 @@ impl Cluster {
             "metadata": {"resourceVersion": live.metadata.resource_version},
             "spec": {"resources": {"requests": {"storage": storage}}},
         });
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         match with_timeout(object, api.patch_metadata(&planned.name, &params, &Patch::Merge(&patch))).await {
             // After a conflict the claim stays pending, so the caller tries again.
             Ok(_) | Err(WriteError::Conflict { .. }) => Ok(progress),

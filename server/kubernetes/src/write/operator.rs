@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use kube::{
     Api,
-    api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams},
+    api::{ApiResource, DynamicObject, Patch, PostParams},
 };
 use menagerie_model::opensaola::operator::{EnabledPackage, OperatorSpec};
 use serde_json::{Value, json};
 
-use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
+use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
 use crate::{
     Cluster,
     custom::{Custom, CustomKind, MiddlewareOperator, WATCH_NAMESPACE_VAR},
@@ -84,7 +84,7 @@ impl Cluster {
     }
 
     async fn patch_operator(&self, namespace: &str, name: &str, patch: Value) -> Result<(), WriteError> {
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         with_timeout(title(name), self.operators_api(namespace).patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 

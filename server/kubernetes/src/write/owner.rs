@@ -2,17 +2,13 @@
 
 use kube::{
     Api,
-    api::{ApiResource, DynamicObject, Patch, PatchParams},
+    api::{DynamicObject, Patch},
 };
 use menagerie_model::ensemble::driver::{DriverKind, OwnerSize};
 use serde_json::{Value, json};
 
-use super::{WriteError, with_timeout};
-use crate::{
-    Cluster,
-    custom::{Custom, Middleware, Pravega, Stackable},
-    mark,
-};
+use super::{WriteError, patch_params, with_timeout};
+use crate::{Cluster, driver::driver};
 
 /// A custom resource's member count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,18 +45,13 @@ impl Cluster {
     ) -> Result<(), WriteError> {
         let mut patch = nest(&size.path, json!(members));
         patch["metadata"] = json!({"resourceVersion": resource_version});
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         let api = self.owners_api(namespace, size.driver);
         with_timeout(size.object.clone(), api.patch_metadata(&size.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
     }
 
-    pub(super) fn owners_api(&self, namespace: &str, driver: DriverKind) -> Api<DynamicObject> {
-        let resource = match driver {
-            DriverKind::OpenSaola => ApiResource::erase::<Custom<Middleware>>(&()),
-            DriverKind::Stackable => ApiResource::erase::<Custom<Stackable>>(&()),
-            DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign => ApiResource::erase::<Custom<Pravega>>(&()),
-        };
-        Api::namespaced_with(self.client.clone(), namespace, &resource)
+    pub(super) fn owners_api(&self, namespace: &str, kind: DriverKind) -> Api<DynamicObject> {
+        Api::namespaced_with(self.client.clone(), namespace, &driver(kind).resource())
     }
 }
 

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use k8s_openapi::{ByteString, api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::{
     Api,
-    api::{Patch, PatchParams, PostParams},
+    api::{Patch, PostParams},
 };
 use menagerie_model::{EnsembleName, ensemble::driver::DriverKind, opensaola::PackageCheck};
 use serde_json::{Value, json};
 
-use super::{DeleteOutcome, WriteError, delete_by_uid, with_timeout};
+use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
 use crate::{
     Cluster, mark,
     opensaola::{PROJECT, UPDATE, is_package},
@@ -65,7 +65,7 @@ impl Cluster {
     /// Patches annotations if the resource version still matches. `null` removes an annotation.
     pub async fn annotate_package(&self, name: &str, annotations: Value, resource_version: &str) -> Result<(), WriteError> {
         let patch = json!({"metadata": {"resourceVersion": resource_version, "annotations": annotations}});
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         with_timeout(title(name), self.package_secrets().patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
     }
 
@@ -82,7 +82,7 @@ impl Cluster {
         resource_version: &str,
     ) -> Result<(), WriteError> {
         let patch = json!({"metadata": {"resourceVersion": resource_version, "annotations": {UPDATE: version}}});
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         let api = self.owners_api(&name.namespace, DriverKind::OpenSaola);
         with_timeout(format!("Middleware {}", name.name), api.patch_metadata(&name.name, &params, &Patch::Merge(&patch))).await.map(drop)
     }

@@ -21,7 +21,7 @@ use crate::{
     bundle::config_map::{JSON_LOG, JSON_LOG_KEY, add_probes},
     driver::{
         pod_template::{
-            declared_values, opensaola, pod_template_patch,
+            declared_values, pod_format, pod_template_patch,
             read::{self, is_effective},
         },
         server_container,
@@ -59,8 +59,7 @@ impl Cluster {
         }
         let owner = with_timeout(object.title(), self.pod_template_api(namespace, object.source).get_opt(&object.name)).await?;
         Ok(owner.map(|owner| {
-            let read_only =
-                if object.source == PodTemplateSource::OpenSaola { opensaola::read_only(&owner.data["spec"]) } else { Vec::new() };
+            let read_only = pod_format(object.source).read_only(&owner.data["spec"]);
             live_template(object, owner.metadata, owner.data, true, read_only)
         }))
     }
@@ -100,9 +99,7 @@ impl Cluster {
         Ok(live.map(|live| {
             let pod = serde_json::to_value(live).unwrap_or_default();
             let mut values = read::values(object, &pod);
-            if object.source == PodTemplateSource::OpenSaola {
-                values.extend(opensaola::running(&pod["spec"]));
-            }
+            values.extend(pod_format(object.source).running(&pod["spec"]));
             // In a template, no anti-affinity means the operator's default. In a pod, it means none.
             values.entry(PodKey::AntiAffinity).or_insert_with(|| AntiAffinity::Off.key().to_owned());
             values

@@ -6,13 +6,13 @@ use k8s_openapi::{
 };
 use kube::{
     Api, ResourceExt,
-    api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions},
+    api::{DeleteParams, Patch, PostParams, Preconditions},
 };
 use menagerie_model::actions::adoption::PodManagement;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{WriteError, with_timeout};
+use super::{WriteError, patch_params, with_timeout};
 use crate::{Cluster, adoption, claims, gather::MAX_ORDINALS, mark};
 
 /// A StatefulSet with all its fields.
@@ -126,7 +126,7 @@ impl Cluster {
     pub async fn set_owns_claims(&self, set: &FullStatefulSet, owns_claims: bool) -> Result<(), WriteError> {
         let policy = json!({"whenDeleted": if owns_claims { "Delete" } else { "Retain" }});
         let patch = json!({"metadata": {"uid": set.uid()}, "spec": {"persistentVolumeClaimRetentionPolicy": policy}});
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         with_timeout(set.title(), self.api_of(set).patch_metadata(&set.0.name_any(), &params, &Patch::Merge(&patch))).await.map(drop)
     }
 

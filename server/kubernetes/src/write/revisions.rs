@@ -4,7 +4,7 @@
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::{
     Api,
-    api::{DynamicObject, ListParams, Patch, PatchParams},
+    api::{DynamicObject, ListParams, Patch},
 };
 use menagerie_model::{
     actions::{last_good::LastGoodUpdate, settings::SettingChange},
@@ -13,7 +13,7 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
-use super::{WriteError, with_timeout};
+use super::{WriteError, patch_params, with_timeout};
 use crate::{Cluster, manifest::resource, mark, template_diff::diff_lines};
 
 /// The pod template of an earlier revision.
@@ -59,7 +59,7 @@ impl Cluster {
             || WriteError::Refused { object: title.clone(), message: format!("its ControllerRevision {revision} no longer exists") };
         let patch = restore_patch(data.ok_or_else(missing_revision)?, resource_version);
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        let params = PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(dry_run);
         with_timeout(title, sets.patch_metadata(set, &params, &Patch::Strategic(&patch))).await.map(|_| ())
     }
 
@@ -87,7 +87,7 @@ impl Cluster {
         let title = format!("{} {}", object.kind, object.name);
         let resource = resource(object).ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
         let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
-        let params = PatchParams { field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() };
+        let params = patch_params(false);
         let patch = Patch::Merge(json!({"metadata": {"annotations": annotations}}));
         with_timeout(title, api.patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
     }

@@ -6,11 +6,12 @@
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::ConfigMap};
 use kube::{
     Api,
-    api::{ApiResource, DynamicObject, Patch},
+    api::{DynamicObject, Patch},
 };
 use menagerie_model::{
     Timestamp,
     actions::settings::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, zoo_cfg},
+    ensemble::driver::DriverKind,
 };
 use serde_json::{Map, Value, json};
 
@@ -18,7 +19,6 @@ use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,
     bundle::config_map::{SCRIPT_KEY, TRIAL_KEY_PREFIX, add_max_buffer, add_trials, passes_max_buffer, trial_key},
-    custom::{Custom, Middleware, Pravega},
     flags, mark,
 };
 
@@ -200,11 +200,7 @@ impl Cluster {
     }
 
     fn settings_api(&self, namespace: &str, source: SettingsSource) -> Api<DynamicObject> {
-        let resource = match source {
-            SettingsSource::OpenSaola => ApiResource::erase::<Custom<Middleware>>(&()),
-            SettingsSource::Pravega | SettingsSource::ConfigMap | SettingsSource::Deployer => ApiResource::erase::<Custom<Pravega>>(&()),
-        };
-        Api::namespaced_with(self.client.clone(), namespace, &resource)
+        self.owners_api(namespace, if source == SettingsSource::OpenSaola { DriverKind::OpenSaola } else { DriverKind::Pravega })
     }
 }
 

@@ -1,13 +1,21 @@
-//! The pod fields that OpenSaola's package has parameters for, beyond those of pravega's `spec.pod`.
+//! The pod fields of a `Middleware`: those of pravega's `spec.pod`, and the further parameters of OpenSaola's package.
 //!
-//! Two of them belong to pre-actions, whose output OpenSaola merges over `spec.parameters`.
+//! Two of those belong to pre-actions, whose output OpenSaola merges over `spec.parameters`.
 
-use menagerie_model::actions::pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodValues, ReadOnlyReason, is_tuning, pairs};
+use menagerie_model::actions::{
+    create::platform::cpu_limit,
+    pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodObject, PodValues, ReadOnlyReason, is_tuning, pairs},
+};
 use serde_json::{Value, json};
 
-use crate::driver::pod_template::{
-    patch::{node_affinity, set_path},
-    read::{self, REQUIRED_AFFINITY},
+use super::OpenSaola;
+use crate::driver::{
+    pod_template::{
+        PodFormat,
+        patch::{nest, node_affinity, set_path},
+        read::{self, REQUIRED_AFFINITY},
+    },
+    pravega::pod_template::{pod_patch, to_template},
 };
 
 /// Read by `zkServer.sh`. `JAVA_TOOL_OPTIONS` would also reach the JVMs that the image's probes and hooks start.
@@ -23,40 +31,70 @@ const LOG_CHOICES: [(&str, [bool; 2]); 4] =
 const ANY_NODE: &str = "!menagerie.dev/no-such-label";
 const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
 
-/// Returns the values that a `Middleware` with this `spec` declares.
-pub(crate) fn declared(spec: &Value) -> PodValues {
-    let parameters = &spec["parameters"];
-    let logging = action_parameters(spec, LOGGING_ACTION);
-    let fields = [
-        (PodKey::CpuLimit, read::text(&spec["necessary"]["resource"]["zookeeper"]["limits"]["cpu"])),
-        (PodKey::JvmOptions, jvm_options(&parameters["pod"])),
-        (PodKey::NodeAffinity, declared_affinity(spec)),
-        (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(parameter, _)| logging[parameter] != false))),
-    ];
-    to_values(fields, &parameters["probes"])
+impl PodFormat for OpenSaola {
+    fn template(&self, _: &PodObject, spec: &Value) -> Value {
+        to_template(&spec["parameters"]["pod"], &spec["necessary"]["resource"]["zookeeper"])
+    }
+
+    fn patch(&self, object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
+        let mut patch = nest(&["spec", "parameters", "pod"], pod_patch(object, &body["spec"]["parameters"]["pod"], changes));
+        // These come first, so that a limit which the user has set replaces the derived one.
+        for change in changes {
+            add_resources(&mut patch, body, change);
+        }
+        for change in changes {
+            add_to_patch(&mut patch, body, change);
+        }
+        patch
+    }
+
+    fn declared(&self, spec: &Value) -> PodValues {
+        let parameters = &spec["parameters"];
+        let logging = action_parameters(spec, LOGGING_ACTION);
+        let fields = [
+            (PodKey::CpuLimit, read::text(&spec["necessary"]["resource"]["zookeeper"]["limits"]["cpu"])),
+            (PodKey::JvmOptions, jvm_options(&parameters["pod"])),
+            (PodKey::NodeAffinity, declared_affinity(spec)),
+            (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(parameter, _)| logging[parameter] != false))),
+        ];
+        to_values(fields, &parameters["probes"])
+    }
+
+    fn running(&self, spec: &Value) -> PodValues {
+        let container = read::container(spec);
+        let fields = [
+            (PodKey::CpuLimit, read::text(&container["resources"]["limits"]["cpu"])),
+            (PodKey::JvmOptions, jvm_options(container)),
+            (PodKey::NodeAffinity, read::node_affinity(spec)),
+            (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(_, variable)| !named(&container["env"], variable).is_null()))),
+        ];
+        to_values(fields, container)
+    }
+
+    fn read_only(&self, spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
+        let options = jvm_options(&spec["parameters"]["pod"]).is_none().then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
+        let affinity = declared_affinity(spec).is_none().then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
+        options.into_iter().chain(affinity).collect()
+    }
 }
 
-/// Returns the values that a pod with this `spec` has.
-pub(crate) fn running(spec: &Value) -> PodValues {
-    let container = read::container(spec);
-    let fields = [
-        (PodKey::CpuLimit, read::text(&container["resources"]["limits"]["cpu"])),
-        (PodKey::JvmOptions, jvm_options(container)),
-        (PodKey::NodeAffinity, read::node_affinity(spec)),
-        (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(_, variable)| !named(&container["env"], variable).is_null()))),
-    ];
-    to_values(fields, container)
+/// Adds a change of the CPU or the memory. The CPU's limit is raised if it would be below the request.
+fn add_resources(patch: &mut Value, body: &Value, change: &PodChange) {
+    let after = change.after.as_deref().unwrap_or_default();
+    let (resource, limit) = match change.key {
+        PodKey::Cpu => {
+            let limit = OpenSaola.declared(&body["spec"]).remove(&PodKey::CpuLimit);
+            ("cpu", limit.filter(|limit| !PodKey::Cpu.may_exceed(Some(after), Some(limit))).unwrap_or_else(|| cpu_limit(after)))
+        }
+        PodKey::Memory => ("memory", after.to_owned()),
+        _ => return,
+    };
+    set_path(patch, &["spec", "necessary", "resource", "zookeeper", "requests", resource], json!(after));
+    set_path(patch, &["spec", "necessary", "resource", "zookeeper", "limits", resource], json!(limit));
 }
 
-/// Returns the fields whose declared value a form can't show.
-pub(crate) fn read_only(spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
-    let options = jvm_options(&spec["parameters"]["pod"]).is_none().then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
-    let affinity = declared_affinity(spec).is_none().then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
-    options.into_iter().chain(affinity).collect()
-}
-
-/// Adds a change of one of these fields to a merge patch for `body`.
-pub(crate) fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
+/// Adds a change of one of the package's own fields to a merge patch for `body`.
+fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
     let after = change.after.as_deref().unwrap_or_default();
     match change.key {
         PodKey::CpuLimit => set_path(patch, &["spec", "necessary", "resource", "zookeeper", "limits", "cpu"], json!(after)),

@@ -1,5 +1,4 @@
-//! Reads pod values from objects. Each operator's format is first converted to a standard pod template, so one parser handles them all, and
-//! pods too.
+//! Reads pod values from a standard pod template, or from a pod.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::{
@@ -9,7 +8,7 @@ use menagerie_model::{
     },
     kubernetes::pod::ZONE,
 };
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::{
     custom::HEAP_VAR,
@@ -26,52 +25,11 @@ pub(crate) const JSON_LOG_OPTION: &str = "-Dlogback.configurationFile=/config/lo
 pub(crate) const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns the name of the variable that sets the heap in MiB.
-pub(crate) const fn heap_var_name(source: PodTemplateSource) -> &'static str {
+const fn heap_var_name(source: PodTemplateSource) -> &'static str {
     match source {
         PodTemplateSource::StatefulSet => HEAP_MB_VAR,
         PodTemplateSource::Pravega | PodTemplateSource::OpenSaola | PodTemplateSource::Stackable => HEAP_VAR,
     }
-}
-
-/// Converts an object's `spec` to a standard pod template.
-pub(crate) fn template(object: &PodObject, spec: &Value) -> Value {
-    match object.source {
-        PodTemplateSource::StatefulSet => spec["template"].clone(),
-        PodTemplateSource::Pravega => to_template(&spec["pod"], &spec["pod"]["resources"]),
-        PodTemplateSource::OpenSaola => to_template(&spec["parameters"]["pod"], &spec["necessary"]["resource"]["zookeeper"]),
-        PodTemplateSource::Stackable => role_group_template(&spec["servers"], &object.group),
-    }
-}
-
-fn to_template(pod: &Value, resources: &Value) -> Value {
-    json!({
-        "metadata": {"labels": pod["labels"], "annotations": pod["annotations"]},
-        "spec": {
-            "nodeSelector": pod["nodeSelector"],
-            "tolerations": pod["tolerations"],
-            "affinity": pod["affinity"],
-            "containers": [{"name": CONTAINER, "resources": resources, "env": pod["env"]}],
-        },
-    })
-}
-
-/// Converts a Stackable role group. Unset fields fall back to the role, and then to the operator's defaults.
-fn role_group_template(servers: &Value, group: &str) -> Value {
-    let group = &servers["roleGroups"][group];
-    let lookup = |path: &str| group.pointer(path).or_else(|| servers.pointer(path)).cloned().unwrap_or_default();
-    let cpu = |bound: &str| lookup(&format!("/config/resources/cpu/{bound}"));
-    json!({
-        "metadata": lookup("/podOverrides/metadata"),
-        "spec": {
-            "nodeSelector": lookup("/config/affinity/nodeSelector"),
-            "tolerations": lookup("/podOverrides/spec/tolerations"),
-            "affinity": {"podAntiAffinity": lookup("/config/affinity/podAntiAffinity")},
-            "containers": [{"name": CONTAINER, "resources": {
-                "requests": {"cpu": cpu("min")},
-                "limits": {"cpu": cpu("max"), "memory": lookup("/config/resources/memory/limit")},
-            }}],
-        },
-    })
 }
 
 /// Extracts the values from a pod template or a pod.

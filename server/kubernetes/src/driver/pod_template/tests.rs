@@ -1,4 +1,3 @@
-use menagerie_model::actions::pod_template::ReadOnlyReason;
 use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::json;
 
@@ -14,7 +13,7 @@ fn patch_for(source: PodTemplateSource, body: &Value, input: &[(PodKey, &str)]) 
     let current = declared_values(&object, &body["spec"]);
     let input = input.iter().map(|(key, value)| PodFieldInput { key: *key, value: (*value).to_owned() }).collect();
     let form = PodForm { inputs: input, review: true };
-    patch::build(&object, body, &form.changes(source, &current, &[]).expect("the input is valid"))
+    pod_template_patch(&object, body, &form.changes(source, &current, &[]).expect("the input is valid"))
 }
 
 fn managed_set() -> Value {
@@ -217,8 +216,8 @@ fn opensaola_cpu_limit_changes_only_on_request_or_to_fit() {
 #[test]
 fn opensaola_options_set_by_hand_are_hidden_and_read_only() {
     let spec = json!({"parameters": {"pod": {"env": [{"name": "SERVER_JVMFLAGS", "value": "-Dssl.password=hunter2"}]}}});
-    assert_eq!(opensaola::declared(&spec).get(&PodKey::JvmOptions), None);
-    assert_eq!(opensaola::read_only(&spec), [(PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions)]);
+    assert_eq!(OpenSaola.declared(&spec).get(&PodKey::JvmOptions), None);
+    assert_eq!(OpenSaola.read_only(&spec), [(PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions)]);
 }
 
 #[test]

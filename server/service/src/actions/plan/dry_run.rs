@@ -2,7 +2,7 @@
 
 use futures::future::try_join_all;
 use menagerie_core::error::Result;
-use menagerie_kubernetes::{ImageTarget, RestartRequest, StopCommand, StopTarget, WriteError, metrics_switch};
+use menagerie_kubernetes::{PatchTarget, RestartRequest, StopCommand, WriteError, metrics_switch};
 use menagerie_model::{
     actions::{
         expand_volumes::GrowingClaim,
@@ -65,7 +65,7 @@ impl ActionService {
             },
             Some(FirstWrite::Delete(object)) => cluster.delete_object(&name.namespace, &object, &plan.uid, true).await.map(|_| ()),
             Some(FirstWrite::Image(image)) => {
-                match (self.state.observed(name).and_then(|observed| ImageTarget::from_ensemble(&observed)), &plan.intent) {
+                match (self.state.observed(name).and_then(|observed| PatchTarget::from_ensemble(&observed)), &plan.intent) {
                     (Some(target), Intent::Upgrade { version, .. }) => {
                         cluster.set_image(&name.namespace, &target, (&image, version), &plan.observed_version, true).await
                     }
@@ -73,7 +73,7 @@ impl ActionService {
                 }
             }
             Some(FirstWrite::ImageRollback(image)) => {
-                match self.state.observed(name).and_then(|observed| ImageTarget::from_ensemble(&observed)) {
+                match self.state.observed(name).and_then(|observed| PatchTarget::from_ensemble(&observed)) {
                     Some(target) => cluster.set_image(&name.namespace, &target, (&image, ""), &plan.observed_version, true).await,
                     None => return Ok(()),
                 }
@@ -104,7 +104,7 @@ impl ActionService {
                 Ok(None) => Err(WriteError::NotFound { object: object.title() }),
                 Err(error) => Err(error),
             },
-            Some(FirstWrite::Stop(command)) => match self.state.observed(name).and_then(|observed| StopTarget::from_ensemble(&observed)) {
+            Some(FirstWrite::Stop(command)) => match self.state.observed(name).and_then(|observed| PatchTarget::from_ensemble(&observed)) {
                 Some(target) => cluster.set_stop_state(&name.namespace, &target, &command, &plan.observed_version, true).await,
                 None => return Ok(()),
             },
