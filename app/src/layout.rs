@@ -16,7 +16,7 @@ use leptos_router::components::Outlet;
 use menagerie_i18n::time::Span;
 use menagerie_routes as routes;
 use menagerie_view::{
-    access::viewer::Viewer,
+    access::viewer::{CordonedNodes, Viewer},
     fleet::{FleetQuery, what_if::WhatIfQuery},
 };
 
@@ -174,7 +174,7 @@ fn unreadable(rows: &[(String, u32)]) -> impl IntoView + use<> {
     view! { <Note shape=Shape::Warn title=text.unreadable_rows detail/> }
 }
 
-fn cordoned((cluster, nodes): (String, Vec<String>)) -> impl IntoView {
+fn cordoned(CordonedNodes { cluster, nodes }: CordonedNodes) -> impl IntoView {
     let text = &messages().what_if;
     let title = (text.cordon_warning)(&cluster, &nodes);
     let href = routes::what_if(&WhatIfQuery { cluster, nodes: nodes.join(","), ..WhatIfQuery::default() }).to_string();

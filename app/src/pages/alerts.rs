@@ -12,7 +12,7 @@ use std::{sync::Arc, time::Duration};
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
-    alerts::{Alert, Mute, Severity},
+    alerts::{Alert, Severity},
     form_field::Field as FieldName,
 };
 use menagerie_routes::{self as routes, Href};
@@ -20,7 +20,7 @@ use menagerie_view::{
     alerts::{
         forms::{MuteForm, ThresholdForm},
         list::AlertQuery,
-        page::AlertsPage,
+        page::{AlertsPage, MuteRow},
     },
     timeline::range::TimeQuery,
 };
@@ -142,7 +142,7 @@ fn strip(state: &ListState, page: &AlertsPage) -> AnyView {
 }
 
 /// Renders the active mutes, and the form that adds one. Renders nothing if there are none and the user can't add any.
-fn mutes(state: &ListState, mutes: Vec<(Mute, bool)>, scopes: Vec<String>, form: MuteForm) -> Option<AnyView> {
+fn mutes(state: &ListState, mutes: Vec<MuteRow>, scopes: Vec<String>, form: MuteForm) -> Option<AnyView> {
     let text = &messages().alerts;
     if mutes.is_empty() && scopes.is_empty() {
         return None;
@@ -153,7 +153,7 @@ fn mutes(state: &ListState, mutes: Vec<(Mute, bool)>, scopes: Vec<String>, form:
     Some(erased(view! { <Panel id="mutes" title=text.mutes note=text.mute_note><ul class="others">{rows}</ul>{form}</Panel> }))
 }
 
-fn mute_row(state: &ListState, (mute, can_unmute): (Mute, bool)) -> impl IntoView + use<> {
+fn mute_row(state: &ListState, MuteRow { mute, can_unmute }: MuteRow) -> impl IntoView + use<> {
     let window = &state.axis.window;
     let text = &messages().alerts;
     let title = format!("{} · {}", mute.rule.map_or(text.all_rules, text.rule), (messages().access.scope)(&mute.scope));

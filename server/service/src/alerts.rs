@@ -15,7 +15,7 @@ use menagerie_model::{
     access::Scope,
     alerts::{Alert, Mute, Threshold, receiver::Topic},
 };
-use menagerie_view::alerts::page::{AlertRow, AlertsFrame};
+use menagerie_view::alerts::page::{AlertRow, AlertsFrame, MuteRow};
 use secrecy::SecretString;
 use tokio::sync::watch;
 
@@ -113,13 +113,13 @@ impl AlertService {
     }
 
     /// Lists mutes, each with whether the caller may end it.
-    pub fn list_mutes(&self, cx: &RequestContext, scope: &str) -> Vec<(Mute, bool)> {
+    pub fn list_mutes(&self, cx: &RequestContext, scope: &str) -> Vec<MuteRow> {
         let scopes = visible_scopes(cx, scope);
         let rights = cx.rights();
         let now = self.clock.now();
         let mutes = self.alerts.cache.mutes.borrow().clone();
         let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
-        active.map(|mute| (mute.clone(), rights.may_within(Verb::Configure, &mute.scope))).collect()
+        active.map(|mute| MuteRow { mute: mute.clone(), can_unmute: rights.may_within(Verb::Configure, &mute.scope) }).collect()
     }
 
     /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.

@@ -56,7 +56,7 @@ pub use batch::{Batch, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
 pub use follow::ZnodeSubscription;
-pub use import::{ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
+pub use import::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
 pub use menagerie_zookeeper::znodes::Counter;
 
 pub(crate) use self::{compare::cmp_walk_order, error::ZnodeAccessError};

@@ -39,18 +39,29 @@ const MEMBERSHIP_GRACE_MS: i64 = 60_000;
 /// The grace period for marking an ensemble as formed, which normally happens within seconds of it serving.
 const FORMED_GRACE_MS: i64 = 60_000;
 
+/// The leader of an ensemble, and the votes that elect it.
+#[derive(Clone, Copy)]
+pub(crate) struct Leadership<'a> {
+    /// The leader's index among the members.
+    pub leader: Option<usize>,
+    /// Whether the members follow a leader that Menagerie can't reach.
+    pub has_unseen_leader: bool,
+    /// `None` if all votes count the same.
+    pub weights: Option<&'a Votes>,
+}
+
 /// Returns all findings, worst first, and their explanations.
 pub(super) fn collect(
     observed: &ObservedEnsemble,
     views: &[MemberView<'_>],
     reported: &ReportedConfig,
     evidence: &DataEvidence,
-    (leader, is_leader_unseen, weights): (Option<usize>, bool, Option<&Votes>),
+    Leadership { leader, has_unseen_leader, weights }: Leadership<'_>,
     unreachable_since: Option<Timestamp>,
     now: Timestamp,
 ) -> (Vec<Finding>, Vec<(Finding, Explanation)>) {
     let mut findings: Vec<Finding> = Vec::new();
-    findings.extend(if is_leader_unseen { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
+    findings.extend(if has_unseen_leader { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
     findings.extend(evidence.findings(views, leader));
     findings.extend(check_versions(views));

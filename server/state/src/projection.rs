@@ -28,6 +28,7 @@ pub(super) use voters::{is_pod_of, listed_voters};
 
 use self::voters::Voters;
 use super::{agreement::DataEvidence, change, findings, verdict};
+use crate::findings::Leadership;
 
 /// A member's status under construction, with the probe results that it is based on.
 pub(super) struct MemberView<'a> {
@@ -75,10 +76,10 @@ pub fn project(
     fill_voter_states(&mut views, leader.is_some());
 
     let has_unseen_leader = leader::has_unseen_leader(&views, previous, now);
-    let leadership = (leader, has_unseen_leader, weights.as_ref());
+    let leadership = Leadership { leader, has_unseen_leader, weights: weights.as_ref() };
     let (findings, explanations) = findings::collect(observed, &views, reported, evidence, leadership, unreachable_since, now);
     mark_faulty_as_down(&mut views, &findings);
-    let quorum_status = QuorumStatus::new(&views, (leader.is_some(), has_unseen_leader), weights.as_ref());
+    let quorum_status = QuorumStatus::new(&views, leadership);
     let is_stopped = observed.stopped.is_some() && observed.replicas == 0;
     let health = verdict::health(is_stopped, &quorum_status, &findings);
     let since = previous.filter(|previous| previous.health == health).map_or(now, |previous| previous.since);

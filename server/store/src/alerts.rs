@@ -26,6 +26,12 @@ const MAX_LISTED: i64 = 50;
 /// The maximum number of resolved alerts to read for a time range.
 const MAX_SEARCHED: u16 = 2_000;
 
+pub struct ResolvedAlerts {
+    pub alerts: Vec<Alert>,
+    /// Whether there might be more.
+    pub is_truncated: bool,
+}
+
 impl Store {
     /// Inserts or updates alerts. A resolved alert stays resolved, even if a replica that was disconnected still considers it firing.
     pub async fn save_alerts(&self, alerts: &[Alert]) -> Result<()> {
@@ -81,8 +87,8 @@ impl Store {
             .collect())
     }
 
-    /// Lists the resolved alerts of `scopes` that fired during `range`, newest first. Also returns whether there might be more.
-    pub async fn resolved_alerts_within(&self, scopes: &[Scope], range: &Range<Timestamp>) -> Result<(Vec<Alert>, bool)> {
+    /// Lists the resolved alerts of `scopes` that fired during `range`, newest first.
+    pub async fn resolved_alerts_within(&self, scopes: &[Scope], range: &Range<Timestamp>) -> Result<ResolvedAlerts> {
         let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
         // The start is only in the body. So read those that ended in the range first, then those that ended soonest after it.
         let rows = sqlx::query!(
@@ -103,7 +109,7 @@ impl Store {
             .filter(|alert| alert.since < range.end)
             .collect();
         alerts.sort_by_key(|alert| std::cmp::Reverse(alert.resolved_at));
-        Ok((alerts, is_truncated))
+        Ok(ResolvedAlerts { alerts, is_truncated })
     }
 
     /// Records a delivery attempt.

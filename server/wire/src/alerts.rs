@@ -6,7 +6,7 @@ use menagerie_model::{Timestamp, alerts, ensemble::gauge::Unit};
 use menagerie_routes::Runbook;
 use menagerie_view::alerts::{
     forms::{MuteForm, ThresholdForm},
-    page::RuleRow,
+    page::{MuteRow, RuleRow, ThresholdRow},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -84,8 +84,9 @@ pub struct Mute {
     pub until: String,
 }
 
-impl From<(alerts::Mute, bool)> for Mute {
-    fn from((alerts::Mute { id, scope, rule, reason, by, until }, _): (alerts::Mute, bool)) -> Self {
+impl From<MuteRow> for Mute {
+    fn from(row: MuteRow) -> Self {
+        let alerts::Mute { id, scope, rule, reason, by, until } = row.mute;
         Self { id, scope: scope.to_string(), rule: rule.map(alerts::Rule::key), reason, by, until: until.rfc3339() }
     }
 }
@@ -167,8 +168,9 @@ pub struct Threshold {
     pub by: String,
 }
 
-impl From<(alerts::Threshold, bool)> for Threshold {
-    fn from((alerts::Threshold { id, scope, labels, rule, settings, by }, _): (alerts::Threshold, bool)) -> Self {
+impl From<ThresholdRow> for Threshold {
+    fn from(row: ThresholdRow) -> Self {
+        let alerts::Threshold { id, scope, labels, rule, settings, by } = row.threshold;
         Self {
             id,
             scope: scope.to_string(),

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    alerts::{Rule, Severity, Threshold},
+    alerts::{Rule, Severity},
     form_field::Field as FieldName,
 };
 use menagerie_routes as routes;
@@ -10,7 +10,7 @@ use menagerie_routes::{ListQuery, Runbook};
 use menagerie_view::{
     alerts::{
         forms::ThresholdForm,
-        page::{RuleRow, RulesPage},
+        page::{RuleRow, RulesPage, ThresholdRow},
     },
     fleet::search::NameKind,
 };
@@ -145,7 +145,7 @@ fn rule_table(page: &RulesPage, form: &ThresholdForm, list: &ListQuery) -> AnyVi
 fn edit_url(page: &RulesPage, row: &RuleRow, scope: &str) -> Option<routes::Href> {
     let widest = page.frame.scopes.first()?;
     let scope = if scope.is_empty() { widest.as_str() } else { scope };
-    let mut thresholds = page.thresholds.iter().map(|(threshold, _)| threshold);
+    let mut thresholds = page.thresholds.iter().map(|row| &row.threshold);
     let own =
         thresholds.find(|threshold| threshold.rule == row.rule && threshold.labels.is_empty() && threshold.scope.to_string() == scope);
     let settings = own.map_or(row.effective, |threshold| threshold.settings);
@@ -189,7 +189,7 @@ fn rule_row(row: &RuleRow, has_values: bool, edit_url: Option<String>) -> AnyVie
     })
 }
 
-fn threshold_row((threshold, can_remove): (Threshold, bool)) -> impl IntoView {
+fn threshold_row(ThresholdRow { threshold, can_remove }: ThresholdRow) -> impl IntoView {
     let text = &messages().alerts;
     let title = format!("{} · {} {}", (text.rule)(threshold.rule), (messages().access.scope)(&threshold.scope), threshold.labels)
         .trim_end()

@@ -38,7 +38,7 @@ pub struct Viewer {
     pub alerts: u32,
     /// Cordoned nodes that have members, by cluster.
     #[serde(default)]
-    pub cordoned: Vec<(String, Vec<String>)>,
+    pub cordoned: Vec<CordonedNodes>,
     pub clusters: Vec<ClusterState>,
     /// The user's saved views and those shared by others.
     #[serde(default)]
@@ -51,6 +51,13 @@ pub struct Viewer {
     /// Number of unreadable stored rows, by table. Only set for global administrators.
     #[serde(default)]
     pub unreadable_rows: Vec<(String, u32)>,
+}
+
+/// The cordoned nodes of one cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CordonedNodes {
+    pub cluster: String,
+    pub nodes: Vec<String>,
 }
 
 impl Viewer {

@@ -25,13 +25,25 @@ pub struct AlertsPage {
     /// The rules of all alerts before filtering, each with the number that are firing.
     pub rules: Vec<(Rule, usize)>,
     /// Each mute, with whether the viewer can end it.
-    pub mutes: Vec<(Mute, bool)>,
+    pub mutes: Vec<MuteRow>,
     /// Those that fired during `window`, newest first. `None` if Postgres is unavailable.
     pub resolved: Option<AlertList>,
     /// Whether there were too many resolved alerts to read them all.
     pub is_truncated: bool,
     pub window: TimeWindow,
     pub frame: AlertsFrame,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MuteRow {
+    pub mute: Mute,
+    pub can_unmute: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ThresholdRow {
+    pub threshold: Threshold,
+    pub can_remove: bool,
 }
 
 /// An alert in a list.
@@ -67,7 +79,7 @@ pub struct RulesPage {
     /// Whether the scope is a single ensemble, in which case the rows have current values.
     pub has_values: bool,
     /// Each threshold, with whether the viewer can remove it.
-    pub thresholds: Vec<(Threshold, bool)>,
+    pub thresholds: Vec<ThresholdRow>,
     pub frame: AlertsFrame,
 }
 

@@ -12,7 +12,7 @@ use menagerie_model::{
     form_field::Field,
     znodes::change::{ImportFileError, ZnodeInputError},
 };
-use menagerie_service::znodes::{Record, parse_substitute_acl, substitute_hidden_digests};
+use menagerie_service::znodes::{ImportOptions, Record, parse_substitute_acl, substitute_hidden_digests};
 use menagerie_view::requests::page::Submitted;
 use menagerie_wire::{ChangeRequest, ImportZnodes, ZnodesImported};
 use serde::Deserialize;
@@ -98,7 +98,7 @@ pub(crate) async fn import(
     }
     let mut records = body.znodes.into_iter().map(parse_znode).collect::<Result<Vec<_>>>()?;
     substitute_hidden_digests(&mut records, &parse_substitute_acl(&body.substitute_acl.join("\n"))?)?;
-    let options = (body.replace, body.reason.as_str(), params.dry_run);
+    let options = ImportOptions { replace: body.replace, reason: &body.reason, dry_run: params.dry_run };
     let counters = body.counters.into_iter().map(parse_counter).collect::<Result<Vec<_>>>()?;
     let mut imported = match services.znodes().import_znodes(&cx, &name, records, options).await? {
         Submitted::Started(imported) => imported,

@@ -1,5 +1,7 @@
 //! Acknowledges and mutes alerts. Both need the `configure` verb on the alert's scope, and appear in the audit log and on the timeline.
 
+use std::ops::RangeInclusive;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -24,7 +26,7 @@ use crate::{
     operations::{invalid, validate_reason},
 };
 
-const MUTE_HOURS_RANGE: (u16, u16) = (1, 90 * 24);
+const MUTE_HOURS_RANGE: RangeInclusive<u16> = 1..=90 * 24;
 
 impl AlertService {
     /// Records that the caller is handling an alert. The alert keeps firing.
@@ -63,7 +65,7 @@ impl AlertService {
     /// Ends a mute early.
     pub async fn unmute_alerts(&self, cx: &RequestContext, id: &str) -> Result<()> {
         self.refresh_alerts().await?;
-        let (mute, _) = self.list_mutes(cx, "").into_iter().find(|(mute, _)| mute.id == id).ok_or_else(not_found)?;
+        let mute = self.list_mutes(cx, "").into_iter().find(|row| row.mute.id == id).ok_or_else(not_found)?.mute;
         cx.authorize_within(Verb::Configure, &mute.scope)?;
         let intent =
             self.alert_intent(cx, AuditAction::UnmuteAlerts, &mute.scope).with_change(Some(audit_json(&mute.scope, mute.rule)), None);

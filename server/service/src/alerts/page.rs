@@ -37,9 +37,9 @@ impl AlertService {
         let scopes = visible_scopes(cx, scope);
         let stored =
             self.store.resolved_alerts_within(&scopes, &(window.from..window.to)).await.ok_or_warn("could not list the resolved alerts");
-        let is_truncated = matches!(stored, Some((_, true)));
+        let is_truncated = stored.as_ref().is_some_and(|stored| stored.is_truncated);
         let resolved_row = |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
-        let resolved: Option<Vec<AlertRow>> = stored.map(|(alerts, _)| alerts.into_iter().map(resolved_row).collect());
+        let resolved: Option<Vec<AlertRow>> = stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
         let firing = self.list_alerts(cx, scope);
 
         let counts = Rule::ALL.into_iter().map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));

@@ -12,7 +12,7 @@ use menagerie_model::{
 use menagerie_store::AlertChange;
 use menagerie_view::alerts::{
     forms::ThresholdForm,
-    page::{RuleRow, RulesPage},
+    page::{RuleRow, RulesPage, ThresholdRow},
 };
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -55,13 +55,16 @@ impl AlertService {
     }
 
     /// Lists thresholds, each with whether the caller may remove it.
-    pub fn list_thresholds(&self, cx: &RequestContext, scope: &str) -> Vec<(Threshold, bool)> {
+    pub fn list_thresholds(&self, cx: &RequestContext, scope: &str) -> Vec<ThresholdRow> {
         let scopes = visible_scopes(cx, scope);
         let rights = cx.rights();
         let all = self.alerts.cache.thresholds.borrow().clone();
         all.iter()
             .filter(|threshold| overlaps(&scopes, &threshold.scope))
-            .map(|threshold| (threshold.clone(), rights.may_within(Verb::Configure, &threshold.scope)))
+            .map(|threshold| ThresholdRow {
+                threshold: threshold.clone(),
+                can_remove: rights.may_within(Verb::Configure, &threshold.scope),
+            })
             .collect()
     }
 
@@ -88,7 +91,7 @@ impl AlertService {
 
     pub async fn remove_threshold(&self, cx: &RequestContext, id: &str) -> Result<()> {
         self.refresh_alerts().await?;
-        let (threshold, _) = self.list_thresholds(cx, "").into_iter().find(|(threshold, _)| threshold.id == id).ok_or_else(not_found)?;
+        let threshold = self.list_thresholds(cx, "").into_iter().find(|row| row.threshold.id == id).ok_or_else(not_found)?.threshold;
         cx.authorize_within(Verb::Configure, &threshold.scope)?;
         let intent =
             self.alert_intent(cx, AuditAction::RemoveThreshold, &threshold.scope).with_change(Some(threshold_json(&threshold)), None);

@@ -4,7 +4,7 @@ use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{EnsembleName, Verb, access::Scope, clusters::ClusterState, operations::OperationRow};
-use menagerie_view::access::viewer::Viewer;
+use menagerie_view::access::viewer::{CordonedNodes, Viewer};
 
 use super::{CacheKey, FleetService, Inputs, ResponseCache, covers};
 
@@ -16,7 +16,7 @@ pub struct Counts {
     ensembles: u32,
     open_operations: Option<u32>,
     alerts: u32,
-    cordoned: Vec<(String, Vec<String>)>,
+    cordoned: Vec<CordonedNodes>,
     clusters: Vec<ClusterState>,
 }
 

@@ -10,7 +10,10 @@ use menagerie_model::{
     EnsembleStatus, Verb,
     kubernetes::node::{CORDONED, Node},
 };
-use menagerie_view::fleet::what_if::{WhatIfPage, WhatIfQuery};
+use menagerie_view::{
+    access::viewer::CordonedNodes,
+    fleet::what_if::{WhatIfPage, WhatIfQuery},
+};
 
 use super::FleetService;
 
@@ -24,7 +27,7 @@ impl FleetService {
     }
 
     /// Returns the cordoned nodes that host members of these ensembles, by cluster.
-    pub(crate) fn cordoned_nodes(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<(String, Vec<String>)> {
+    pub(crate) fn cordoned_nodes(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<CordonedNodes> {
         let by_cluster = self.clusters.iter().map(|cluster| {
             let mut nodes = cluster.cordoned_nodes();
             if !nodes.is_empty() {
@@ -33,8 +36,8 @@ impl FleetService {
                 nodes.retain(|node| used.contains(node));
             }
             nodes.sort();
-            (cluster.name().to_owned(), nodes)
+            CordonedNodes { cluster: cluster.name().to_owned(), nodes }
         });
-        by_cluster.filter(|(_, nodes)| !nodes.is_empty()).collect()
+        by_cluster.filter(|cordoned| !cordoned.nodes.is_empty()).collect()
     }
 }

@@ -23,8 +23,8 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, mask_digests, names_user,
-    parse_cursor, parse_path,
+    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, mask_digests,
+    names_user, parse_cursor, parse_path,
 };
 
 /// The limits for one page of a comparison: time spent and differences found.
@@ -118,7 +118,7 @@ impl ZnodeService {
             }
             records.push(Record { path: to, data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() });
         }
-        self.import_znodes(cx, &target_name, records, (true, reason, false)).await
+        self.import_znodes(cx, &target_name, records, ImportOptions { replace: true, reason, dry_run: false }).await
     }
 
     async fn open_cursor(&self, cx: &RequestContext, name: &EnsembleName, root: &ZnodePath, after: &str) -> Result<TreeCursor> {

@@ -12,7 +12,7 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    ImportSummary, Record, ZnodeAccessError, ZnodeService,
+    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService,
     compare::{MAX_ROWS, PAGE_TIME_LIMIT, cmp_walk_order, is_compared},
 };
 
@@ -47,7 +47,7 @@ impl ZnodeService {
         for record in &mut records {
             record.keeps_data |= !selected.contains(&record.path);
         }
-        self.import_znodes(cx, name, records, (true, reason, false)).await
+        self.import_znodes(cx, name, records, ImportOptions { replace: true, reason, dry_run: false }).await
     }
 }
 

@@ -61,6 +61,14 @@ pub struct ImportSummary {
     pub counters_behind: Vec<ZnodePath>,
 }
 
+#[derive(Clone, Copy, Debug)]
+pub struct ImportOptions<'a> {
+    /// Whether to overwrite znodes with different data.
+    pub replace: bool,
+    pub reason: &'a str,
+    pub dry_run: bool,
+}
+
 impl ZnodeService {
     /// Returns the import page. Requires permission to write znodes.
     pub fn open_import(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ImportPage> {
@@ -86,13 +94,13 @@ impl ZnodeService {
         Ok(!names.iter().any(|child| is_client_znode(&root.child(child))))
     }
 
-    /// Creates missing znodes. Overwrites those with different data only if `replace` is set. A dry run never files a request.
+    /// Creates missing znodes. A dry run never files a request.
     pub async fn import_znodes(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
         records: Vec<Record>,
-        (replace, reason, dry_run): (bool, &str, bool),
+        options: ImportOptions<'_>,
     ) -> Result<Submitted<ImportSummary>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         for record in &records {
@@ -101,7 +109,7 @@ impl ZnodeService {
                 return Err(blocked(&record.path, ZnodeBlocker::Reserved));
             }
         }
-        self.import(cx, name, records, (replace, reason, dry_run)).await
+        self.import(cx, name, records, options).await
     }
 
     async fn import(
@@ -109,8 +117,9 @@ impl ZnodeService {
         cx: &RequestContext,
         name: &EnsembleName,
         records: Vec<Record>,
-        (replace, reason, dry_run): (bool, &str, bool),
+        options: ImportOptions<'_>,
     ) -> Result<Submitted<ImportSummary>> {
+        let ImportOptions { replace, reason, dry_run } = options;
         self.status_of(name)?;
         let Some(first) = records.first().map(|record| record.path.clone()) else {
             return Ok(Submitted::Started(ImportSummary::default()));

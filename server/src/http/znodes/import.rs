@@ -30,7 +30,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_service::{
     Services,
-    znodes::{ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
+    znodes::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
 };
 use menagerie_view::{backups::past::PastQuery, requests::page::Submitted, znodes::import::ImportPreview};
 
@@ -87,7 +87,10 @@ pub(crate) async fn import_znodes(
         let submitted = if form.only_selected {
             services.znodes().import_selected(&cx, &name, (records, &form.selected), &reason).await?
         } else {
-            services.znodes().import_znodes(&cx, &name, records, (form.replace, &reason, false)).await?
+            services
+                .znodes()
+                .import_znodes(&cx, &name, records, ImportOptions { replace: form.replace, reason: &reason, dry_run: false })
+                .await?
         };
         Ok(match submitted {
             Submitted::Started(imported) => redirect_to_znode(&name, &first, &imported.counters_behind),
@@ -110,8 +113,12 @@ async fn preview_import(
 ) -> Result<ImportPreview> {
     let ImportForm { lines, skipped, to, acl, replace, .. } = form;
     let (rows, is_complete) = services.znodes().compare_file(cx, name, &records).await?;
-    let ImportSummary { created, replaced, unchanged, conflicts, counters_behind, .. } =
-        services.znodes().import_znodes(cx, name, records, (replace, "", true)).await?.started().unwrap_or_default();
+    let ImportSummary { created, replaced, unchanged, conflicts, counters_behind, .. } = services
+        .znodes()
+        .import_znodes(cx, name, records, ImportOptions { replace, reason: "", dry_run: true })
+        .await?
+        .started()
+        .unwrap_or_default();
     Ok(ImportPreview {
         lines,
         to,

@@ -3,6 +3,7 @@
 use menagerie_model::{Member, MemberState, MyId, Quorum, Votes};
 
 use super::MemberView;
+use crate::findings::Leadership;
 
 /// Returns the leader's value, or else the largest among the members that respond.
 pub fn leader_or_max(views: &[MemberView<'_>], leader: Option<usize>, value: impl Fn(&MemberView<'_>) -> Option<u64>) -> Option<u64> {
@@ -26,7 +27,7 @@ pub struct QuorumStatus {
 
 impl QuorumStatus {
     /// Counts by weight where the committed configuration has weights.
-    pub fn new(views: &[MemberView<'_>], (has_leader, has_unseen_leader): (bool, bool), weights: Option<&Votes>) -> Self {
+    pub fn new(views: &[MemberView<'_>], Leadership { leader, has_unseen_leader, weights }: Leadership<'_>) -> Self {
         let ids = |predicate: fn(&Member) -> bool| -> Vec<MyId> {
             views.iter().map(|view| &view.member).filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
         };
@@ -38,7 +39,7 @@ impl QuorumStatus {
         let votes = weights.unwrap_or(&equal);
         Self {
             quorum: Quorum { voters: all.len() as u16, serving: staying.len() as u16 },
-            has_leader,
+            has_leader: leader.is_some(),
             has_unseen_leader,
             has_quorum: votes.has_quorum(&serving),
             may_have_quorum: serving_or_unknown.len() > serving.len() && votes.has_quorum(&serving_or_unknown),

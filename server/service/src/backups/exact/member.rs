@@ -98,7 +98,12 @@ impl BackupService {
     }
 }
 
-type Range = (String, u64, u64);
+#[derive(Clone, PartialEq, Eq)]
+struct Range {
+    path: String,
+    first_block: u64,
+    blocks: u64,
+}
 
 pub struct MemberVolume {
     files: MemberFiles,
@@ -114,14 +119,14 @@ impl Volume for MemberVolume {
     }
 
     fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
-        let range = (path.to_owned(), first_block, blocks);
+        let range = Range { path: path.to_owned(), first_block, blocks };
         let task =
             self.prefetched.take().filter(|(prefetched, _)| *prefetched == range).map_or_else(|| self.spawn_read(range), |(_, task)| task);
         self.runtime.wait(async { task.await? })
     }
 
     fn prefetch(&mut self, path: &str, first_block: u64, blocks: u64) {
-        let range = (path.to_owned(), first_block, blocks);
+        let range = Range { path: path.to_owned(), first_block, blocks };
         self.prefetched = Some((range.clone(), self.spawn_read(range)));
     }
 
@@ -135,7 +140,7 @@ impl Volume for MemberVolume {
 }
 
 impl MemberVolume {
-    fn spawn_read(&self, (path, first_block, blocks): Range) -> JoinHandle<io::Result<Vec<u8>>> {
+    fn spawn_read(&self, Range { path, first_block, blocks }: Range) -> JoinHandle<io::Result<Vec<u8>>> {
         let container = self.files.container.clone();
         self.runtime.handle.spawn(async move {
             for _ in 1..READ_ATTEMPTS {
