@@ -87,7 +87,7 @@ async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodT
 async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    run.with_retry(|| cluster.pod_values(&namespace, object, (pod, uid))).await
+    run.with_retry(|| cluster.pod_values(&namespace, object, pod, uid)).await
 }
 
 fn changes(run: &Run<'_>) -> Vec<PodChange> {

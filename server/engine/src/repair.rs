@@ -51,7 +51,7 @@ impl Write for RestoreImage<'_> {
     }
 
     async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
-        cluster.set_image(namespace, &self.target, (self.image, ""), &version, false).await
+        cluster.set_image(namespace, &self.target, self.image, "", &version, false).await
     }
 }
 

@@ -51,7 +51,7 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
         preflight::await_pass(run, pod).await?;
         deployment::ensure_startable(run).await?;
         data_loss::record_watermark(run, Some(myid)).await?;
-        eviction::remove_pod(run, myid, (pod, old_uid)).await?;
+        eviction::remove_pod(run, myid, pod, old_uid).await?;
     }
     let watermark = run.progress.steps[run.step_index].watermark;
     // In a round, the planned pod itself may have the right template already.

@@ -25,18 +25,18 @@ pub(super) async fn await_rollout(run: &mut Run<'_>, version: &str) -> Result<()
     let members = run.plan.now.voters.len() + run.plan.now.observers.len();
     for required in 1..=members {
         run.renew_deadline();
-        run.wait_until(0, |snapshot| rollout_checks(snapshot, &image, version, (required, members))).await?;
+        run.wait_until(0, |snapshot| rollout_checks(snapshot, &image, version, required, members)).await?;
     }
     run.renew_deadline();
     run.wait_until(0, |snapshot| {
-        let mut checks = rollout_checks(snapshot, &image, version, (members, members));
+        let mut checks = rollout_checks(snapshot, &image, version, members, members);
         checks.extend([conditions::one_leader(snapshot, voters), conditions::synced(snapshot), operator_scale::caught_up(snapshot)]);
         checks
     })
     .await
 }
 
-fn rollout_checks(snapshot: &Snapshot, image: &str, version: &str, (required, total): (usize, usize)) -> Vec<Check> {
+fn rollout_checks(snapshot: &Snapshot, image: &str, version: &str, required: usize, total: usize) -> Vec<Check> {
     let is_new = |member: &&Member| {
         member.facts.as_ref().is_some_and(|facts| runs_image(snapshot, facts, image) && facts.ready && !facts.terminating)
     };

@@ -148,7 +148,7 @@ impl Write for SetImage<'_> {
     }
 
     async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
-        cluster.set_image(namespace, self.target, (self.image, &self.release), &version, false).await
+        cluster.set_image(namespace, self.target, self.image, &self.release, &version, false).await
     }
 }
 

@@ -79,7 +79,8 @@ impl AccessService {
         cx: &RequestContext,
         action: AuditAction,
         change: &AccessChange,
-        (before, after): (Option<Value>, Option<Value>),
+        before: Option<Value>,
+        after: Option<Value>,
     ) -> Result<()> {
         let now = self.clock.now();
         let intent = AuditIntent::new(cx, action, now).with_change(before, after);

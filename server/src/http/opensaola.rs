@@ -28,8 +28,7 @@ use menagerie_service::{
     Services,
     opensaola::{ChangeOutcome, Confirmation, PackageRequest, UpdateConfirmation},
 };
-use menagerie_view::checkbox;
-use menagerie_view::{opensaola::CheckedUpload, requests::page::Submitted};
+use menagerie_view::{checkbox, opensaola::CheckedUpload, requests::page::Submitted};
 use serde::Deserialize;
 
 use super::{
@@ -71,7 +70,7 @@ pub(crate) async fn publish(
 
 async fn confirm(services: &Services, cx: &RequestContext, cluster: &str, upload: Upload) -> Response {
     let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.checked_archive) else { return problem(&AppError::BadRequest) };
-    match services.opensaola().publish_package(cx, cluster, archive, (&upload.reason, Some(&upload.replaces))).await {
+    match services.opensaola().publish_package(cx, cluster, archive, &upload.reason, Some(&upload.replaces)).await {
         Ok((check, outcome)) => redirect_to_packages("publish", &check.name, outcome),
         // The package was written, so the package list shows its state.
         Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => redirect_with_error(error, cx, &routes::packages()),

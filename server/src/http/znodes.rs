@@ -91,7 +91,7 @@ pub(crate) async fn change_znode(
             let page = state
                 .services
                 .znodes()
-                .plan_znode_change(&cx, &name, (action, form), refusal)
+                .plan_znode_change(&cx, &name, action, form, refusal)
                 .await
                 .ok_or_debug("could not plan the refused change again");
             reply_rejected(&parts.headers, &error, cause, page)
@@ -122,7 +122,7 @@ pub(crate) async fn copy_compared_znodes(
     let page = routes::compare_znodes(&name, &query);
     let reason = field("reason");
     let submitted =
-        async { services.znodes().copy_compared_znodes(&submit_context(&cx, &submit)?, &name, (&query, &selected), &reason).await };
+        async { services.znodes().copy_compared_znodes(&submit_context(&cx, &submit)?, &name, &query, &selected, &reason).await };
     match submitted.await {
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(imported)) => redirect_with_warning(&page, &imported.counters_behind),

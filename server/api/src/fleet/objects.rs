@@ -78,7 +78,7 @@ pub(crate) async fn change(
         return Ok(Json(ObjectChange::from_plan(services.fleet().review_object(&cx, &name, action).await?, false)).into_response());
     }
     let plan = services.fleet().plan_object(&cx, &name, action)?;
-    match services.fleet().change_object(&cx, (&name, action), &body.reason, None).await? {
+    match services.fleet().change_object(&cx, &name, action, &body.reason, None).await? {
         Submitted::Started(_) => Ok(Json(ObjectChange::from_plan(plan, true)).into_response()),
         Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
     }

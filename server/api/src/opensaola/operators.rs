@@ -59,8 +59,7 @@ pub(crate) async fn create(
     }
     let confirmation = Confirmation { reason: &reason, reviewed_version: plan.as_deref(), typed_name: None };
     let outcome = services.opensaola().create_operator(&cx, &form, confirmation).await?;
-    let response =
-        OperatorChange::new(&path.cluster, (&form.namespace, &form.name), OperatorAction::Create, outcome == ChangeOutcome::Done);
+    let response = OperatorChange::new(&path.cluster, &form.namespace, &form.name, OperatorAction::Create, outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }
 
@@ -88,6 +87,6 @@ pub(crate) async fn change(
     }
     let confirmation = Confirmation { reason: &body.reason, reviewed_version: body.plan.as_deref(), typed_name: None };
     let outcome = services.opensaola().change_operator(&cx, request, confirmation).await?;
-    let response = OperatorChange::new(cluster, (namespace, name), action, outcome == ChangeOutcome::Done);
+    let response = OperatorChange::new(cluster, namespace, name, action, outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())
 }

@@ -86,8 +86,8 @@ pub(crate) async fn publish(
     if params.dry_run {
         return Ok(Json(PackageCheck::from(services.opensaola().check_package(&cx, &path.cluster, archive).await?.check)).into_response());
     }
-    let confirmation = (params.reason.as_str(), params.replaces.as_deref());
-    let (check, outcome) = services.opensaola().publish_package(&cx, &path.cluster, archive, confirmation).await?;
+    let (check, outcome) =
+        services.opensaola().publish_package(&cx, &path.cluster, archive, &params.reason, params.replaces.as_deref()).await?;
     let response = PackageChange::new(&path.cluster, &check.name, "publish", outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }

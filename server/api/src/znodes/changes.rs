@@ -129,7 +129,7 @@ pub(crate) async fn set_acl(
     let cx = params.apply(cx)?;
     if params.dry_run {
         let form = ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) };
-        let page = services.znodes().plan_znode_change(&cx, &name, (ZnodeAction::Acl, form), None).await?;
+        let page = services.znodes().plan_znode_change(&cx, &name, ZnodeAction::Acl, form, None).await?;
         return match page.subtree_refusal {
             Some(refusal) if body.below.is_some() => Err(Error::new(*refusal, "could not plan the ACL of a subtree").into()),
             _ => Ok(Json(ZnodeChangeResult::from_plan(page)).into_response()),
@@ -163,7 +163,7 @@ pub(crate) async fn copy(
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    copy_or_move(&services, &cx, &name, (ZnodeAction::Copy, params), body).await
+    copy_or_move(&services, &cx, &name, ZnodeAction::Copy, params, body).await
 }
 
 /// Moves a subtree. The move is atomic if it fits into one transaction.
@@ -177,7 +177,7 @@ pub(crate) async fn move_subtree(
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    copy_or_move(&services, &cx, &name, (ZnodeAction::Move, params), body).await
+    copy_or_move(&services, &cx, &name, ZnodeAction::Move, params, body).await
 }
 
 /// Deletes a znode, recursively if `below` is set.
@@ -233,7 +233,8 @@ async fn copy_or_move(
     services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
-    (action, params): (ZnodeAction, ChangeParams),
+    action: ZnodeAction,
+    params: ChangeParams,
     body: CopyZnode,
 ) -> ChangeResponse {
     if params.dry_run {
@@ -267,7 +268,7 @@ async fn respond(services: &Services, cx: &RequestContext, submitted: Submitted<
 }
 
 async fn plan(services: &Services, cx: &RequestContext, name: &EnsembleName, action: ZnodeAction, form: ZnodeForm) -> ChangeResponse {
-    let page = services.znodes().plan_znode_change(cx, name, (action, form), None).await?;
+    let page = services.znodes().plan_znode_change(cx, name, action, form, None).await?;
     Ok(Json(ZnodeChangeResult::from_plan(page)).into_response())
 }
 

@@ -57,7 +57,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 reason: target.reason.clone(),
                 ..CreateZnode::default()
             };
-            post_change(client, output, (&target.ensemble, &target.submit), "create", &body).await
+            post_change(client, output, &target.ensemble, &target.submit, "create", &body).await
         }
         ZnodeCommand::Set { target, data, version } => {
             let version = version_or_current(client, target, |stat| stat.version, *version).await?;
@@ -71,7 +71,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 null: data.null,
                 ..WriteZnode::default()
             };
-            post_change(client, output, (&target.ensemble, &target.submit), "write", &body).await
+            post_change(client, output, &target.ensemble, &target.submit, "write", &body).await
         }
         ZnodeCommand::Acl { target, entries, version, all } => {
             let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
@@ -86,7 +86,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 below: *all,
                 ..SetZnodeAcl::default()
             };
-            post_change(client, output, (&target.ensemble, &target.submit), "acl", &body).await
+            post_change(client, output, &target.ensemble, &target.submit, "acl", &body).await
         }
         ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
@@ -100,13 +100,13 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 hard_bytes: parse_amount("--hard-bytes", hard_bytes.as_deref())?,
                 version: None,
             };
-            post_change(client, output, (&target.ensemble, &target.submit), "quota", &body).await
+            post_change(client, output, &target.ensemble, &target.submit, "quota", &body).await
         }
         ZnodeCommand::Copy { target, to } => {
-            post_change(client, output, (&target.ensemble, &target.submit), "copy", &copy_body(target, to)).await
+            post_change(client, output, &target.ensemble, &target.submit, "copy", &copy_body(target, to)).await
         }
         ZnodeCommand::Move { target, to } => {
-            post_change(client, output, (&target.ensemble, &target.submit), "move", &copy_body(target, to)).await
+            post_change(client, output, &target.ensemble, &target.submit, "move", &copy_body(target, to)).await
         }
         ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
         ZnodeCommand::Delete { target, all, newest, .. } => delete(client, output, target, *all, newest.as_deref()).await,
@@ -116,7 +116,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             show_list(output, changes.items, table::changes)
         }
         ZnodeCommand::Undo { ensemble, number, submit } => {
-            post_change(client, output, (ensemble, submit), "undo", &UndoZnodeChange { number: *number }).await
+            post_change(client, output, ensemble, submit, "undo", &UndoZnodeChange { number: *number }).await
         }
         ZnodeCommand::Export { ensemble, path, to } => {
             let export = Export::start(client, ensemble, path).await?;
@@ -193,7 +193,7 @@ async fn delete(client: &ApiClient, output: Output, target: &TargetArgs, all: Op
             Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
         }
     }
-    post_change(client, output, (&target.ensemble, &target.submit), "delete", &body).await
+    post_change(client, output, &target.ensemble, &target.submit, "delete", &body).await
 }
 
 /// Prompts for confirmation if the ACL may lock Menagerie out.
@@ -250,7 +250,8 @@ fn copy_body(target: &TargetArgs, to: &str) -> CopyZnode {
 async fn post_change(
     client: &ApiClient,
     output: Output,
-    (ensemble, submit): (&str, &SubmitArgs),
+    ensemble: &str,
+    submit: &SubmitArgs,
     action: &str,
     body: &impl Serialize,
 ) -> Result<(), Failure> {

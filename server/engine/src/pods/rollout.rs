@@ -37,7 +37,7 @@ pub(crate) async fn await_pods(run: &mut Run<'_>, object: &PodObject) -> Result<
                 updated = now_updated;
                 run.renew_deadline();
             }
-            let mut checks = checks(&snapshot, (updated, members), voters);
+            let mut checks = checks(&snapshot, updated, members, voters);
             let done = checks.iter().all(|check| check.met);
             let unmet = checks.iter().find(|check| !check.met).map(|check| check.condition);
             let idle = if done { None } else { idle_owner(&snapshot) };
@@ -58,7 +58,7 @@ fn is_serving(member: &Member) -> bool {
     member.state.is_serving() && member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating)
 }
 
-fn checks(snapshot: &Snapshot, (updated, members): (usize, usize), voters: u16) -> Vec<Check> {
+fn checks(snapshot: &Snapshot, updated: usize, members: usize, voters: u16) -> Vec<Check> {
     vec![
         check(Condition::PodAsWritten, updated >= members, format!("{updated} of {members}"), snapshot.at),
         conditions::one_leader(snapshot, voters),

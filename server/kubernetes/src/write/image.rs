@@ -63,7 +63,8 @@ impl Cluster {
         &self,
         namespace: &str,
         target: &PatchTarget,
-        (image, version): (&str, &str),
+        image: &str,
+        version: &str,
         resource_version: &str,
         dry_run: bool,
     ) -> Result<(), WriteError> {

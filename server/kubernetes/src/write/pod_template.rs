@@ -92,7 +92,7 @@ impl Cluster {
     }
 
     /// Fetches the actual values of the pod with this UID. Returns `None` if it doesn't exist.
-    pub async fn pod_values(&self, namespace: &str, object: &PodObject, (pod, uid): (&str, &str)) -> Result<Option<PodValues>, WriteError> {
+    pub async fn pod_values(&self, namespace: &str, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let live = with_timeout(format!("Pod {pod}"), pods.get_opt(pod)).await?;
         let live = live.filter(|live| live.metadata.uid.as_deref() == Some(uid));

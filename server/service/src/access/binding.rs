@@ -40,7 +40,7 @@ impl AccessService {
                 AccessChange::BindTemporarily { id, account, temporary: TemporaryBinding { binding: binding.clone(), expires_at } }
             }
         };
-        self.change_access(cx, AuditAction::BindRole, &change, (None, Some(after))).await?;
+        self.change_access(cx, AuditAction::BindRole, &change, None, Some(after)).await?;
         Ok(BindingRow { id: BindingId(id.to_string()), binding, group: None, expires_at, removable: true })
     }
 
@@ -59,7 +59,7 @@ impl AccessService {
         let account = AccountId(account.to_string());
         let (_, name) = self.resolve_account(&account).await?;
         let before = json!({ "account": name, "role": binding.role, "scope": binding.scope });
-        self.change_access(cx, AuditAction::UnbindRole, &AccessChange::Unbind { id }, (Some(before), None)).await?;
+        self.change_access(cx, AuditAction::UnbindRole, &AccessChange::Unbind { id }, Some(before), None).await?;
         Ok(account)
     }
 }

@@ -55,7 +55,7 @@ impl AccessService {
         let id = Uuid::now_v7();
         let after = audit_json(&group, &binding, false);
         let change = AccessChange::AddRule { id, group, binding };
-        self.change_access(cx, AuditAction::BindRole, &change, (None, Some(after))).await?;
+        self.change_access(cx, AuditAction::BindRole, &change, None, Some(after)).await?;
         Ok(GroupRuleId(id.to_string()))
     }
 
@@ -70,13 +70,8 @@ impl AccessService {
         }
         let action = if is_enabled { AuditAction::BindRole } else { AuditAction::UnbindRole };
         let audit_json = |is_enabled| Some(audit_json(&rule.group, &rule.binding, is_enabled));
-        self.change_access(
-            cx,
-            action,
-            &AccessChange::SetRuleEnabled { id, is_enabled },
-            (audit_json(rule.enforced), audit_json(is_enabled)),
-        )
-        .await
+        self.change_access(cx, action, &AccessChange::SetRuleEnabled { id, is_enabled }, audit_json(rule.enforced), audit_json(is_enabled))
+            .await
     }
 
     pub async fn remove_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<()> {
@@ -85,7 +80,8 @@ impl AccessService {
             cx,
             AuditAction::UnbindRole,
             &AccessChange::RemoveRule { id },
-            (Some(audit_json(&rule.group, &rule.binding, rule.enforced)), None),
+            Some(audit_json(&rule.group, &rule.binding, rule.enforced)),
+            None,
         )
         .await
     }

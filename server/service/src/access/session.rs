@@ -43,7 +43,7 @@ impl AccessService {
         let not_found = || Error::new(AppError::NoSuchGrant, "could not read the key of a web session");
         let key = hex::decode(key).ok().and_then(|bytes| bytes.try_into().ok()).ok_or_else(not_found)?;
         let change = AccessChange::EndSession { account: id, key };
-        self.change_access(cx, AuditAction::EndSession, &change, (Some(json!({ "account": name })), None)).await
+        self.change_access(cx, AuditAction::EndSession, &change, Some(json!({ "account": name })), None).await
     }
 
     /// Allows the account's owner and global administrators.

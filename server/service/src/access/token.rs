@@ -80,7 +80,7 @@ impl AccessService {
             expires_at,
             issued_by: Some(cx.account()),
         };
-        self.change_access(cx, AuditAction::CreateToken, &AccessChange::CreateToken(new), (None, Some(after))).await?;
+        self.change_access(cx, AuditAction::CreateToken, &AccessChange::CreateToken(new), None, Some(after)).await?;
         Ok((TokenId(id.to_string()), OneTimeSecret { name, secret: token.secret }))
     }
 
@@ -94,7 +94,7 @@ impl AccessService {
             return Err(not_found());
         }
         let before = json!({ "token": name });
-        self.change_access(cx, AuditAction::RevokeToken, &AccessChange::RevokeToken { id }, (Some(before), None)).await
+        self.change_access(cx, AuditAction::RevokeToken, &AccessChange::RevokeToken { id }, Some(before), None).await
     }
 }
 

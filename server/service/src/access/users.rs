@@ -75,7 +75,7 @@ impl AccessService {
         };
         let after = json!({ "account": name, "kind": kind, "binding": binding });
         let change = AccessChange::AddAccount { id, name, kind, password_hash, binding, created_by: Some(cx.account()) };
-        self.change_access(cx, AuditAction::AddAccount, &change, (None, Some(after))).await?;
+        self.change_access(cx, AuditAction::AddAccount, &change, None, Some(after)).await?;
         Ok((AccountId(id.to_string()), initial_password))
     }
 
@@ -86,7 +86,7 @@ impl AccessService {
         let password = secret::generate_password();
         let password_hash = self.accounts.hash_password(SecretString::from(password.clone())).await?;
         let change = AccessChange::SetPassword { account, password_hash, set_by: Some(cx.account()) };
-        self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": name })))).await?;
+        self.change_access(cx, AuditAction::SetPassword, &change, None, Some(json!({ "account": name }))).await?;
         Ok(OneTimeSecret { name, secret: password })
     }
 
@@ -104,7 +104,7 @@ impl AccessService {
         }
         let password_hash = self.accounts.hash_password(new).await?;
         let change = AccessChange::SetPassword { account: cx.account(), password_hash, set_by };
-        self.change_access(cx, AuditAction::SetPassword, &change, (None, Some(json!({ "account": cx.actor })))).await
+        self.change_access(cx, AuditAction::SetPassword, &change, None, Some(json!({ "account": cx.actor }))).await
     }
 
     /// Disables or enables an account. Writes and audits nothing if the account is already in that state.
@@ -122,7 +122,7 @@ impl AccessService {
             true => (AuditAction::DisableAccount, AccessChange::Disable { account }),
             false => (AuditAction::EnableAccount, AccessChange::Enable { account }),
         };
-        self.change_access(cx, action, &change, (None, Some(json!({ "account": name })))).await
+        self.change_access(cx, action, &change, None, Some(json!({ "account": name }))).await
     }
 
     /// Returns an account's database ID and name.

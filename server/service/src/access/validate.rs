@@ -1,5 +1,7 @@
 //! Parses the fields of the access forms. Reports the first error with its field.
 
+use std::ops::RangeInclusive;
+
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     access::{AccountKind, Binding, Role, RoleDuration, Scope},
@@ -13,7 +15,7 @@ use super::super::operations::invalid;
 const MAX_NAME_LEN: u16 = 100;
 const MAX_GROUP_LEN: u16 = 300;
 /// Minimum and maximum lifetime of a token.
-const TOKEN_DAYS_RANGE: (u16, u16) = (1, 365);
+const TOKEN_DAYS_RANGE: RangeInclusive<u16> = 1..=365;
 /// Length bounds for user-chosen passwords. NIST SP 800-63B requires at least 8 characters and favours length over other rules.
 const PASSWORD_LEN_RANGE: (u16, u16) = (12, 200);
 
@@ -56,13 +58,13 @@ pub fn days(input: &str) -> Result<u16> {
     number(Field::Days, TOKEN_DAYS_RANGE, input)
 }
 
-/// Parses an integer within inclusive bounds.
-pub fn number(field: Field, (min, max): (u16, u16), input: &str) -> Result<u16> {
+/// Parses an integer within bounds.
+pub fn number(field: Field, bounds: RangeInclusive<u16>, input: &str) -> Result<u16> {
     let number: u64 = input.trim().parse().map_err(|_| invalid(field, FieldError::NotANumber { value: truncate(input) }))?;
-    u16::try_from(number)
-        .ok()
-        .filter(|number| (min..=max).contains(number))
-        .ok_or_else(|| invalid(field, FieldError::OutOfBounds { min, max }))
+    match u16::try_from(number) {
+        Ok(number) if bounds.contains(&number) => Ok(number),
+        _ => Err(invalid(field, FieldError::OutOfBounds { min: *bounds.start(), max: *bounds.end() })),
+    }
 }
 
 pub fn password(input: &str) -> Result<()> {

@@ -1,5 +1,7 @@
 //! Effective alert rules, and per-scope threshold overrides.
 
+use std::ops::RangeInclusive;
+
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
@@ -25,7 +27,7 @@ use super::{
 use crate::{access::validate, operations::invalid};
 
 /// Bounds for the time that a condition must hold before its rule fires: up to 18 hours.
-const FOR_SECONDS_RANGE: (u16, u16) = (1, 64_800);
+const FOR_SECONDS_RANGE: RangeInclusive<u16> = 1..=64_800;
 
 impl AlertService {
     /// Loads the rules page, for `scope` if that is a valid scope.
@@ -76,7 +78,7 @@ impl AlertService {
         let number = |field, bounds, input: &str| {
             (!input.trim().is_empty()).then(|| validate::number(field, bounds, input).map(u32::from)).transpose()
         };
-        let limit = number(Field::Limit, (0, u16::MAX), &form.limit)?;
+        let limit = number(Field::Limit, 0..=u16::MAX, &form.limit)?;
         let for_s = number(Field::Seconds, FOR_SECONDS_RANGE, &form.seconds)?;
         match (limit, rule.limit()) {
             (Some(_), None) => return Err(invalid(Field::Limit, FieldError::NoLimit)),

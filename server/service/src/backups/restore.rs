@@ -80,7 +80,7 @@ impl BackupService {
             Handling::Request => {
                 let effect = Effect::Restore { source: name.clone(), backup_at };
                 self.requests()
-                    .request_effect(cx, (&target, effect), decision.as_ref(), reason, Some(self.requests().encode_payload(&substitute)?))
+                    .request_effect(cx, &target, effect, decision.as_ref(), reason, Some(self.requests().encode_payload(&substitute)?))
                     .await
             }
         }

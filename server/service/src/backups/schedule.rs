@@ -81,7 +81,7 @@ impl BackupService {
             .with_ensemble(name)
             .with_reason(reason)
             .with_change(Some(audit_state(current)), Some(audit_state(plan.settings)));
-        self.store.save_backup_schedule((name, &uid), plan.settings.custom, &intent).await?;
+        self.store.save_backup_schedule(name, &uid, plan.settings.custom, &intent).await?;
         Ok(plan)
     }
 
@@ -132,8 +132,8 @@ fn parse(form: &ScheduleForm, current: ScheduleSettings) -> Result<Option<Backup
     }
     let default = current.default;
     Ok(Some(BackupSchedule {
-        every_hours: validate::number(Field::EveryHours, (1, MAX_EVERY_HOURS.max(default.every_hours)), &form.every_hours)?,
-        keep: validate::number(Field::Keep, (1, MAX_KEEP.max(default.keep).max(current.effective().keep)), &form.keep)?,
+        every_hours: validate::number(Field::EveryHours, 1, MAX_EVERY_HOURS.max(default.every_hours), &form.every_hours)?,
+        keep: validate::number(Field::Keep, 1, MAX_KEEP.max(default.keep).max(current.effective().keep), &form.keep)?,
     }))
 }
 

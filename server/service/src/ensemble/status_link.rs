@@ -44,7 +44,7 @@ impl EnsembleService {
         let link = StatusLink { id: Uuid::now_v7().to_string(), name: label, by: cx.actor.clone(), until };
         let after = json!({ "link": link.name, "until": until.rfc3339() });
         let intent = AuditIntent::new(cx, AuditAction::CreateStatusLink, now).with_ensemble(name).with_change(None, Some(after));
-        self.store.add_status_link((name, &uid), &link, &secret::sha256(&key), &intent).await?;
+        self.store.add_status_link(name, &uid, &link, &secret::sha256(&key), &intent).await?;
         let url = OneTimeSecret { name: link.name.clone(), secret: format!("{}{}", self.config.origin(), routes::status(&key)) };
         Ok((link, url))
     }

@@ -128,7 +128,8 @@ impl FleetService {
     pub async fn change_object(
         &self,
         cx: &RequestContext,
-        (name, action): (&EnsembleName, ObjectAction),
+        name: &EnsembleName,
+        action: ObjectAction,
         reason: &str,
         confirmation: Option<&str>,
     ) -> Result<Submitted<ChangeOutcome>> {
@@ -143,11 +144,11 @@ impl FleetService {
                 }
                 Effect::RemoveVolumes { claims }
             }
-            (_, Handling::Run) => return self.label_sets(cx, (name, action), plan.objects, reason).await.map(Submitted::Started),
+            (_, Handling::Run) => return self.label_sets(cx, name, action, plan.objects, reason).await.map(Submitted::Started),
             (ObjectAction::Hide, Handling::Request) => Effect::Hide { stateful_sets: plan.objects },
             (ObjectAction::Show, Handling::Request) => return Err(not_schedulable("showing a StatefulSet")),
         };
-        self.requests().request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
+        self.requests().request_effect(cx, name, effect, decision.as_ref(), reason, None).await
     }
 
     /// Looks up the UIDs of volume claims. Omits those that are gone.
@@ -177,7 +178,8 @@ impl FleetService {
     pub(crate) async fn label_sets(
         &self,
         cx: &RequestContext,
-        (name, action): (&EnsembleName, ObjectAction),
+        name: &EnsembleName,
+        action: ObjectAction,
         sets: Vec<String>,
         reason: &str,
     ) -> Result<ChangeOutcome> {

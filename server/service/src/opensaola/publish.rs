@@ -50,7 +50,8 @@ impl OpenSaolaService {
         cx: &RequestContext,
         cluster: &str,
         archive: Vec<u8>,
-        (reason, expected): (&str, Option<&str>),
+        reason: &str,
+        expected: Option<&str>,
     ) -> Result<(PackageCheck, ChangeOutcome)> {
         let validated = self.validate_upload(cx, cluster, archive, expected).await;
         let name = validated.as_ref().map_or("", |(_, checked)| checked.check.name.as_str());

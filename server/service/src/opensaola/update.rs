@@ -87,7 +87,7 @@ impl OpenSaolaService {
             Handling::Request if cancel => Err(not_schedulable("withdrawing an update")),
             Handling::Request => {
                 let effect = Effect::UpdatePackage { from: update.from, to: update.to };
-                self.requests().request_effect(cx, (name, effect), decision.as_ref(), reason, None).await
+                self.requests().request_effect(cx, name, effect, decision.as_ref(), reason, None).await
             }
         }
     }

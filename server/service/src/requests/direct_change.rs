@@ -68,7 +68,8 @@ impl RequestService {
     pub(crate) async fn request_effect<T>(
         &self,
         cx: &RequestContext,
-        (name, effect): (&EnsembleName, Effect),
+        name: &EnsembleName,
+        effect: Effect,
         decision: Option<&PolicyDecision>,
         reason: &str,
         payload: Option<String>,
@@ -204,7 +205,7 @@ impl RequestService {
             }
             Effect::RemoveVolumes { claims } => self.fleet().remove_volumes(cx, name, claims.clone(), reason).await.map(drop),
             Effect::Hide { stateful_sets } => {
-                self.fleet().label_sets(cx, (name, ObjectAction::Hide), stateful_sets.clone(), reason).await.map(drop)
+                self.fleet().label_sets(cx, name, ObjectAction::Hide, stateful_sets.clone(), reason).await.map(drop)
             }
             Effect::UpdatePackage { from, to } => {
                 match self

@@ -134,7 +134,7 @@ impl ZnodeService {
             needs_undo: confirmation.needs_undo,
             clears: prepared.cleared,
         };
-        self.submit_writes(cx, (name, change.path()), session, prepared.writes, record).await
+        self.submit_writes(cx, name, change.path(), session, prepared.writes, record).await
     }
 
     /// Returns whether an ACL may leave the session without READ or ADMIN.
@@ -171,7 +171,7 @@ impl ZnodeService {
             .with_reason(record.reason)
             .with_change(None, Some(record.details));
         let uid = self.status_of(name)?.uid.clone();
-        let number = self.store.begin_znode_change(&intent, (name, &uid, &record.path), full_undo.as_deref()).await?;
+        let number = self.store.begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref()).await?;
         let services = self.clone();
         let actor = cx.clone();
         let name = name.clone();

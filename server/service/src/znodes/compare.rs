@@ -90,7 +90,8 @@ impl ZnodeService {
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        (query, selected): (&CompareQuery, &[String]),
+        query: &CompareQuery,
+        selected: &[String],
         reason: &str,
     ) -> Result<Submitted<ImportSummary>> {
         let (path, target_name, target_path) = parse_query(name, query)?;

@@ -39,7 +39,8 @@ impl ZnodeService {
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        (mut records, selected): (Vec<Record>, &HashSet<ZnodePath>),
+        mut records: Vec<Record>,
+        selected: &HashSet<ZnodePath>,
         reason: &str,
     ) -> Result<Submitted<ImportSummary>> {
         let needed: HashSet<ZnodePath> = selected.iter().flat_map(ZnodePath::ancestry).collect();

@@ -169,7 +169,7 @@ impl ZnodeService {
         let existing = stats.iter().position(|stat| *stat == StatResult::NotFound).unwrap_or(stats.len()).min(path.depth());
         let mut levels = Vec::new();
         if !options.has_tree {
-            levels = levels::read(self, name, &session, (&ancestry, &stats, &readable), &ZnodeQuery::default()).await?;
+            levels = levels::read(self, name, &session, &ancestry, &stats, &readable, &ZnodeQuery::default()).await?;
             levels.truncate(existing);
         }
         let nearest = ancestry[..existing].last().filter(|ancestor| readable.iter().any(|root| root.contains(ancestor)));

@@ -55,7 +55,7 @@ impl ZnodeService {
             };
             let watches = match watches {
                 Some(watches) => watches,
-                None => watches.insert(Watches::new(self.paths_to_watch(name, &session, (path, query), &readable_roots).await?)),
+                None => watches.insert(Watches::new(self.paths_to_watch(name, &session, path, query, &readable_roots).await?)),
             };
             let mut changes = watches.poll(&session).await?;
             changes.retain(|(path, _)| readable_roots.iter().any(|root| root.contains(path)));
@@ -68,12 +68,13 @@ impl ZnodeService {
         &self,
         name: &EnsembleName,
         session: &Session,
-        (path, query): (&ZnodePath, &ZnodeQuery),
+        path: &ZnodePath,
+        query: &ZnodeQuery,
         readable_roots: &[ZnodePath],
     ) -> Result<Vec<ZnodePath>, ReadError> {
         let ancestry = path.ancestry();
         let stats = session.stats(&ancestry).await?;
-        let levels = levels::read(self, name, session, (&ancestry, &stats, readable_roots), query).await?;
+        let levels = levels::read(self, name, session, &ancestry, &stats, readable_roots, query).await?;
         Ok(levels
             .iter()
             .rev()

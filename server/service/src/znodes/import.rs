@@ -184,7 +184,7 @@ impl ZnodeService {
             needs_undo: false,
             clears: None,
         };
-        let submitted = self.submit_writes(cx, (name, &first), session, writes, audit).await?;
+        let submitted = self.submit_writes(cx, name, &first, session, writes, audit).await?;
         Ok(submitted.map(|applied| ImportSummary {
             audit_number: Some(applied.number),
             counters_behind: applied.counters_behind,
@@ -229,7 +229,7 @@ impl ZnodeService {
             needs_undo: false,
             clears: None,
         };
-        Ok(self.submit_writes(cx, (name, &first), session, Vec::new(), audit).await?.map(|applied| applied.counters_behind))
+        Ok(self.submit_writes(cx, name, &first, session, Vec::new(), audit).await?.map(|applied| applied.counters_behind))
     }
 }
 

@@ -31,7 +31,9 @@ pub(crate) async fn read(
     services: &Services,
     name: &EnsembleName,
     session: &Session,
-    (ancestry, stats, readable_roots): (&[ZnodePath], &[StatResult], &[ZnodePath]),
+    ancestry: &[ZnodePath],
+    stats: &[StatResult],
+    readable_roots: &[ZnodePath],
     query: &ZnodeQuery,
 ) -> Result<Vec<ChildrenPage>, ReadError> {
     let mut free_bytes = MAX_NAME_BYTES;

@@ -22,7 +22,7 @@ pub(crate) async fn object(
 ) -> Response {
     let Some(action) = ObjectAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let submitted =
-        async { services.fleet().change_object(&submit_context(&cx, &submit)?, (&name, action), &form.reason, Some(&form.typed)).await };
+        async { services.fleet().change_object(&submit_context(&cx, &submit)?, &name, action, &form.reason, Some(&form.typed)).await };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::objects().to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),

@@ -250,7 +250,7 @@ impl Backend for UserBackend {
             Some(attempt) => (attempt.form.clone(), Some(attempt.problem.clone())),
             None => (form, None),
         };
-        let page = self.map_error(self.services.znodes().plan_znode_change(&self.cx, &name, (action, form), problem.as_ref()).await)?;
+        let page = self.map_error(self.services.znodes().plan_znode_change(&self.cx, &name, action, form, problem.as_ref()).await)?;
         set_status(problem.as_ref().map(AppError::status));
         // The browser can't parse a failed check as an error. The page lists it with the policy's other checks.
         Ok((page, problem.filter(|problem| !matches!(problem, AppError::Blocked { .. }))))

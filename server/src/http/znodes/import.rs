@@ -85,7 +85,7 @@ pub(crate) async fn import_znodes(
         }
         let cx = submit_context(&cx, &form.submit)?;
         let submitted = if form.only_selected {
-            services.znodes().import_selected(&cx, &name, (records, &form.selected), &reason).await?
+            services.znodes().import_selected(&cx, &name, records, &form.selected, &reason).await?
         } else {
             services
                 .znodes()

@@ -31,7 +31,8 @@ impl Store {
     /// Sets or removes a schedule, and writes its audit rows in the same transaction.
     pub async fn save_backup_schedule(
         &self,
-        (name, uid): (&EnsembleName, &str),
+        name: &EnsembleName,
+        uid: &str,
         schedule: Option<BackupSchedule>,
         intent: &AuditIntent,
     ) -> Result<()> {

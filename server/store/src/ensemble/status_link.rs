@@ -17,7 +17,8 @@ impl Store {
     /// Inserts a link and its audit rows in one transaction.
     pub async fn add_status_link(
         &self,
-        (name, uid): (&EnsembleName, &str),
+        name: &EnsembleName,
+        uid: &str,
         link: &StatusLink,
         hash: &[u8],
         intent: &AuditIntent,

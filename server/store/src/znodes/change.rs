@@ -38,7 +38,9 @@ impl Store {
     pub async fn begin_znode_change(
         &self,
         intent: &AuditIntent,
-        (name, uid, path): (&EnsembleName, &str, &ZnodePath),
+        name: &EnsembleName,
+        uid: &str,
+        path: &ZnodePath,
         undo: Option<&str>,
     ) -> Result<i64> {
         run_query("record a znode change", async {

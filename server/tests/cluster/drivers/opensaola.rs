@@ -210,7 +210,7 @@ async fn check_package_update(server: &TestServer, ensemble: &TestEnsemble) -> (
     let before = ensemble.pod_uids().await;
     let archive = tar_gz(&example("1.3.1-8.0.1"));
     let (check, outcome) =
-        services.opensaola().publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
+        services.opensaola().publish_package(&admin(), "test", archive, "a newer one", None).await.expect("the package is valid");
     assert_eq!(outcome, ChangeOutcome::Done);
     let plan = services.opensaola().plan_package_update(&admin(), &name, None).unwrap();
     assert_eq!((plan.to.as_str(), plan.blocker.clone()), (check.name.as_str(), None));
@@ -236,7 +236,7 @@ async fn check_requested_update(server: &TestServer, ensemble: &TestEnsemble) ->
     let name = ensemble.name();
     let archive = tar_gz(&example("1.3.1-8.0.2"));
     let (package, _) =
-        services.opensaola().publish_package(&admin(), "test", archive, ("the newest", None)).await.expect("the package is valid");
+        services.opensaola().publish_package(&admin(), "test", archive, "the newest", None).await.expect("the package is valid");
     let policy = Policy { rules: [(PolicyAction::Upgrade, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Ensemble(name.clone())) };
     services.self_service().save_policy(&admin(), policy, None, "production").await.unwrap();
     let client = api_client(server, "operator", "test").await;

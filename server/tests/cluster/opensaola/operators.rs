@@ -237,7 +237,7 @@ mod exclusive {
         assert_eq!(client.post("/clusters/test/operators", &body).await.0, 201);
         let archive = tar_gz(&example("1.3.1-7.1.0"));
         let (check, outcome) =
-            services.opensaola().publish_package(&admin(), "test", archive, ("a newer one", None)).await.expect("the package is valid");
+            services.opensaola().publish_package(&admin(), "test", archive, "a newer one", None).await.expect("the package is valid");
         assert_eq!(outcome, ChangeOutcome::Done);
 
         let upgrade_url = format!("/clusters/test/operators/{}/{name}/upgrade", fixture.namespace);

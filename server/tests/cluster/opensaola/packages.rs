@@ -198,7 +198,7 @@ async fn failed_package_does_not_disable_another_later() {
     let row = |name: &str| list_packages(services).into_iter().find(|row| row.name == name);
     let newer = tar_gz(&example("1.3.1-7.0.4"));
     let (check, _) =
-        services.opensaola().publish_package(&admin(), "test", newer, ("a newer one", None)).await.expect("the package is valid");
+        services.opensaola().publish_package(&admin(), "test", newer, "a newer one", None).await.expect("the package is valid");
     let good = check.name;
     let broken = Files::from([("baselines/broken.yaml".to_owned(), "kind: [".to_owned())]);
     let bad = publish_unchecked("1.3.1-7.0.5", &example("1.3.1-7.0.5").into_iter().chain(broken).collect()).await;

@@ -143,7 +143,7 @@ async fn znode_copy_does_not_leak_credential_hash() {
 
     let roles = [&source, &target].map(|ensemble| Binding { role: Role::Editor, scope: Scope::Ensemble(ensemble.name()) });
     let query = CompareQuery { path: "/".into(), with: target.name().to_string(), other: "/".into(), after: String::new() };
-    let copy = async |cx| services.znodes().copy_compared_znodes(&cx, &source.name(), (&query, &["own".into()]), "x").await;
+    let copy = async |cx| services.znodes().copy_compared_znodes(&cx, &source.name(), &query, &["own".into()], "x").await;
     let refused = copy(actor::with_roles("editor", roles.into())).await.err().unwrap();
     assert!(matches!(refused.kind, AppError::ZnodeBlocked { blocker: ZnodeBlocker::HiddenAcl, .. }), "{refused:?}");
     let viewer = vec![
@@ -154,7 +154,7 @@ async fn znode_copy_does_not_leak_credential_hash() {
     let znode = json!({"path": "/app", "acl": acl, "reason": "x"});
     assert_eq!(api_client(&server, "editor", "*").await.post(&format!("/ensembles/{}/znode/create", source.name()), &znode).await.0, 200);
     let viewer = actor::with_roles("viewer of the source", viewer);
-    let refused = services.znodes().copy_compared_znodes(&viewer, &source.name(), (&query, &["app".into()]), "x").await.err().unwrap();
+    let refused = services.znodes().copy_compared_znodes(&viewer, &source.name(), &query, &["app".into()], "x").await.err().unwrap();
     assert!(matches!(refused.kind, AppError::ZnodeBlocked { blocker: ZnodeBlocker::HiddenAcl, .. }), "{refused:?}");
     copy(actor::with_roles("editor of all", vec![Binding { role: Role::Editor, scope: Scope::Everything }])).await.unwrap();
 }

@@ -105,7 +105,7 @@ pub struct FieldOverride {
 
 impl OperatorChange {
     /// Describes a change that has been written.
-    pub fn new(cluster: &str, (namespace, name): (&str, &str), action: OperatorAction, is_done: bool) -> Self {
+    pub fn new(cluster: &str, namespace: &str, name: &str, action: OperatorAction, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),
             namespace: namespace.to_owned(),
@@ -142,7 +142,7 @@ impl From<operator::OperatorPlan> for OperatorChange {
                 .collect(),
             blocked_by: plan.blocker.map(|blocker| Problem::new(&AppError::OperatorBlocked { blocker }).detail),
             plan: Some(plan.observed_version),
-            ..Self::new(&plan.cluster, (&plan.namespace, &plan.name), plan.action, false)
+            ..Self::new(&plan.cluster, &plan.namespace, &plan.name, plan.action, false)
         }
     }
 }

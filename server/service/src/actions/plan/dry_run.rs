@@ -67,14 +67,14 @@ impl ActionService {
             Some(FirstWrite::Image(image)) => {
                 match (self.state.observed(name).and_then(|observed| PatchTarget::from_ensemble(&observed)), &plan.intent) {
                     (Some(target), Intent::Upgrade { version, .. }) => {
-                        cluster.set_image(&name.namespace, &target, (&image, version), &plan.observed_version, true).await
+                        cluster.set_image(&name.namespace, &target, &image, version, &plan.observed_version, true).await
                     }
                     _ => return Ok(()),
                 }
             }
             Some(FirstWrite::ImageRollback(image)) => {
                 match self.state.observed(name).and_then(|observed| PatchTarget::from_ensemble(&observed)) {
-                    Some(target) => cluster.set_image(&name.namespace, &target, (&image, ""), &plan.observed_version, true).await,
+                    Some(target) => cluster.set_image(&name.namespace, &target, &image, "", &plan.observed_version, true).await,
                     None => return Ok(()),
                 }
             }

@@ -43,7 +43,8 @@ impl ZnodeService {
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        (action, form): (ZnodeAction, ZnodeForm),
+        action: ZnodeAction,
+        form: ZnodeForm,
         refusal: Option<&AppError>,
     ) -> Result<ZnodeChangePage> {
         let path = parse_path(&form.path)?;
@@ -51,7 +52,7 @@ impl ZnodeService {
         self.status_of(name)?;
         let read = || async {
             let session = self.session(cx, name, &path).await?;
-            self.load_change_page(name, &session, (action, form.clone()), (&path, refusal)).await
+            self.load_change_page(name, &session, action, form.clone(), &path, refusal).await
         };
         let page = self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))?;
         let mut verbs = vec![action.verb()];
@@ -65,8 +66,10 @@ impl ZnodeService {
         &self,
         name: &EnsembleName,
         session: &Session,
-        (action, mut form): (ZnodeAction, ZnodeForm),
-        (path, refusal): (&ZnodePath, Option<&AppError>),
+        action: ZnodeAction,
+        mut form: ZnodeForm,
+        path: &ZnodePath,
+        refusal: Option<&AppError>,
     ) -> Result<ZnodeChangePage, ZnodeAccessError> {
         let stat = session.stat(path).await?;
         let affects_subtree =

@@ -45,7 +45,8 @@ impl ZnodeService {
     pub(in crate::znodes) async fn submit_writes(
         &self,
         cx: &RequestContext,
-        (name, selected): (&EnsembleName, &ZnodePath),
+        name: &EnsembleName,
+        selected: &ZnodePath,
         session: Session,
         writes: Vec<Write>,
         record: ChangeRecord<'_>,
@@ -79,7 +80,7 @@ impl ZnodeService {
             undoes: record.undoes,
             cleared_children: record.clears.map(|planned| planned.deleted),
         })?;
-        self.requests().request_effect(cx, (name, effect), decision.as_ref(), &reason, Some(payload)).await
+        self.requests().request_effect(cx, name, effect, decision.as_ref(), &reason, Some(payload)).await
     }
 
     /// Fails if a znode has changed since the writes were requested.

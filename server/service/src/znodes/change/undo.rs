@@ -62,7 +62,7 @@ impl ZnodeService {
             needs_undo: false,
             clears: None,
         };
-        self.submit_writes(cx, (name, &undo.path), session, writes, record).await.map_err(as_superseded)
+        self.submit_writes(cx, name, &undo.path, session, writes, record).await.map_err(as_superseded)
     }
 }
 
