@@ -6,6 +6,7 @@
 //! This crate runs on the server and in the browser. It must not depend on any workspace crate other than the model.
 
 mod access;
+mod actions;
 pub mod alerts;
 pub mod backups;
 pub mod base;
@@ -24,35 +25,30 @@ mod self_service;
 pub mod timeline;
 pub mod znodes;
 
-use menagerie_view::checkbox;
+use menagerie_view::{
+    ensemble::manifest::ManifestQuery,
+    fleet::{FleetQuery, object_action::ObjectAction},
+};
 use std::fmt;
 
 use menagerie_model::{
-    EnsembleName, MyId, OperationId,
-    actions::{ActionKind, intent::Intent, restart::RestartBy},
+    EnsembleName, OperationId,
+    actions::ActionKind,
     audit::AuditQuery,
     error::AppError,
     operations::{ControlRequest, query::OperationQuery},
     plan::GuardFact,
     self_service::policy::PolicyFact,
 };
-use menagerie_view::{
-    actions::{
-        create::CreateForm,
-        expand_volumes::ExpandForm,
-        input::{ActionInput, parse_member},
-        pod_template::form::PodForm,
-        security::form::SecurityForm,
-        settings::form::ConfigureForm,
-    },
-    ensemble::manifest::ManifestQuery,
-    fleet::{FleetQuery, object_action::ObjectAction},
-};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use access::{
     account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
     oidc_rules, own_roles, password, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind, users,
+};
+pub use actions::{
+    DELETE_VOLUMES, action, api_action, configure, configure_with, create, delete, delete_choice, expand_volumes, plan, pod_template,
+    pod_template_with, replace, restart, restart_by, restart_member, scale, scale_with_observers, security, stop, upgrade,
 };
 pub use alerts::{
     acknowledge, alert_rules, alerts, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, receiver_form, receivers,
@@ -154,131 +150,6 @@ pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Href {
     Href(format!("{}{}", ensemble_path(name, "/manifest"), query::suffix(query)))
 }
 
-/// Links to the plan of an action on an existing ensemble, or to the choice that precedes it.
-pub fn action(name: &EnsembleName, action: ActionKind) -> Href {
-    Href(action_path(name, action))
-}
-
-/// Links to the plan for this input, or to its form with the input filled in.
-pub fn plan(name: &EnsembleName, input: &ActionInput) -> Href {
-    match input {
-        ActionInput::Intent(Intent::Delete { volumes }) => delete(name, *volumes),
-        ActionInput::Intent(Intent::Upgrade { version, .. }) => upgrade(name, version),
-        ActionInput::Intent(intent) => action(name, intent.action()),
-        ActionInput::Configure(form) => configure_with(name, form),
-        ActionInput::ExpandVolumes(form) => expand_volumes(name, form),
-        ActionInput::PodTemplate(form) => pod_template_with(name, form),
-        ActionInput::Recover(form) => recover(name, form),
-        ActionInput::Replace(form) => replace(name, parse_member(&form.member).ok()),
-        ActionInput::Restart(form) if form.member.is_empty() => restart_by(name, form.method()),
-        ActionInput::Restart(form) => Href(format!("{}?{}", restart(name).0, query::encode_pairs(&[("member", form.member.clone())]))),
-        ActionInput::Restore(form) => restore(name, form),
-        ActionInput::Scale(form) => scale_with_observers(name, &form.to, &form.observers),
-        ActionInput::Security(form) => security(name, form),
-    }
-}
-
-/// Links to the restart plan.
-pub fn restart(name: &EnsembleName) -> Href {
-    Href(action_path(name, ActionKind::Restart))
-}
-
-/// Links to the restart plan for the given method.
-pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Href {
-    let by = if by == RestartBy::Menagerie { String::new() } else { format!("?by={}", by.key()) };
-    Href(format!("{}{by}", action_path(name, ActionKind::Restart)))
-}
-
-/// Links to the plan that restarts one member.
-pub fn restart_member(name: &EnsembleName, myid: MyId) -> Href {
-    Href(format!("{}?member={myid}", action_path(name, ActionKind::Restart)))
-}
-
-/// Links to the scaling plan, or to the choice of size if `to` is empty.
-pub fn scale(name: &EnsembleName, to: &str) -> Href {
-    let to = if to.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("to", to.to_owned())])) };
-    Href(format!("{}{to}", action_path(name, ActionKind::Scale)))
-}
-
-/// Like [`scale`], with a number of observers unless that is empty.
-pub fn scale_with_observers(name: &EnsembleName, to: &str, observers: &str) -> Href {
-    if observers.is_empty() {
-        return scale(name, to);
-    }
-    let query = query::encode_pairs(&[("to", to.to_owned()), ("observers", observers.to_owned())]);
-    Href(format!("{}?{query}", action_path(name, ActionKind::Scale)))
-}
-
-/// The value of the `volumes` parameter that also deletes the volumes.
-pub const DELETE_VOLUMES: &str = "delete";
-
-/// Links to the deletion plan, with or without the volumes.
-pub fn delete(name: &EnsembleName, volumes: bool) -> Href {
-    let suffix = if volumes { format!("?volumes={DELETE_VOLUMES}") } else { String::new() };
-    Href(format!("{}{suffix}", action_path(name, ActionKind::Delete)))
-}
-
-/// Links to the deletion plan that the user chose. Without a choice, the page follows the ensemble's volume policy.
-pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
-    Href(format!("{}?volumes={}", action_path(name, ActionKind::Delete), if volumes { DELETE_VOLUMES } else { "keep" }))
-}
-
-/// Links to the form that expands volumes, or to its plan.
-pub fn expand_volumes(name: &EnsembleName, form: &ExpandForm) -> Href {
-    let pairs =
-        [("volume", form.volume.key().to_owned()), ("storage", form.storage.clone()), ("review", checkbox::value(form.review).to_owned())];
-    Href(format!("{}?{}", action_path(name, ActionKind::ExpandVolumes), query::encode_pairs(&pairs)))
-}
-
-/// Links to the page for TLS and SASL, or to the plan for a change.
-pub fn security(name: &EnsembleName, form: &SecurityForm) -> Href {
-    Href(format!("{}{}", action_path(name, ActionKind::Security), query::suffix(form)))
-}
-
-/// Links to the plan for replacing a lost member, or to the choice of member.
-pub fn replace(name: &EnsembleName, member: Option<MyId>) -> Href {
-    let member = member.map_or(String::new(), |member| format!("?member={member}"));
-    Href(format!("{}{member}", action_path(name, ActionKind::Replace)))
-}
-
-/// Links to the stop plan.
-pub fn stop(name: &EnsembleName) -> Href {
-    Href(action_path(name, ActionKind::Stop))
-}
-
-/// Links to the upgrade plan, or to the choice of version if `version` is empty.
-pub fn upgrade(name: &EnsembleName, version: &str) -> Href {
-    let version = if version.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("version", version.to_owned())])) };
-    Href(format!("{}{version}", action_path(name, ActionKind::Upgrade)))
-}
-
-/// Links to the settings form.
-pub fn configure(name: &EnsembleName) -> Href {
-    Href(action_path(name, ActionKind::Configure))
-}
-
-/// Links to the prefilled settings form. Empty fields are included, because they reset a setting to its default.
-pub fn configure_with(name: &EnsembleName, form: &ConfigureForm) -> Href {
-    Href(format!("{}{}", action_path(name, ActionKind::Configure), query::suffix_with_empty(&form.pairs())))
-}
-
-/// Links to the pod template form.
-pub fn pod_template(name: &EnsembleName) -> Href {
-    Href(action_path(name, ActionKind::PodTemplate))
-}
-
-/// Links to the prefilled pod template form. Empty fields are included, because they remove the value.
-pub fn pod_template_with(name: &EnsembleName, form: &PodForm) -> Href {
-    Href(format!("{}{}", action_path(name, ActionKind::PodTemplate), query::suffix_with_empty(&form.pairs())))
-}
-
-/// Links to the form for a new ensemble, or to its review.
-pub fn create(form: &CreateForm) -> Href {
-    // Include empty fields, because omitted ones would get their defaults.
-    let params = if *form == CreateForm::default() { String::new() } else { query::suffix_with_empty(form) };
-    Href(format!("/create{params}"))
-}
-
 /// Links to the global search.
 pub fn search() -> Href {
     Href("/search".into())
@@ -350,11 +221,6 @@ pub fn audit(query: &AuditQuery) -> Href {
 /// Links to the audit log export. `kind` is `csv` or `jsonl`.
 pub fn audit_export(query: &AuditQuery, kind: &str) -> Href {
     Href(format!("/api/v1/audit/export.{kind}{}", query::suffix(query)))
-}
-
-/// Returns the REST endpoint for an action on an ensemble.
-pub fn api_action(name: &EnsembleName, action: ActionKind) -> Href {
-    Href(format!("/api/v1{}", action_path(name, action)))
 }
 
 /// Returns the REST endpoint that creates an ensemble.
