@@ -9,6 +9,7 @@ pub(super) mod delete;
 mod deployment;
 pub(super) mod expand_volumes;
 pub(super) mod guard;
+pub(super) mod names;
 pub(super) mod node;
 mod outage;
 pub(super) mod plan;

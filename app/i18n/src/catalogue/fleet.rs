@@ -2,10 +2,10 @@ pub(super) mod destinations;
 pub(super) mod objects;
 pub(super) mod search;
 pub(super) mod what_if;
-use menagerie_model::{Health, Timestamp, actions::ActionKind, clusters::ClusterState, operations::OperationRow};
+use menagerie_model::{Health, Timestamp, clusters::ClusterState};
 use menagerie_view::fleet::{Sort, Tally};
 
-use super::{clusters::no_access::no_access, count, time::TIME};
+use super::{actions::names::running, clusters::no_access::no_access, count, time::TIME};
 use crate::{
     fleet::{FacetMessages, FleetMessages, Headline, SavedViewMessages, count_reachable},
     number::thousands,
@@ -190,27 +190,4 @@ fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
         ),
         None => message!("{name} has not answered since {since}; {unknown}.", "{name} 自 {since} 起没有应答；{unknown}。"),
     })
-}
-
-fn running(operation: &OperationRow) -> String {
-    match (operation.action, operation.sizes) {
-        (ActionKind::Scale, Some((from, to))) => message!("Scale from {from} to {to}", "扩缩容 {from} → {to}"),
-        (ActionKind::Scale, None) => message!("Scale", "扩缩容"),
-        (ActionKind::Stop, _) => message!("Stop", "停止"),
-        (ActionKind::Repair, _) => message!("Repair", "修复"),
-        (ActionKind::Replace, _) => message!("Replace member", "替换成员"),
-        (ActionKind::ExpandVolumes, _) => message!("Expand volumes", "卷扩容"),
-        (ActionKind::Adopt, _) => message!("Adopt", "接管"),
-        (ActionKind::UndoAdoption, _) => message!("Undo adoption", "撤销接管"),
-        (ActionKind::Restore, _) => message!("Restore", "恢复"),
-        (ActionKind::Recover, _) => message!("Recover", "重建"),
-        (ActionKind::Security, _) => message!("Change TLS and SASL", "修改 TLS 和 SASL"),
-        (ActionKind::Start, _) => message!("Start", "启动"),
-        (ActionKind::Delete, _) => message!("Delete", "删除"),
-        (ActionKind::Configure, _) => message!("Configure", "修改配置"),
-        (ActionKind::PodTemplate, _) => message!("Pod template", "修改 Pod 模板"),
-        (ActionKind::Restart, _) => message!("Restart", "重启"),
-        (ActionKind::Upgrade, _) => message!("Upgrade", "升级"),
-        (ActionKind::Create, _) => message!("Create", "创建"),
-    }
 }

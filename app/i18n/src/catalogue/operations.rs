@@ -7,7 +7,7 @@ use menagerie_model::{
 
 use super::{
     COMMA,
-    actions::{data_at_risk, expand_volumes, guard::GUARDS, plan::PLAN, restart},
+    actions::{data_at_risk, expand_volumes, guard::GUARDS, names, plan::PLAN, restart},
     backups::exact,
     ensemble::owner,
     fleet::FLEET,
@@ -100,25 +100,7 @@ fn summary(row: &OperationRow) -> String {
     if row.state != OperationState::Succeeded {
         return message!("{}, requested by {by}", "{}，由 {by} 发起", (FLEET.running)(row));
     }
-    let done = match row.action {
-        ActionKind::Create => text!("Created", "已创建"),
-        ActionKind::Scale => text!("Scaled", "已扩缩容"),
-        ActionKind::Restart => text!("Restarted", "已重启"),
-        ActionKind::Delete => text!("Deleted", "已删除"),
-        ActionKind::Upgrade => text!("Upgraded", "已升级"),
-        ActionKind::Configure => text!("Configured", "已修改配置"),
-        ActionKind::PodTemplate => text!("Pod template changed", "已修改 Pod 模板"),
-        ActionKind::Stop => text!("Stopped", "已停止"),
-        ActionKind::Start => text!("Started", "已启动"),
-        ActionKind::Repair => text!("Repaired", "已修复"),
-        ActionKind::Replace => text!("Member replaced", "已替换成员"),
-        ActionKind::ExpandVolumes => text!("Volumes expanded", "已扩容卷"),
-        ActionKind::Adopt => text!("Adopted", "已接管"),
-        ActionKind::UndoAdoption => text!("Adoption undone", "已撤销接管"),
-        ActionKind::Restore => text!("Restored", "已恢复"),
-        ActionKind::Recover => text!("Recovered", "已重建"),
-        ActionKind::Security => text!("TLS and SASL changed", "已修改 TLS 和 SASL"),
-    };
+    let done = names::done(row.action);
     match (row.action, row.sizes) {
         (ActionKind::Scale, Some((from, to))) => {
             message!("{done} from {from} to {to} by {by}", "{done}（从 {from} 到 {to}），由 {by} 发起")

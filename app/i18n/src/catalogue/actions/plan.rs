@@ -1,12 +1,12 @@
 use menagerie_model::{
     Timestamp,
-    actions::{ActionKind, expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy},
     plan::{Guard, GuardOutcome, LastRun, Plan, PlanVerdict},
 };
 
 use super::{
     super::{capitalise, count, ensemble::quorum_bar::QUORUM_BAR, time::TIME},
     guard::GUARDS,
+    names::{NAME, action_noun, action_title, confirm_button, title},
     step::{step, step_note},
 };
 use crate::actions::plan::{Impact, PlanMessages, can_pause, count_guards, estimate_ms, has_form, has_form_input, leaderless_ms};
@@ -51,37 +51,7 @@ pub const PLAN: PlanMessages = PlanMessages {
     confirm: text!("Confirm", "确认执行"),
     reason: text!("Reason, kept in the audit", "原因，将保存在审计中"),
     reason_hint: text!("Required. At most 500 characters.", "必填。最多 500 个字符。"),
-    submit: |intent| match intent {
-        Intent::Create(_) => message!("Create ensemble", "创建集群"),
-        Intent::Scale { to } => message!("Scale to {}", "调整到 {}", count::voters(*to)),
-        Intent::ScaleWithObservers { to, observers } => {
-            message!(
-                "Scale to {} and {}",
-                "调整到 {}和 {}",
-                count::voters(*to),
-                count!(*observers, ["observer", "observers"], ["个 Observer"])
-            )
-        }
-        Intent::Restart { by: RestartBy::Menagerie } => message!("Restart every member", "重启所有成员"),
-        Intent::Restart { .. } => message!("Start the restart", "让其重启所有成员"),
-        Intent::RestartMember { myid } => message!("Restart member {myid}", "重启成员 {myid}"),
-        Intent::Delete { volumes: false } => message!("Delete the ensemble", "删除集群"),
-        Intent::Delete { volumes: true } => message!("Delete the ensemble and its data", "删除集群及其数据"),
-        Intent::Upgrade { version, .. } => message!("Upgrade to {version}", "升级到 {version}"),
-        Intent::Stop => message!("Stop every member", "停止所有成员"),
-        Intent::Repair => message!("Repair", "修复"),
-        Intent::Adopt => message!("Adopt the ensemble", "接管集群"),
-        Intent::UndoAdoption => message!("Undo adoption", "撤销接管"),
-        Intent::Restore { .. } => message!("Replace all data", "替换所有数据"),
-        Intent::Recover { .. } => message!("Rebuild every member", "重建所有成员"),
-        Intent::Security(_) => message!("Change TLS and SASL", "修改 TLS 和 SASL"),
-        Intent::Replace { myid } => message!("Replace member {myid}", "替换成员 {myid}"),
-        Intent::ExpandVolumes { storage, .. } => message!("Expand to {storage}", "扩容到 {storage}"),
-        Intent::Start => message!("Start every member", "启动所有成员"),
-        Intent::PodTemplate { .. } => message!("Change the pod template", "修改 Pod 模板"),
-        Intent::Configure { later: false, .. } => message!("Save settings and restart", "写入配置并重启"),
-        Intent::Configure { later: true, .. } => message!("Save settings", "写入配置"),
-    },
+    submit: confirm_button,
     command: text!("As a command", "等价命令"),
     command_note: text!(
         "Runs exactly this plan, or nothing if the ensemble has changed. Create a token under Access.",
@@ -121,28 +91,6 @@ pub const PLAN: PlanMessages = PlanMessages {
     review: text!("Review plan", "生成计划"),
     survives: QUORUM_BAR.survives,
 };
-
-const fn action_noun(action: ActionKind) -> &'static str {
-    match action {
-        ActionKind::Create => text!("creation", "创建"),
-        ActionKind::Scale => text!("scaling", "扩缩容"),
-        ActionKind::Restart => text!("restart", "重启"),
-        ActionKind::Delete => text!("deletion", "删除"),
-        ActionKind::Stop => text!("stop", "停止"),
-        ActionKind::Repair => text!("repair", "修复"),
-        ActionKind::Adopt => text!("adoption", "接管"),
-        ActionKind::UndoAdoption => text!("undoing the adoption", "撤销接管"),
-        ActionKind::Restore => text!("restore", "恢复"),
-        ActionKind::Recover => text!("recovery", "重建"),
-        ActionKind::Security => text!("security change", "安全"),
-        ActionKind::Replace => text!("member replacement", "替换成员"),
-        ActionKind::ExpandVolumes => text!("volume expansion", "卷扩容"),
-        ActionKind::Start => text!("start", "启动"),
-        ActionKind::Upgrade => text!("upgrade", "升级"),
-        ActionKind::Configure => text!("configuration change", "修改配置"),
-        ActionKind::PodTemplate => text!("pod template change", "修改 Pod 模板"),
-    }
-}
 
 fn verdict(plan: &Plan) -> String {
     match plan.verdict {
@@ -235,72 +183,4 @@ fn guards_note(guards: &[Guard]) -> String {
         n(GuardOutcome::Warns),
         n(GuardOutcome::Blocks)
     )
-}
-
-/// Stands for the ensemble's name in a title. No other part of a title can contain it.
-const NAME: char = '\0';
-
-fn title(plan: &Plan) -> String {
-    match &plan.intent {
-        Intent::Restart { .. } => message!("Restart {NAME}", "重启 {NAME}"),
-        Intent::RestartMember { myid } => message!("Restart member {myid} of {NAME}", "重启 {NAME} 的成员 {myid}"),
-        Intent::Upgrade { version, .. } => message!("Upgrade {NAME} to {version}", "升级 {NAME} 到 {version}"),
-        Intent::Scale { to } => {
-            message!("Scale {NAME} from {} to {}", "扩缩容 {NAME} 从 {} 到 {}", plan.now.voters.len(), count::voters(*to))
-        }
-        Intent::ScaleWithObservers { to, observers } => {
-            let observers = count!(*observers, ["observer", "observers"], ["个 Observer"]);
-            message!("Scale {NAME} to {} and {observers}", "扩缩容 {NAME} 到 {}和 {observers}", count::voters(*to))
-        }
-        Intent::Delete { volumes: false } => message!("Delete {NAME}", "删除 {NAME}"),
-        Intent::Delete { volumes: true } => message!("Delete {NAME} with its volumes", "删除 {NAME} 及其卷"),
-        Intent::Configure { changes, .. } if changes.is_empty() => message!("Configure {NAME}", "修改配置 {NAME}"),
-        Intent::Configure { changes, .. } => {
-            message!("Change {} of {NAME}", "修改 {NAME} 的 {}", count!(changes.len() as u64, ["setting", "settings"], ["项配置"]))
-        }
-        Intent::PodTemplate { changes } if changes.is_empty() => message!("Change the pod template of {NAME}", "修改 Pod 模板 {NAME}"),
-        Intent::PodTemplate { changes } => {
-            let fields = count!(changes.len() as u64, ["field", "fields"], ["个 Pod 模板字段"]);
-            message!("Change {fields} in the pod template of {NAME}", "修改 {NAME} 的 {fields}")
-        }
-        Intent::Stop => message!("Stop {NAME}", "停止 {NAME}"),
-        Intent::Repair => message!("Repair {NAME}", "修复 {NAME}"),
-        Intent::Adopt => message!("Adopt {NAME}", "接管 {NAME}"),
-        Intent::UndoAdoption => message!("Undo the adoption of {NAME}", "撤销接管 {NAME}"),
-        Intent::Restore { zxid: Some(zxid), .. } => message!("Restore {NAME} to zxid {zxid}", "恢复 {NAME} 到 zxid {zxid}"),
-        Intent::Restore { at, .. } => message!("Restore {NAME} to {}", "恢复 {NAME} 到 {}", at.format_utc()),
-        Intent::Recover { .. } => message!("Recover {NAME} from its lost quorum", "重建 {NAME}"),
-        Intent::Security(_) => message!("Change TLS and SASL of {NAME}", "修改 {NAME} 的 TLS 和 SASL"),
-        Intent::Replace { myid } => message!("Replace member {myid} of {NAME}", "替换 {NAME} 的成员 {myid}"),
-        Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => {
-            message!("Expand the data volumes of {NAME} to {storage}", "扩容 {NAME} 的数据卷到 {storage}")
-        }
-        Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => {
-            message!("Expand the log volumes of {NAME} to {storage}", "扩容 {NAME} 的日志卷到 {storage}")
-        }
-        Intent::Start => message!("Start {NAME}", "启动 {NAME}"),
-        Intent::Create(spec) => message!("Create {NAME} with {}", "创建 {NAME} 并配置 {}", count::voters(spec.members)),
-    }
-}
-
-const fn action_title(action: ActionKind) -> &'static str {
-    match action {
-        ActionKind::Create => text!("Create", "创建"),
-        ActionKind::Scale => text!("Scale", "扩缩容"),
-        ActionKind::Restart => text!("Restart", "重启"),
-        ActionKind::Delete => text!("Delete", "删除"),
-        ActionKind::Stop => text!("Stop", "停止"),
-        ActionKind::Repair => text!("Repair", "修复"),
-        ActionKind::Adopt => text!("Adopt", "接管"),
-        ActionKind::UndoAdoption => text!("Undo adoption", "撤销接管"),
-        ActionKind::Restore => text!("Restore", "恢复"),
-        ActionKind::Recover => text!("Recover", "重建"),
-        ActionKind::Security => text!("Security", "安全"),
-        ActionKind::Replace => text!("Replace member", "替换成员"),
-        ActionKind::ExpandVolumes => text!("Expand volumes", "卷扩容"),
-        ActionKind::Start => text!("Start", "启动"),
-        ActionKind::Upgrade => text!("Upgrade", "升级"),
-        ActionKind::Configure => text!("Configure", "修改配置"),
-        ActionKind::PodTemplate => text!("Pod template", "修改 Pod 模板"),
-    }
 }
