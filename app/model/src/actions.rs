@@ -23,12 +23,12 @@ pub mod stop;
 pub mod upgrade;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use crate::{Verb, actions::intent::Intent, audit::AuditAction};
+use crate::{Verb, actions::intent::Intent, audit::AuditAction, variants::variants};
 
 /// An action on an ensemble. `docs/development/actions.md` explains how to add one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ActionKind {
@@ -38,14 +38,16 @@ pub enum ActionKind {
     Scale,
     /// Restarts every member, the leader last.
     Restart,
-    /// Deletes the ensemble.
-    Delete,
-    /// Changes ZooKeeper's version.
-    Upgrade,
     /// Changes ZooKeeper settings.
     Configure,
     /// Changes the pod template: resources, heap, placement, labels and annotations.
     PodTemplate,
+    /// Changes TLS, SASL users and passwords.
+    Security,
+    /// Makes the members' volumes larger.
+    ExpandVolumes,
+    /// Changes ZooKeeper's version.
+    Upgrade,
     /// Stops every member and keeps the volumes.
     Stop,
     /// Starts a stopped ensemble.
@@ -54,40 +56,20 @@ pub enum ActionKind {
     Repair,
     /// Rebuilds a member that is permanently lost.
     Replace,
-    /// Makes the members' volumes larger.
-    ExpandVolumes,
     /// Makes a StatefulSet one of Menagerie's own.
     Adopt,
     /// Takes an unfinished adoption back.
     UndoAdoption,
-    /// Changes TLS, SASL users and passwords.
-    Security,
     /// Replaces all data with that of an exact backup.
     Restore,
     /// Rebuilds an ensemble that has lost its quorum for good.
     Recover,
+    /// Deletes the ensemble.
+    Delete,
 }
 
 impl ActionKind {
-    pub const ALL: [ActionKind; 17] = [
-        ActionKind::Create,
-        ActionKind::Scale,
-        ActionKind::Restart,
-        ActionKind::Configure,
-        ActionKind::PodTemplate,
-        ActionKind::Security,
-        ActionKind::ExpandVolumes,
-        ActionKind::Upgrade,
-        ActionKind::Stop,
-        ActionKind::Start,
-        ActionKind::Repair,
-        ActionKind::Replace,
-        ActionKind::Adopt,
-        ActionKind::UndoAdoption,
-        ActionKind::Restore,
-        ActionKind::Recover,
-        ActionKind::Delete,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
     pub const MENU: [ActionKind; 16] = [

@@ -1,10 +1,12 @@
 //! Roles, verbs, and the table of which role grants which verb.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::variants::variants;
 
 /// An action that a role can grant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Verb {
@@ -12,59 +14,41 @@ pub enum Verb {
     View,
     /// Read znodes and their data.
     ZnodeRead,
-    /// Create ensembles.
-    Create,
-    /// Change the number of voters; pause, continue and abort such an operation.
-    Scale,
-    /// Restart members; pause, continue and abort such an operation.
-    Restart,
-    /// Delete ensembles; pause, continue and abort such an operation.
-    Delete,
-    /// Change settings and the pod template; pause, continue and abort such an operation.
-    Configure,
-    /// Read the audit log.
-    AuditRead,
-    /// Add users, bind roles, end web sessions, revoke tokens.
-    Admin,
-    /// Change ZooKeeper's version; pause, continue and abort such an operation.
-    Upgrade,
-    /// Stop ensembles and keep their volumes; pause, continue and abort such an operation.
-    Stop,
-    /// Start stopped ensembles; pause, continue and abort such an operation.
-    Start,
-    /// Publish, enable, disable and remove OpenSaola packages, which affects a whole cluster.
-    Package,
     /// Create znodes, change their data and their ACLs.
     ZnodeWrite,
     /// Delete znodes.
     ZnodeDelete,
     /// Read the logs of members.
     LogRead,
+    /// Create ensembles.
+    Create,
+    /// Change the number of voters; pause, continue and abort such an operation.
+    Scale,
+    /// Restart members; pause, continue and abort such an operation.
+    Restart,
+    /// Change settings and the pod template; pause, continue and abort such an operation.
+    Configure,
+    /// Change ZooKeeper's version; pause, continue and abort such an operation.
+    Upgrade,
+    /// Stop ensembles and keep their volumes; pause, continue and abort such an operation.
+    Stop,
+    /// Start stopped ensembles; pause, continue and abort such an operation.
+    Start,
+    /// Delete ensembles; pause, continue and abort such an operation.
+    Delete,
+    /// Publish, enable, disable and remove OpenSaola packages, which affects a whole cluster.
+    Package,
     /// Approve or decline the changes that others request.
     Approve,
+    /// Read the audit log.
+    AuditRead,
+    /// Add users, bind roles, end web sessions, revoke tokens.
+    Admin,
 }
 
 impl Verb {
     /// All verbs, in the order of the role table's columns.
-    pub const ALL: [Verb; 17] = [
-        Verb::View,
-        Verb::ZnodeRead,
-        Verb::ZnodeWrite,
-        Verb::ZnodeDelete,
-        Verb::LogRead,
-        Verb::Create,
-        Verb::Scale,
-        Verb::Restart,
-        Verb::Configure,
-        Verb::Upgrade,
-        Verb::Stop,
-        Verb::Start,
-        Verb::Delete,
-        Verb::Package,
-        Verb::Approve,
-        Verb::AuditRead,
-        Verb::Admin,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs, responses and the audit log.
     pub const fn key(self) -> &'static str {
@@ -102,6 +86,7 @@ pub enum Role {
 
 impl Role {
     /// All roles, in the order of the role table's rows.
+    /// All roles, in display order. It isn't the order of the variants, by which responses sort grants.
     pub const ALL: [Role; 6] = [Role::Viewer, Role::Editor, Role::Operator, Role::Approver, Role::Admin, Role::Auditor];
 
     /// Returns whether the role grants `verb`.

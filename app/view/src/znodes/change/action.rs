@@ -1,18 +1,18 @@
 //! The actions on a znode, with the verb and audit action of each.
 
-use menagerie_model::{access::Verb, audit::AuditAction};
+use menagerie_model::{access::Verb, audit::AuditAction, variants::variants};
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// An action on a znode.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ZnodeAction {
-    /// Creates a child.
-    Create,
     /// Replaces the data.
     Write,
+    /// Creates a child.
+    Create,
     /// Replaces the ACL, optionally for the whole subtree.
     Acl,
     /// Sets or removes the subtree's quota.
@@ -21,24 +21,15 @@ pub enum ZnodeAction {
     Copy,
     /// Moves the subtree.
     Move,
-    /// Deletes the znode, optionally with its subtree.
-    Delete,
     /// Deletes a batch of children, each with its subtree.
     Clear,
+    /// Deletes the znode, optionally with its subtree.
+    Delete,
 }
 
 impl ZnodeAction {
     /// All actions, in menu order.
-    pub const ALL: [ZnodeAction; 8] = [
-        ZnodeAction::Write,
-        ZnodeAction::Create,
-        ZnodeAction::Acl,
-        ZnodeAction::Quota,
-        ZnodeAction::Copy,
-        ZnodeAction::Move,
-        ZnodeAction::Clear,
-        ZnodeAction::Delete,
-    ];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value used in URLs.
     pub const fn key(self) -> &'static str {
