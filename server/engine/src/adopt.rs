@@ -75,7 +75,7 @@ async fn begin(run: &mut Run<'_>, image: &str, digest: &str) -> Result<(), Halt>
             return Err(Halt::Blocked(failure(fact.clone())));
         }
         if conversion.digest() != digest {
-            return Err(conflict(&live));
+            return Err(Halt::conflict(live.title()));
         }
         match cluster.begin_adoption(&live, &conversion, zxid, false).await {
             Ok(()) => return Ok(()),
@@ -93,7 +93,7 @@ async fn advance(run: &mut Run<'_>, transition: Transition) -> Result<(), Halt> 
             // Keeps a correction that was made by hand, such as the image's new address.
             (Transition::RestoreTemplate, Some(AdoptionStage::Undoing)) if live.matches_stage() => return Ok(()),
             (Transition::RestoreTemplate, Some(AdoptionStage::Begun | AdoptionStage::Undoing)) | (Transition::Reapply, Some(_)) => {}
-            _ if !live.matches_stage() => return Err(conflict(&live)),
+            _ if !live.matches_stage() => return Err(Halt::conflict(live.title())),
             (Transition::Commit, Some(AdoptionStage::Committed)) => {}
             (Transition::Commit, Some(AdoptionStage::Begun))
             | (Transition::Finish, Some(AdoptionStage::Committed))
@@ -102,7 +102,7 @@ async fn advance(run: &mut Run<'_>, transition: Transition) -> Result<(), Halt> 
             {
                 guard::await_pass(run, Target::NoMember).await?
             }
-            _ => return Err(conflict(&live)),
+            _ => return Err(Halt::conflict(live.title())),
         }
         match cluster.advance_adoption(&live, transition).await {
             Ok(()) => return Ok(()),
@@ -115,7 +115,7 @@ async fn advance(run: &mut Run<'_>, transition: Transition) -> Result<(), Halt> 
 pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option<String>, Halt> {
     let (live, snapshot) = read_settled(run).await?;
     if !live.matches_stage() {
-        return Err(conflict(&live));
+        return Err(Halt::conflict(live.title()));
     }
     Ok(snapshot.pod(pod).filter(|facts| !facts.terminating && facts.revision.as_deref() != live.revision()).map(|facts| facts.uid.clone()))
 }
@@ -162,8 +162,4 @@ impl Run<'_> {
 
 const fn failure(fact: AdoptionFact) -> FailureReason {
     FailureReason::GuardFailed { fact: GuardFact::Adoption(fact) }
-}
-
-fn conflict(live: &LiveSet) -> Halt {
-    Halt::Failed(FailureReason::Conflict { object: live.title() })
 }

@@ -75,7 +75,7 @@ pub(super) async fn ensure_not_recreated(run: &mut Run<'_>, claim: &str) -> Resu
     let namespace = run.name.namespace.clone();
     for set in stateful_sets(run) {
         if run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?.is_some() {
-            return Err(Halt::Failed(FailureReason::Conflict { object: format!("PersistentVolumeClaim {claim}") }));
+            return Err(Halt::conflict(format!("PersistentVolumeClaim {claim}")));
         }
     }
     Ok(())

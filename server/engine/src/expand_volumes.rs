@@ -38,7 +38,7 @@ pub(super) async fn expand_claims(run: &mut Run<'_>, claims: &[GrowingClaim], st
                 Expansion::Infeasible(state) => {
                     return Err(Halt::Failed(FailureReason::KubernetesRefused { message: format!("{object}: {state}") }));
                 }
-                Expansion::Gone => return Err(Halt::Failed(FailureReason::Conflict { object })),
+                Expansion::Gone => return Err(Halt::conflict(object)),
             }
         }
         let evidence = format!("{} of {}{}", claims.len() - pending.len(), claims.len(), pending.concat());

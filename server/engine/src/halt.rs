@@ -24,6 +24,13 @@ pub(super) enum Halt {
     LeaseLost,
 }
 
+impl Halt {
+    /// Returns the failure for an object that someone else has changed during the operation.
+    pub const fn conflict(object: String) -> Self {
+        Self::Failed(FailureReason::Conflict { object })
+    }
+}
+
 impl fmt::Display for Halt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -11,7 +11,7 @@ use menagerie_model::{
     MemberState, MyId,
     actions::{intent::Intent, size::ScaleFact},
     ensemble::member::PeerType,
-    operations::{Check, Condition, FailureReason},
+    operations::{Check, Condition},
     plan::{GuardFact, Step},
 };
 use menagerie_zookeeper::{config::EnsembleConfig, reconfig::ReconfigError};
@@ -35,7 +35,7 @@ pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> 
         let error = match votes::connect(run, &credentials).await {
             Ok(session) if listed(&session.config) == wanted => break,
             Ok(session) if session.config.voters().iter().any(|voter| wanted.contains(voter)) => {
-                return Err(Halt::Failed(FailureReason::Conflict { object: "/zookeeper/config".into() }));
+                return Err(Halt::conflict("/zookeeper/config".into()));
             }
             Ok(session) => {
                 record(run, &Vec::from_iter(both.iter().copied())).await?;

@@ -8,7 +8,7 @@ use menagerie_model::{
         intent::Intent,
         security::{self, SecurityStep},
     },
-    operations::{Condition, FailureReason},
+    operations::Condition,
     plan::{GuardFact, Step},
 };
 use menagerie_planner::security::platform;
@@ -78,12 +78,12 @@ async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
                 // The status of the `Middleware` may have changed during that wait.
                 let latest = fetch_login(run).await?;
                 if !latest.has_password(&login.password) {
-                    return Err(conflict(&login));
+                    return Err(Halt::conflict(login.title()));
                 }
                 cluster.write_password(&latest, &password, false).await
             }
             None if is_new => cluster.begin_rotation(&login).await,
-            None => return Err(conflict(&login)),
+            None => return Err(Halt::conflict(login.title())),
         };
         match result {
             Ok(()) | Err(WriteError::Conflict { .. }) => run.tick().await?,
@@ -120,7 +120,7 @@ async fn fetch_written_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
         // An earlier engine may have deleted the Secret.
         None => run.progress.steps[run.step_index].step == Step::Security(SecurityStep::EndRotation),
     };
-    if is_written { Ok(login) } else { Err(conflict(&login)) }
+    if is_written { Ok(login) } else { Err(Halt::conflict(login.title())) }
 }
 
 async fn fetch_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
@@ -129,8 +129,4 @@ async fn fetch_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
     let services = run.services;
     let name = run.name.clone();
     run.with_retry(|| services.platform_login(&cluster, &name)).await
-}
-
-fn conflict(login: &LiveLogin) -> Halt {
-    Halt::Failed(FailureReason::Conflict { object: login.title() })
 }

@@ -79,8 +79,9 @@ async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodT
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let current = run.with_retry(|| cluster.pod_template(&namespace, object)).await?;
-    // An object recreated under the same name belongs to a different ensemble.
-    current.filter(|current| current.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))
+    let current = current.ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+    run.ensure_same_ensemble(&current.uid)?;
+    Ok(current)
 }
 
 /// Reads the values from the pod itself. Returns `None` if there is no pod with this UID.

@@ -23,7 +23,7 @@ use menagerie_model::{
 };
 use menagerie_planner::{
     replace::MemberResources,
-    restore::{check_settings, is_available, promised_write},
+    restore::{check_availability, check_settings, promised_write},
 };
 use tokio::time::{Instant, timeout};
 use tracing::warn;
@@ -221,18 +221,13 @@ async fn await_available(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), H
     }
 }
 
-/// Fails unless the member is unavailable if the user has given it up, and available otherwise.
+/// Repeats the plan's check, with the present state of the member's node.
 fn check_member(run: &Run<'_>, member: &Member, is_given_up: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
     let resources =
         MemberResources { node_is_lost: node.is_some_and(|node| cluster.is_node_lost(node) == Some(true)), ..Default::default() };
-    let pod = member.pod.clone();
-    match (is_given_up, is_available(member, &resources)) {
-        (true, true) => Err(refused(RestoreFact::MemberNotLost { pod })),
-        (false, false) => Err(refused(RestoreFact::MemberUnavailable { myid: member.myid, pod })),
-        _ => Ok(()),
-    }
+    check_availability(member, &resources, is_given_up).map_err(refused)
 }
 
 /// Returns whether each member is held, or `None` if its container can't be asked.
@@ -256,9 +251,8 @@ async fn await_held(run: &mut Run<'_>, lost: &[LostMember], recreates: bool) -> 
         let mut members = members(run);
         members.retain(|member| is_kept(member.myid));
         let answers = ask_held(&members).await;
-        let kept: Vec<&Member> = status.desired_members().filter(|member| is_kept(member.myid)).collect();
         let mut held = 0;
-        for member in kept {
+        for member in status.desired_members().filter(|member| is_kept(member.myid)) {
             let Some(facts) = member.facts.as_deref().filter(|facts| !facts.terminating) else { continue };
             match answers.get(&member.myid).copied().flatten() {
                 Some(true) => {

@@ -277,7 +277,7 @@ impl<'a> Run<'a> {
 
     /// Returns the failure for a StatefulSet that was changed during the operation.
     pub fn conflict(&self) -> Halt {
-        Halt::Failed(FailureReason::Conflict { object: format!("StatefulSet {}", self.name.name) })
+        Halt::conflict(format!("StatefulSet {}", self.name.name))
     }
 
     /// Records the UID of the created ensemble, for this engine and any later one.

@@ -158,7 +158,8 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState,
     loop {
         let snapshot = run.await_snapshot().await?;
         let live = run.with_retry(|| cluster.fetch_security(&name, clock.now())).await?;
-        let live = live.filter(|live| live.uid == run.plan.uid).ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        let live = live.ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        run.ensure_same_ensemble(&live.uid)?;
         let state = state_of(&snapshot);
         if state.is_unreadable {
             return Err(run.conflict());

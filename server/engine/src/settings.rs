@@ -123,11 +123,7 @@ impl Write for ChangeSettings<'_> {
 /// Fails on a concurrent change, which must not be overwritten: the user who confirmed the plan hasn't seen it.
 fn ensure_untouched(current: &LiveSettings, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
     let is_as_planned = |change: &SettingChange| change.is_applied(&current.values, object.source) || change.is_untouched(&current.values);
-    if changes.iter().all(is_as_planned) { Ok(()) } else { Err(conflict(object)) }
-}
-
-fn conflict(object: &SettingsObject) -> Halt {
-    Halt::Failed(FailureReason::Conflict { object: object.title() })
+    if changes.iter().all(is_as_planned) { Ok(()) } else { Err(Halt::conflict(object.title())) }
 }
 
 /// Records the time of the write, so that any replica can tell, however much later, that members started before it have the old values.

@@ -50,27 +50,25 @@ impl Run<'_> {
     /// Writes a change, unless it is already applied.
     pub async fn apply<W: Write>(&mut self, write: &mut W) -> Result<(), Halt> {
         let cluster = self.cluster()?;
-        let mut is_guarded = false;
-        // The first round is the guard's.
-        for _ in 0..=MAX_ATTEMPTS {
+        match write.read(self).await? {
+            Found::Applied => return Ok(()),
+            Found::Pending(_) => write.guard(self).await?,
+            Found::Changed => return Err(Halt::conflict(write.object())),
+        }
+        // The guard may wait for long, so the first attempt also begins with a read.
+        for _ in 0..MAX_ATTEMPTS {
             let current = match write.read(self).await? {
                 Found::Applied => return Ok(()),
                 Found::Pending(current) => current,
                 Found::Changed => break,
             };
-            if !is_guarded {
-                // The guard may wait for long, so the object is read again after it.
-                write.guard(self).await?;
-                is_guarded = true;
-                continue;
-            }
             match write.patch(&cluster, &self.name.namespace, current).await {
                 Ok(()) if !W::IS_READ_BACK => return Ok(()),
                 Ok(()) | Err(WriteError::Conflict { .. }) => self.tick().await?,
                 Err(error) => self.wait_to_retry(error).await?,
             }
         }
-        Err(Halt::Failed(FailureReason::Conflict { object: write.object() }))
+        Err(Halt::conflict(write.object()))
     }
 
     /// Fails if the object was recreated under its name, because it then belongs to another ensemble.

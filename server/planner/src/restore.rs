@@ -201,16 +201,22 @@ pub fn is_available(member: &Member, resources: &MemberResources) -> bool {
     runs && !has_lost_volume && member.storage.is_durable() != Some(false)
 }
 
+/// Fails unless the member is unavailable if the user has given it up, and available otherwise.
+pub fn check_availability(member: &Member, resources: &MemberResources, is_given_up: bool) -> Result<(), RestoreFact> {
+    let pod = member.pod.clone();
+    match (is_given_up, is_available(member, resources)) {
+        (true, true) => Err(RestoreFact::MemberNotLost { pod }),
+        (false, false) => Err(RestoreFact::MemberUnavailable { myid: member.myid, pod }),
+        _ => Ok(()),
+    }
+}
+
 fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) -> Vec<Guard> {
-    let check = |member: &Member| {
-        let pod = member.pod.clone();
-        match (lost.contains(&member.myid), is_available(member, &resources_of(member, inputs))) {
-            (true, true) => Some(Guard::blocks(RestoreFact::MemberNotLost { pod })),
-            (false, false) => Some(Guard::blocks(RestoreFact::MemberUnavailable { myid: member.myid, pod })),
-            _ => None,
-        }
-    };
-    cx.status.desired_members().filter_map(check).collect()
+    let members = cx.status.desired_members();
+    members
+        .filter_map(|member| check_availability(member, &resources_of(member, inputs), lost.contains(&member.myid)).err())
+        .map(Guard::blocks)
+        .collect()
 }
 
 fn check_ttl_znodes(backup: &BackupFacts) -> Option<Guard> {

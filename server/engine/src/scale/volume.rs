@@ -74,7 +74,7 @@ async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let voters = votes::committed_voters(run).await?;
     match myid {
         Some(myid) if !voters.contains(&myid) => Ok(()),
-        _ => Err(Halt::Failed(FailureReason::Conflict { object: format!("PersistentVolumeClaim {claim}") })),
+        _ => Err(Halt::conflict(format!("PersistentVolumeClaim {claim}"))),
     }
 }
 
@@ -87,7 +87,7 @@ async fn ensure_unused(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let replicas = read_replicas(run).await?.replicas;
     match claim_ordinal(claim) {
         Some(ordinal) if ordinal >= replicas => Ok(()),
-        _ => Err(Halt::Failed(FailureReason::Conflict { object: format!("PersistentVolumeClaim {claim}") })),
+        _ => Err(Halt::conflict(format!("PersistentVolumeClaim {claim}"))),
     }
 }
 

@@ -3,7 +3,6 @@
 use menagerie_kubernetes::{Cluster, LiveSettings, WriteError};
 use menagerie_model::{
     actions::settings::{SettingChange, SettingsObject},
-    operations::FailureReason,
     plan::Step,
 };
 
@@ -51,7 +50,7 @@ impl Write for Trial<'_> {
                 return Ok(Found::Applied);
             }
             // Someone else has replaced it. Its successor has started with the old settings, and would prove nothing.
-            return Err(Halt::Failed(FailureReason::Conflict { object: format!("Pod {}", self.pod) }));
+            return Err(Halt::conflict(format!("Pod {}", self.pod)));
         }
         if !current.can_try_on_one_pod() {
             write(run, self.object).await?;
