@@ -74,6 +74,9 @@ pub enum LabelError {
     LetterFirst,
 }
 
+/// The length limit of a DNS label, such as the name of a namespace.
+pub const MAX_LABEL_LEN: u8 = 63;
+
 /// Checks an RFC 1123 label of at most `limit` characters (Kubernetes: 63; a StatefulSet's name must leave room for `-NN` in its pods' names).
 pub fn check_label(text: &str, limit: u8) -> Result<(), LabelError> {
     if text.is_empty() {

@@ -51,6 +51,13 @@ impl From<InvalidField> for Error {
     }
 }
 
+/// Reports the first of a form's errors.
+impl From<Vec<InvalidField>> for Error {
+    fn from(errors: Vec<InvalidField>) -> Self {
+        errors.into_iter().next().map_or_else(|| Self::new(AppError::BadRequest, "could not accept the form"), Self::from)
+    }
+}
+
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.message)

@@ -17,7 +17,7 @@ use menagerie_model::{
     clusters::{ClusterConnection, ConnectionError},
     error::AppError,
     form_field::{Field, FieldError},
-    name::check_label,
+    name::{MAX_LABEL_LEN, check_label},
 };
 use menagerie_store::{AuditIntent, ConnectionConflict, StoredConnection};
 use menagerie_view::clusters::{ConnectionRow, ConnectionsPage};
@@ -26,7 +26,6 @@ use serde_json::{Value, json};
 
 use crate::{operations::invalid, timeline::time_param::bad_parameter};
 
-const MAX_LABEL_LEN: u8 = 63;
 /// The most of an authority that goes into a URL. Proxies allow about 4 kB of response headers.
 const MAX_ECHOED_LEN: usize = 2_500;
 

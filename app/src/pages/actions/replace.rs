@@ -8,7 +8,10 @@ use menagerie_model::{
     plan::{GuardFact, Plan},
 };
 use menagerie_routes as routes;
-use menagerie_view::{actions::input::ReplaceForm, ensemble::page::EnsembleSummary};
+use menagerie_view::{
+    actions::input::{ReplaceForm, parse_member},
+    ensemble::page::EnsembleSummary,
+};
 
 use crate::{
     adaptations::reactive,
@@ -23,7 +26,7 @@ use crate::{
 pub fn Replace() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<ReplaceForm>();
-    let body = move || match query.get().member.trim().parse::<MyId>() {
+    let body = move || match parse_member(&query.get().member) {
         Ok(myid) => Either::Left(view! { <ReplacePlan myid/> }),
         Err(_) => Either::Right(view! { <MemberChoice/> }),
     };

@@ -22,23 +22,17 @@ impl ActionService {
         if !matches!(input, ActionInput::Intent(_)) {
             cx.authorize(action.descriptor().verb, name)?;
         }
-        let parsed = match input {
-            ActionInput::Intent(intent) => Ok(intent),
-            ActionInput::Configure(form) => Ok(self.configure_intent(name, &form).await?),
-            ActionInput::ExpandVolumes(form) => form.to_intent().map_err(Some),
-            ActionInput::PodTemplate(form) => Ok(Intent::PodTemplate { changes: self.pod_template_changes(name, &form).await? }),
-            ActionInput::Recover(form) => form.members().map(|lost| Intent::Recover { lost }).map_err(Some),
-            ActionInput::Replace(form) => parse_member(&form.member).map(|myid| Intent::Replace { myid }).map_err(Some),
-            ActionInput::Restart(form) => form.member().map(|member| Intent::restart(form.method(), member)).map_err(Some),
-            ActionInput::Restore(form) => Ok(self.restore_intent(cx, name, &form).await?),
-            ActionInput::Scale(form) => form.to_intent().map_err(Some),
-            ActionInput::Security(form) => {
-                form.to_change().map(|change| Intent::Security(Box::new(change))).map_err(|errors| errors.into_iter().next())
-            }
-        };
-        parsed.map_err(|invalid| {
-            let kind = invalid.map_or(AppError::BadRequest, |InvalidField { field, error }| AppError::Invalid { field, error });
-            Error::new(kind, format!("could not accept the input of `{}` for ensemble `{name}`", action.key()))
+        Ok(match input {
+            ActionInput::Intent(intent) => intent,
+            ActionInput::Configure(form) => self.configure_intent(name, &form).await?,
+            ActionInput::ExpandVolumes(form) => form.to_intent()?,
+            ActionInput::PodTemplate(form) => Intent::PodTemplate { changes: self.pod_template_changes(name, &form).await? },
+            ActionInput::Recover(form) => Intent::Recover { lost: form.members()? },
+            ActionInput::Replace(form) => Intent::Replace { myid: parse_member(&form.member)? },
+            ActionInput::Restart(form) => Intent::restart(form.method(), form.member()?),
+            ActionInput::Restore(form) => self.restore_intent(cx, name, &form).await?,
+            ActionInput::Scale(form) => form.to_intent()?,
+            ActionInput::Security(form) => Intent::Security(Box::new(form.to_change()?)),
         })
     }
 }

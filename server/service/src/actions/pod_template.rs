@@ -48,10 +48,7 @@ impl ActionService {
     pub(super) async fn pod_template_changes(&self, name: &EnsembleName, form: &PodForm) -> Result<Vec<PodChange>> {
         let Some((object, _)) = self.pod_object(name)? else { return Ok(Vec::new()) };
         let live = self.fetch_pod_template(name, &object).await?;
-        form.changes(object.source, &live.values, &live.unsupported).map_err(|errors| {
-            let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });
-            Error::new(first.unwrap_or(AppError::BadRequest), format!("could not accept the pod template of ensemble `{name}`"))
-        })
+        Ok(form.changes(object.source, &live.values, &live.unsupported)?)
     }
 
     async fn pod_template_page(

@@ -57,10 +57,7 @@ impl ActionService {
     pub(super) async fn configure_intent(&self, name: &EnsembleName, form: &ConfigureForm) -> Result<Intent> {
         let later = form.later;
         let Some(current) = self.current_settings(name).await? else { return Ok(Intent::Configure { changes: Vec::new(), later }) };
-        let changes = form.changes(current.source, &current.values).map_err(|errors| {
-            let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });
-            Error::new(first.unwrap_or(AppError::BadRequest), format!("could not accept the settings of ensemble `{name}`"))
-        })?;
+        let changes = form.changes(current.source, &current.values)?;
         Ok(Intent::Configure { changes, later })
     }
 

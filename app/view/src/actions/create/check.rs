@@ -20,7 +20,7 @@ use menagerie_model::{
         node::{Node, NodeFit, Unschedulable},
         quantity::Quantity,
     },
-    name::{LabelError, check_label},
+    name::{LabelError, MAX_LABEL_LEN, check_label},
 };
 
 use super::{CreateForm, CreateOffer, features};
@@ -28,7 +28,6 @@ use super::{CreateForm, CreateOffer, features};
 /// A StatefulSet's name plus `-NN` and the controller's revision hash must fit into a label of 63 characters.
 const MAX_NAME_LEN: u8 = 52;
 
-const MAX_NAMESPACE_LEN: u8 = 63;
 /// The heap can use at most three quarters of the memory limit, because the JVM needs memory outside it.
 const MAX_HEAP_SHARE: (u64, u64) = (3, 4);
 /// The minimum with which a server of an empty ensemble starts and responds in time.
@@ -50,8 +49,7 @@ pub fn check(
     let cluster = errors.record(Field::Cluster, check_cluster(form, offer));
     let driver = errors.record(Field::Driver, check_driver(form, cluster));
     let name = EnsembleName::new(form.cluster.trim(), form.namespace.trim(), form.name.trim());
-    errors
-        .record(Field::Namespace, check_name(&name.namespace, MAX_NAMESPACE_LEN).and_then(|()| check_namespace(&name.namespace, cluster)));
+    errors.record(Field::Namespace, check_name(&name.namespace, MAX_LABEL_LEN).and_then(|()| check_namespace(&name.namespace, cluster)));
     let valid_name =
         errors.record(Field::Name, check_name(&name.name, max_name_len(driver)).and_then(|()| check_name_syntax(&name.name, driver)));
     if let Some(by) = valid_name.and_then(|()| required_names(&name, driver).iter().find_map(&taken_by)) {

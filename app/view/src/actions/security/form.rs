@@ -5,12 +5,12 @@ use menagerie_model::{
     actions::security::{MAX_USERS, SecurityChange, SecurityField, TlsChoice},
     ensemble::security::{CertificateSource, MENAGERIE_USER, SUPER_USER},
     form_field::{Field, FieldError, InvalidField},
-    name::check_label,
+    name::{MAX_LABEL_LEN, check_label},
 };
 use serde::{Deserialize, Serialize};
 
 const MAX_USER_LEN: u8 = 32;
-const MAX_LABEL_LEN: u8 = 63;
+
 /// Leaves room for the ensemble's name in the name of a Certificate.
 const MAX_SOURCE_LEN: u16 = 180;
 

@@ -7,14 +7,14 @@ use crate::checkbox;
 use menagerie_model::{
     actions::create::platform::is_yaml_string,
     form_field::{Field, FieldError, InvalidField},
-    name::{LabelError, check_label},
+    name::{LabelError, MAX_LABEL_LEN, check_label},
     opensaola::operator::{OperatorSpec, Topology, parse_watch_namespaces},
 };
 use serde::{Deserialize, Serialize};
 
 /// Leaves space for suffixes: `-zookeeper-operator` on the service account, and a hash on the pods.
 const MAX_NAME_LEN: u8 = 40;
-const MAX_LABEL_LEN: u8 = 63;
+
 const MAX_REPOSITORY_LEN: u16 = 200;
 
 /// The raw form input, retained so that it survives a validation error. It is passed in the URL and holds no secrets.

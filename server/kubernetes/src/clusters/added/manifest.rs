@@ -2,9 +2,8 @@
 
 use std::{collections::BTreeSet, str::FromStr};
 
-use menagerie_model::name::{LabelError, check_label};
+use menagerie_model::name::{LabelError, MAX_LABEL_LEN, check_label};
 
-const MAX_NAMESPACE_LEN: u8 = 63;
 const SEPARATOR: &str = "---\n";
 const READ_OBJECTS: [&str; 6] = [
     include_str!("../../../../../deploy/kubernetes/service-account.yaml"),
@@ -38,7 +37,7 @@ impl FromStr for BoundIn {
             return Ok(Self::Cluster);
         }
         let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
-        names.map(|name| check_label(name, MAX_NAMESPACE_LEN).map(|()| name.to_owned())).collect::<Result<_, _>>().map(Self::Namespaces)
+        names.map(|name| check_label(name, MAX_LABEL_LEN).map(|()| name.to_owned())).collect::<Result<_, _>>().map(Self::Namespaces)
     }
 }
 

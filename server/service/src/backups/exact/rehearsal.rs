@@ -22,7 +22,7 @@ use menagerie_model::{
     backups::BackupBlocker,
     error::AppError,
     form_field::{Field, FieldError},
-    name::{self, check_label},
+    name::{self, MAX_LABEL_LEN, check_label},
     plan::Plan,
     rehearsal::{MAX_EVERY_DAYS, Rehearsal, RehearsalSchedule, RehearsalStage},
     self_service::policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
@@ -39,7 +39,6 @@ use crate::{
     operations::invalid,
 };
 
-const MAX_NAMESPACE_LEN: u8 = 63;
 const REMOVAL: Intent = Intent::Delete { volumes: true };
 
 impl BackupService {
@@ -83,7 +82,7 @@ impl BackupService {
         let now = self.clock.now();
         let mut schedule = None;
         if !form.every_days.trim().is_empty() {
-            let every_days = validate::number(Field::EveryDays, 1, MAX_EVERY_DAYS, &form.every_days)?;
+            let every_days = validate::number(Field::EveryDays, 1..=MAX_EVERY_DAYS, &form.every_days)?;
             let namespace = self.check_rehearsal(cx, name, &form.namespace).await?.namespace;
             let proven = current.all.iter().find(|rehearsal| rehearsal.proof.is_some());
             let due_at = proven.map_or(now, |proven| now.max(proven.began_at.plus_ms(i64::from(every_days) * DAY)));
@@ -149,7 +148,7 @@ impl BackupService {
             return Err(blocked(BackupBlocker::ExactOff));
         }
         let namespace = Some(namespace.trim()).filter(|namespace| !namespace.is_empty()).unwrap_or(&name.namespace);
-        check_label(namespace, MAX_NAMESPACE_LEN).map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
+        check_label(namespace, MAX_LABEL_LEN).map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
         let target = temporary_ensemble(name, namespace);
         let plan = Box::pin(self.plan_temporary(cx, name, &target)).await?;
         match plan.blocker() {
