@@ -10,7 +10,7 @@ mod batch;
 mod bookmark;
 mod change;
 mod child_table;
-mod compare;
+pub(crate) mod compare;
 mod compare_file;
 mod compression;
 mod counters;

@@ -1,6 +1,6 @@
 //! Configuration of znode backups: scope, schedule and storage.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, time::Duration};
 
 use menagerie_model::access::Scope;
 use secrecy::SecretString;
@@ -163,6 +163,11 @@ impl Default for BackupConfig {
 }
 
 impl BackupConfig {
+    /// Returns how long a backup, or the read of one, may take.
+    pub fn time_limit(&self) -> Duration {
+        Duration::from_mins(self.max_minutes.into())
+    }
+
     pub(super) fn validate(&self) -> Result<(), ConfigError> {
         if self.max_minutes == 0 || self.max_mib == 0 {
             return Err(invalid(if self.max_mib == 0 { "backup.max_mib" } else { "backup.max_minutes" }, "must be above zero"));

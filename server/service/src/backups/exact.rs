@@ -49,7 +49,10 @@ use menagerie_view::backups::page::ExactBackups;
 use parking_lot::Mutex;
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
-use tokio::sync::{Semaphore, watch};
+use tokio::{
+    sync::{Semaphore, watch},
+    task::spawn_blocking,
+};
 use uuid::Uuid;
 
 use super::{BackupService, Download, blocked, file::unreadable};
@@ -245,9 +248,14 @@ impl BackupService {
         names
     }
 
-    /// Returns what a blocking task needs to read or write the files.
-    fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
-        Ok((self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?, read_keys(&self.config.backup.exact)?))
+    /// Returns the storage and the keys for the files. The keys are read each time, so that they rotate without a restart.
+    async fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
+        let archive = self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
+        let config = self.config.backup.exact.clone();
+        let keys = spawn_blocking(move || read_keys(&config))
+            .await
+            .map_err(|error| Error::internal("could not read the keys").with_source(error))?;
+        Ok((archive, keys?))
     }
 }
 

@@ -192,7 +192,11 @@ impl BackupService {
     /// Returns the targets of the restores that can resume. Such a restore failed, was the last to write to its target, and the target
     /// hasn't been recreated since.
     async fn resumable_targets<'a>(&self, restores: &'a [Restore]) -> Result<Vec<&'a EnsembleName>> {
-        let targets: Vec<String> = restores.iter().map(|restore| restore.into.to_string()).collect();
+        let targets: Vec<String> =
+            restores.iter().filter(|restore| is_unfinished(restore)).map(|restore| restore.into.to_string()).collect();
+        if targets.is_empty() {
+            return Ok(Vec::new());
+        }
         let last = self.store.last_restores_into(&targets).await?;
         let is_resumable = |restore: &&Restore| {
             is_unfinished(restore)

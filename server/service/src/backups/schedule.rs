@@ -50,7 +50,7 @@ impl BackupService {
             return Err(blocked(BackupBlocker::Off));
         }
         // A stored schedule is that of a deleted ensemble, whose retention stays valid.
-        let current = self.schedule_settings("", self.store.find_backup_schedule(name).await?.as_ref());
+        let current = self.schedule_settings(None, self.store.find_backup_schedule(name).await?.as_ref());
         Ok(SchedulePlan { settings: ScheduleSettings { custom: parse(form, current)?, earlier: None, ..current }, deletes: Vec::new() })
     }
 
@@ -88,7 +88,7 @@ impl BackupService {
     async fn plan_schedule(&self, name: &EnsembleName, current: ScheduleSettings, form: &ScheduleForm) -> Result<SchedulePlan> {
         let settings = ScheduleSettings { custom: parse(form, current)?, earlier: None, ..current };
         let mut deletes = Vec::new();
-        for backups in [self.current_backups(name).await?, self.counted_exact_backups(name).await?] {
+        for backups in [retention::facts(&self.current_backups(name).await?), self.counted_exact_backups(name).await?] {
             let keep = equivalent_keep(&backups, current.effective(), settings.effective(), self.clock.now());
             deletes.extend(retention::lost_by_change(&backups, current.effective().keep.into(), keep));
         }
@@ -101,7 +101,7 @@ impl BackupService {
         if !self.has_schedule(name) {
             return Err(blocked(BackupBlocker::Off));
         }
-        Ok(self.schedule_settings(&uid, self.store.find_backup_schedule(name).await?.as_ref()))
+        Ok(self.schedule_settings(Some(&uid), self.store.find_backup_schedule(name).await?.as_ref()))
     }
 
     pub(super) async fn refresh_schedules(&self) -> Result<()> {
@@ -112,15 +112,16 @@ impl BackupService {
 
     /// Returns the schedules as of the last refresh.
     pub(super) fn cached_schedule(&self, name: &EnsembleName) -> ScheduleSettings {
-        let uid = self.state.observed(name).map(|observed| observed.uid.clone()).unwrap_or_default();
-        self.schedule_settings(&uid, self.backups.cache.schedules.borrow().get(name))
+        let uid = self.state.observed(name).map(|observed| observed.uid.clone());
+        self.schedule_settings(uid.as_deref(), self.backups.cache.schedules.borrow().get(name))
     }
 
-    fn schedule_settings(&self, uid: &str, stored: Option<&(String, BackupSchedule)>) -> ScheduleSettings {
+    /// Without the UID of a present ensemble, a stored schedule is that of an earlier one.
+    fn schedule_settings(&self, uid: Option<&str>, stored: Option<&(String, BackupSchedule)>) -> ScheduleSettings {
         ScheduleSettings {
             default: BackupSchedule { every_hours: self.config.backup.every_hours, keep: self.config.backup.keep },
-            custom: stored.filter(|(owner, _)| owner == uid).map(|(_, schedule)| *schedule),
-            earlier: stored.filter(|(owner, _)| owner != uid).map(|(_, schedule)| *schedule),
+            custom: stored.filter(|(owner, _)| Some(owner.as_str()) == uid).map(|(_, schedule)| *schedule),
+            earlier: stored.filter(|(owner, _)| Some(owner.as_str()) != uid).map(|(_, schedule)| *schedule),
         }
     }
 }
@@ -132,13 +133,13 @@ fn parse(form: &ScheduleForm, current: ScheduleSettings) -> Result<Option<Backup
     }
     let default = current.default;
     Ok(Some(BackupSchedule {
-        every_hours: validate::number(Field::EveryHours, 1, MAX_EVERY_HOURS.max(default.every_hours), &form.every_hours)?,
-        keep: validate::number(Field::Keep, 1, MAX_KEEP.max(default.keep).max(current.effective().keep), &form.keep)?,
+        every_hours: validate::number(Field::EveryHours, 1..=MAX_EVERY_HOURS.max(default.every_hours), &form.every_hours)?,
+        keep: validate::number(Field::Keep, 1..=MAX_KEEP.max(default.keep).max(current.effective().keep), &form.keep)?,
     }))
 }
 
 /// Returns the retention that costs as many stored backups as `new`. A shorter interval soon pushes out all that are older than its span.
-fn equivalent_keep(backups: &[Backup], old: BackupSchedule, new: BackupSchedule, now: Timestamp) -> usize {
+fn equivalent_keep(backups: &[retention::Facts], old: BackupSchedule, new: BackupSchedule, now: Timestamp) -> usize {
     let span_ms = |schedule: BackupSchedule| i64::from(schedule.every_hours) * i64::from(schedule.keep) * HOUR_MS;
     if new.every_hours >= old.every_hours || span_ms(new) >= span_ms(old) {
         return new.keep.into();
@@ -165,7 +166,11 @@ mod tests {
         let daily: Vec<_> = (1..=14).rev().map(|n| Backup { state: BackupState::Done, ..Backup::started(day(n)) }).collect();
         let old = BackupSchedule { every_hours: 24, keep: 14 };
         for (every_hours, keep, expected) in [(1, 14, 2), (6, 28, 8), (6, 56, 56), (24, 7, 7), (48, 14, 14)] {
-            assert_eq!(equivalent_keep(&daily, old, BackupSchedule { every_hours, keep }, day(14)), expected, "{every_hours} h, {keep}");
+            assert_eq!(
+                equivalent_keep(&retention::facts(&daily), old, BackupSchedule { every_hours, keep }, day(14)),
+                expected,
+                "{every_hours} h, {keep}"
+            );
         }
     }
 

@@ -29,7 +29,7 @@ use super::{
 
 /// The limits for one page of a comparison: time spent and differences found.
 pub(super) const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
-pub(super) const MAX_ROWS: usize = 200;
+pub(crate) const MAX_ROWS: usize = 200;
 /// The maximum number of ensembles offered for comparison.
 const MAX_ENSEMBLE_CHOICES: usize = 500;
 const MAX_COPIED_BYTES: usize = 16 << 20;
@@ -160,12 +160,14 @@ impl TreeCursor {
     }
 }
 
-/// Returns whether a znode takes part in a comparison.
-///
-/// Ephemeral znodes always differ. So do the internal znodes of ZooKeeper and its operator, which are compared only if `root` selects them
-/// explicitly.
+/// Returns whether a znode takes part in a comparison. Ephemeral znodes always differ, so they don't.
 pub(super) fn is_compared(root: &ZnodePath, step: &Step) -> bool {
-    !matches!(step, Step::Found(znode) if znode.stat.is_ephemeral()) && (root.depth() > 0 || is_client_znode(step.path()))
+    !matches!(step, Step::Found(znode) if znode.stat.is_ephemeral()) && is_selected(root, step.path())
+}
+
+/// The internal znodes of ZooKeeper and its operator always differ, so they are compared only if `root` selects them explicitly.
+pub(crate) fn is_selected(root: &ZnodePath, path: &ZnodePath) -> bool {
+    root.depth() > 0 || is_client_znode(path)
 }
 
 async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: ComparePage) -> Result<ComparePage, ZnodeAccessError> {

@@ -22,10 +22,13 @@ use tokio::sync::mpsc;
 use super::{blocking, past::in_time, point::read_error};
 use crate::{
     backups::BackupService,
-    znodes::{ZnodeAccessError, cmp_walk_order, is_client_znode, parse_path},
+    znodes::{
+        ZnodeAccessError, cmp_walk_order,
+        compare::{MAX_ROWS, is_selected},
+        is_client_znode, parse_path,
+    },
 };
 
-const MAX_ROWS: usize = 200;
 const BATCH_ZNODES: usize = 1_000;
 const BATCH_BYTES: usize = 1 << 20;
 
@@ -45,7 +48,7 @@ impl BackupService {
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         self.status_of(name)?;
         let session = self.znodes().require_session(cx, name, &root).await?;
-        let open = self.opener(&stored)?;
+        let open = self.opener(&stored).await?;
         let permit = self.acquire_read(cx).await?;
         self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root, "comparison": true })).await?;
         let (sender, receiver) = mpsc::channel(1);
@@ -57,7 +60,7 @@ impl BackupService {
             let keeps = |path: &str| subtree.contains_str(path);
             open(&runtime).walk(keeps, |path, znode| {
                 let path = ZnodePath::parse(path).map_err(|_| io::Error::other("a path can't be compared"))?;
-                if is_compared(&subtree, &path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)) {
+                if is_selected(&subtree, &path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)) {
                     bytes += path.as_str().len() + znode.data.as_ref().map_or(0, Vec::len);
                     batch.push((path, znode.data));
                 }
@@ -79,11 +82,6 @@ impl BackupService {
         comparer.keep_first_rows();
         Ok(comparer.comparison)
     }
-}
-
-/// The znodes of ZooKeeper and of operators are compared only if `root` selects them.
-fn is_compared(root: &ZnodePath, path: &ZnodePath) -> bool {
-    root.depth() > 0 || is_client_znode(path)
 }
 
 struct Comparer {
@@ -125,7 +123,7 @@ impl Comparer {
                 Ok(None) | Err(ReadError::NoNode) => return Ok(()),
                 Err(error) => return Err(error),
             };
-            if !is_compared(root, step.path()) || self.past_paths.binary_search(&self.hasher.hash_one(step.path().as_str())).is_ok() {
+            if !is_selected(root, step.path()) || self.past_paths.binary_search(&self.hasher.hash_one(step.path().as_str())).is_ok() {
                 continue;
             }
             match step {

@@ -201,13 +201,13 @@ impl BackupService {
         let copy = async {
             // The members of a restore are waiting.
             let _permit = if started.cause == BackupCause::Restore { None } else { self.backups.cache.exact.copies.acquire().await.ok() };
-            let (archive, keys) = self.exact_store().map_err(|error| Failure::other(error.chain()))?;
+            let (archive, keys) = self.exact_store().await.map_err(|error| Failure::other(error.chain()))?;
             let copy = BackupCopy { services: self, name, started: &started, archive, keys, size: size.clone() };
             copy.try_members(&members.map_err(Failure::other)?).await
         };
         let too_slow = || Failure::other(format!("it took more than {} minutes (backup.max_minutes)", config.max_minutes));
         let result = tokio::select! {
-            result = timeout(Duration::from_secs(u64::from(config.max_minutes) * 60), copy) => result.unwrap_or_else(|_| Err(too_slow())),
+            result = timeout(config.time_limit(), copy) => result.unwrap_or_else(|_| Err(too_slow())),
             () = self.report_exact_progress(name, &started, &size) => Err(Failure::other("it was marked as interrupted")),
         };
         let backup = match &result {

@@ -71,7 +71,7 @@ impl BackupService {
         } else {
             self.live_czxid(cx, name, &path).await?
         };
-        let open = self.opener(&stored)?;
+        let open = self.opener(&stored).await?;
         let permit = self.acquire_read(cx).await?;
         let wanted = path.clone();
         let past = blocking::run(move |runtime| {
@@ -141,7 +141,7 @@ impl BackupService {
         let root = parse_path(&query.path)?;
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
-        let open = self.opener(&stored)?;
+        let open = self.opener(&stored).await?;
         let permit = self.backups.cache.exports.acquire(cx.account()).await?;
         self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root })).await?;
         let subtree = root.clone();
@@ -154,7 +154,7 @@ impl BackupService {
             })
         });
         let ensemble = name.clone();
-        let deadline = Duration::from_secs(u64::from(self.config.backup.max_minutes) * 60);
+        let deadline = self.config.backup.time_limit();
         let export = async move {
             let result = timeout(deadline, work).await.unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
             result.inspect_err(|error| warn!(%ensemble, %error, "could not export from an exact backup"))

@@ -152,8 +152,8 @@ impl BackupService {
         Ok(chain.map(|chain| chain.covered_until).filter(|until| *until > backup.cut_at).unwrap_or(backup.at))
     }
 
-    pub(super) fn opener(&self, stored: &StoredPoint) -> Result<impl FnOnce(&Runtime) -> Point<'static> + Send + use<>> {
-        let (archive, keys) = self.exact_store()?;
+    pub(super) async fn opener(&self, stored: &StoredPoint) -> Result<impl FnOnce(&Runtime) -> Point<'static> + Send + use<>> {
+        let (archive, keys) = self.exact_store().await?;
         Ok(stored.opener(archive, keys))
     }
 }

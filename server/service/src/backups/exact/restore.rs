@@ -154,7 +154,7 @@ impl BackupService {
 
     /// Tests the store, replays the backup that will be needed, and checks that it fits. Returns evidence, and what its tree needs.
     pub async fn verify_restore(&self, name: &EnsembleName, intent: &Intent) -> Result<(String, Contents)> {
-        let (archive, _) = self.exact_store()?;
+        let (archive, _) = self.exact_store().await?;
         archive.check().await.map_err(|error| Error::internal("could not write to the folder or bucket").with_source(error))?;
         if let Intent::Recover { .. } = intent {
             let (backup, volumes) = self.recovery_sources(name).await?;
@@ -166,7 +166,7 @@ impl BackupService {
             }
         }
         let point = self.find_planned_point(name, intent, Zxid(u64::MAX)).await?;
-        let open = self.opener(&point)?;
+        let open = self.opener(&point).await?;
         let summary = self.replay(move |runtime| open(&runtime).summarize()).await.map_err(read_error)?;
         // The plan has warned of a backup that lacked its digest from the start.
         if summary.matches_digest == Some(false) && !point.backup.is_doubtful() {

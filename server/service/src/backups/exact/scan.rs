@@ -118,7 +118,7 @@ impl BackupService {
         let scope = scan.scope.clone();
         let progress = Mutex::new(scan);
         let work = async {
-            let (archive, keys) = self.exact_store()?;
+            let (archive, keys) = self.exact_store().await?;
             for name in stored_ensembles(&*archive, &scope).await.map_err(unlisted)? {
                 let scan = EnsembleScan { services: self, name, archive: archive.clone(), keys: keys.clone(), progress: &progress };
                 scan.add_backups().await?;

@@ -47,7 +47,7 @@ impl BackupService {
         if !self.ships_logs(name) || self.state.observed(name).is_some_and(|observed| observed.uid != chain.ensemble_uid) {
             return Ok(self.store.close_log_chain(&chain.ensemble_uid).await?);
         }
-        let limit = Duration::from_secs(u64::from(self.config.backup.max_minutes) * 60);
+        let limit = self.config.backup.time_limit();
         let result = timeout(limit, self.ship_from_any_member(chain)).await;
         if let Err(stall) = result.unwrap_or_else(|_| Err(Stall::passing("it took too long (backup.max_minutes)"))) {
             if chain.error.is_none() || stall.is_final {
@@ -145,7 +145,7 @@ impl BackupService {
         shipped_at: Timestamp,
         chain: &mut LogChain,
     ) -> Result<Option<LogSegment>, WriteFailure> {
-        let (archive, keys) = self.exact_store().map_err(|error| WriteFailure::Store(std::io::Error::other(error.chain())))?;
+        let (archive, keys) = self.exact_store().await.map_err(|error| WriteFailure::Store(std::io::Error::other(error.chain())))?;
         let is_encrypted = !keys.is_empty();
         let key = segment_key(&chain.ensemble, shipped_at, is_encrypted);
         let pod = member.container.pod.clone();

@@ -38,7 +38,7 @@ impl BackupService {
         let backup = begins_at_backup.then(|| backup_key(&point.name, &point.backup));
         let key = |segment: &LogSegment| segment_key(&point.name, segment.shipped_at, segment.is_encrypted);
         let files: Vec<String> = backup.into_iter().chain(segments.iter().take(next + 1).skip(first).map(key)).collect();
-        let (archive, keys) = self.exact_store()?;
+        let (archive, keys) = self.exact_store().await?;
         let read = blocking::run(move |runtime| read_surroundings(&runtime.open_series(&archive, files), &keys, until));
         let read = timeout(READ_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
         let Surroundings { last, divided, may_begin_earlier, has_earlier_times } = match read {

@@ -218,7 +218,7 @@ impl BackupService {
         self.check_upload_count(name).await?;
         let permit = self.backups.cache.exact.uploads.clone().try_acquire_owned().map_err(|_| blocked(BackupBlocker::Running))?;
         let config = &self.config.backup;
-        let deadline = Instant::now() + Duration::from_secs(u64::from(config.max_minutes) * 60);
+        let deadline = Instant::now() + config.time_limit();
         Ok(Upload { name: name.clone(), spool: Some(Spool::new(config.max_mib).map_err(unwritable)?), deadline, permit })
     }
 

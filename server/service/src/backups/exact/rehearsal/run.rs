@@ -144,8 +144,7 @@ impl BackupService {
     /// Removes the backup that the restore has made of the empty ensemble.
     async fn remove_saved_data(&self, target: &EnsembleName) -> Result<()> {
         for backup in self.store.exact_backups(target).await? {
-            self.remove_file(&backup_key(target, &backup)).await?;
-            self.store.remove_exact_backup(target, backup.at).await?;
+            self.remove_exact_backup(target, &backup).await?;
         }
         Ok(())
     }
