@@ -44,7 +44,7 @@ pub use explanation::explanation_list;
 pub use finding_shape::finding_shape;
 pub use forbidden::Forbidden;
 pub use known_names::{KnownNames, NamePicker, use_names};
-pub use list::{figures, hidden_params, list_filter, paginate};
+pub use list::{figures, list_filter, paginate};
 pub use log_line::LogLine;
 pub use member_cards::MemberCards;
 pub use member_name::{MemberName, member_class};

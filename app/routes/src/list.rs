@@ -15,10 +15,7 @@ pub struct ListQuery {
 
 impl ListQuery {
     pub fn append_to(&self, url: &Href) -> String {
-        match query::encode(self) {
-            params if params.is_empty() => url.to_string(),
-            params => format!("{url}{}{params}", if url.0.contains('?') { '&' } else { '?' }),
-        }
+        url.clone().with_params(&query::encode(self)).to_string()
     }
 
     /// Returns whether each word is in one of a row's texts, ignoring ASCII case.

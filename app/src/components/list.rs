@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 use leptos_router::{NavigateOptions, hooks::use_navigate};
-use menagerie_routes as routes;
 use menagerie_routes::{Href, ListQuery};
 
+use super::time_bar::form_target;
 use crate::{
     adaptations::erased,
     i18n::messages,
@@ -19,16 +19,9 @@ pub fn figures(items: Vec<(&'static str, String)>) -> AnyView {
     erased(view! { <dl class="figures panel">{items}</dl> })
 }
 
-/// Renders the parameters of `url` as hidden fields, because a GET form drops those of its action.
-pub fn hidden_params(url: &Href) -> AnyView {
-    let pairs: Vec<(String, String)> = routes::parse_query(url.to_string().split_once('?').map_or("", |(_, query)| query));
-    erased(pairs.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect::<Vec<_>>())
-}
-
 /// Renders the filter of the list at `url`. It applies as the user types.
 pub fn list_filter(url: Href, list: Memo<ListQuery>, label: &'static str) -> AnyView {
-    let action = url.to_string();
-    let params = hidden_params(&url);
+    let (action, params) = form_target(&url);
     let typed = RwSignal::new(None::<String>);
     Effect::new(move |_| {
         if let Some(q) = typed.get() {

@@ -1,12 +1,14 @@
 //! The colour theme: light, dark or the system's. It is stored in a cookie, so the server renders it and the wrong theme never flashes.
 
 use leptos::prelude::*;
+use menagerie_model::variants::variants;
+use strum::VariantArray;
 
 /// The name of the cookie.
 #[cfg(any(feature = "ssr", feature = "hydrate"))]
 const COOKIE: &str = "theme";
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, VariantArray)]
 pub enum Theme {
     #[default]
     System,
@@ -15,7 +17,7 @@ pub enum Theme {
 }
 
 impl Theme {
-    pub const ALL: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the value of `data-theme`, or `None` for the system theme.
     pub const fn key(self) -> Option<&'static str> {

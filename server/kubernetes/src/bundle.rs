@@ -29,6 +29,7 @@ use menagerie_model::{
     actions::{
         create::{CreateSpec, stackable::ROLE_GROUP},
         pod_template::{PodObject, PodTemplateSource},
+        settings::start_config_map,
     },
     ensemble::driver::{DriverKind, ScalingMethod},
     plan::{DiffLine, Write},
@@ -147,7 +148,7 @@ impl BundleObject {
 
 impl Bundle<'_> {
     fn config_map_name(&self) -> String {
-        format!("{}-start", self.ensemble.name)
+        start_config_map(&self.ensemble.name)
     }
 
     fn headless_service(&self) -> String {

@@ -2,7 +2,7 @@
 //! they appear on no page, but the name stays taken.
 
 use kube::{Resource, ResourceExt};
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, actions::settings::start_config_map};
 
 use super::{Cluster, mark};
 
@@ -32,7 +32,7 @@ impl Cluster {
             return Vec::new();
         }
         // These two kinds aren't watched, so assume that the objects exist.
-        let unwatched = [format!("configmap/{base}-start"), format!("secret/{}", mark::super_secret(base))];
+        let unwatched = [format!("configmap/{}", start_config_map(base)), format!("secret/{}", mark::super_secret(base))];
         let services = services.iter().map(|service| format!("service/{}", service.name_any()));
         let budget = budget.iter().map(|budget| format!("poddisruptionbudget/{}", budget.name_any()));
         let claims = claims.iter().map(|claim| format!("persistentvolumeclaim/{}", claim.name_any()));

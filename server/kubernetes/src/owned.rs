@@ -10,7 +10,7 @@ use kube::{
     api::{ApiResource, DynamicObject, PostParams},
 };
 use menagerie_core::config::{ClusterConfig, IssuersConfig};
-use menagerie_model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp, actions::settings::start_config_map};
 use serde_json::{Value, json};
 
 use crate::{
@@ -58,7 +58,7 @@ impl Parent {
     }
 
     pub fn config_map_name(&self) -> String {
-        format!("{}-start", self.ensemble.name)
+        start_config_map(&self.ensemble.name)
     }
 }
 
@@ -67,7 +67,7 @@ impl Cluster {
     pub(crate) async fn fetch_own_objects(&self, name: &EnsembleName) -> Result<Option<(StatefulSet, ConfigMap)>, WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), &name.namespace);
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
-        let map_name = format!("{}-start", name.name);
+        let map_name = start_config_map(&name.name);
         let set = with_timeout(format!("StatefulSet {}", name.name), sets.get_opt(&name.name)).await?;
         let config_map = with_timeout(format!("ConfigMap {map_name}"), maps.get_opt(&map_name)).await?;
         Ok(set.zip(config_map).filter(|(set, map)| mark::is_managed(&set.metadata) && mark::is_managed(&map.metadata)))

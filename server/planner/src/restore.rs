@@ -11,7 +11,7 @@ use menagerie_model::{
         intent::Intent,
         replace::{LostMember, ReplaceFact},
         restore::{EXEC, LastWrite, RestoreFact, RestoreStep, VolumeContent},
-        settings::{SettingKey, SettingValues},
+        settings::{SettingKey, SettingValues, start_config_map},
     },
     backups::exact::Contents,
     ensemble::{agreement::trusted_copies, finding::Finding},
@@ -263,7 +263,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: Vec<LostMemb
     let bytes = inputs.backup.as_ref().map_or(0, |backup| backup.bytes).max(cx.status.data_size.unwrap_or(0));
     let copy_s = COPY_S.saturating_add(u16::try_from(bytes / COPY_BYTES_PER_S).unwrap_or(u16::MAX));
     let namespace = &cx.status.name.namespace;
-    let config_map = format!("ConfigMap {namespace}/{}-start", cx.stateful_set);
+    let config_map = format!("ConfigMap {namespace}/{}", start_config_map(cx.stateful_set));
     let voters: Vec<MyId> = cx.status.desired_members().filter(|member| member.votes()).map(|member| member.myid).collect();
     let voter_count = voters.len() as u16;
     let data = || DiffLine::Same("data:".into());

@@ -217,6 +217,11 @@ fn mask_digests(acl: Vec<Acl>, is_hidden: impl Fn(&Acl) -> bool) -> Vec<Acl> {
     acl.into_iter().map(|entry| if is_hidden(&entry) { entry.masked() } else { entry }).collect()
 }
 
+/// Returns whether an entry's digest is hidden: from a user who may not write, and from everyone if it belongs to one of `hidden_users`.
+fn is_digest_hidden(entry: &Acl, may_write: bool, hidden_users: &[String]) -> bool {
+    !may_write || names_user(entry, hidden_users)
+}
+
 /// Returns whether the ID of an ACL entry names one of these users.
 fn names_user(entry: &Acl, users: &[String]) -> bool {
     users.iter().any(|user| entry.id.split(':').next() == Some(user))

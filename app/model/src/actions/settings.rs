@@ -16,7 +16,7 @@ use crate::ensemble::driver::DriverKind;
 
 pub use error::SettingError;
 
-pub use source::{SettingsObject, SettingsSource};
+pub use source::{SettingsObject, SettingsSource, start_config_map};
 pub use table::{PROMETHEUS_PROVIDER, Setting, SettingKey, SettingUnit};
 
 /// The current values. Unset settings are absent.

@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use crate::{
     adaptations::{erased, reactive},
-    components::{PageTitle, QuorumBarView, hidden_params, list_filter, paginate},
+    components::{PageTitle, QuorumBarView, form_target, list_filter, paginate},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
@@ -75,13 +75,13 @@ fn scenario(query: &WhatIfQuery, pods: Vec<String>) -> AnyView {
     let end = if query.is_empty() {
         erased(view! { <span class="soft">{text.nothing_selected}</span> })
     } else {
-        erased(view! { <a class="btn plain s" href=empty_url.clone()>{messages().fleet.clear}</a> })
+        erased(view! { <a class="btn plain s" href=empty_url>{messages().fleet.clear}</a> })
     };
-    let params = hidden_params(&routes::what_if(query));
+    let (action, params) = form_target(&routes::what_if(query));
     let options: Vec<_> = pods.into_iter().map(|pod| view! { <option value=pod></option> }).collect();
     erased(view! {
         <Panel id="scenario" title=text.scenario>
-            <form class="body stack" method="get" action=empty_url>
+            <form class="body stack" method="get" action=action>
                 <div class="row">{selection}{end}</div>
                 {params}
                 <div class="row">

@@ -3,7 +3,10 @@
 use k8s_openapi::api::core::v1::{Container, VolumeMount};
 use menagerie_model::{
     MyId,
-    actions::adoption::{AdoptionFact, ImageFamily, Refusal},
+    actions::{
+        adoption::{AdoptionFact, ImageFamily, Refusal},
+        settings::start_config_map,
+    },
 };
 use serde_json::{Value, json};
 
@@ -62,7 +65,7 @@ pub(super) fn build(live: &LiveSet, pod: &OriginalPod, source: &mut Source, targ
     list(&mut spec["containers"]).insert(0, server);
     let in_use = || sidecars.iter().flat_map(|sidecar| sidecar.volume_mounts.iter().flatten()).chain(mounts.iter().copied());
     list(&mut spec["volumes"]).retain(|volume| in_use().any(|mount| volume["name"] == mount.name));
-    let config = json!({"name": format!("{}-start", live.name.name), "defaultMode": 0o444});
+    let config = json!({"name": start_config_map(&live.name.name), "defaultMode": 0o444});
     list(&mut spec["volumes"]).push(json!({"name": CONFIG_VOLUME, "configMap": config}));
     if !target.assigns_uids {
         keep_user(spec, source);

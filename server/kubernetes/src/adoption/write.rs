@@ -8,13 +8,13 @@ use k8s_openapi::api::{
     apps::v1::StatefulSet,
     core::v1::{ConfigMap, Container, PodSpec, Service},
 };
-use kube::{
-    Api, Resource, ResourceExt,
-    api::{Patch, PatchParams},
-};
+use kube::{Api, Resource, ResourceExt, api::Patch};
 use menagerie_model::{
     EnsembleName, Zxid,
-    actions::adoption::{AdoptionFact, AdoptionStage, PodManagement, RELEASED_ANNOTATION},
+    actions::{
+        adoption::{AdoptionFact, AdoptionStage, PodManagement, RELEASED_ANNOTATION},
+        settings::start_config_map,
+    },
 };
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -171,7 +171,7 @@ impl Cluster {
     }
 
     pub async fn advance_adoption(&self, live: &LiveSet, transition: Transition) -> Result<(), WriteError> {
-        let map = format!("{}-start", live.name.name);
+        let map = start_config_map(&live.name.name);
         let set_round = async |round: Option<&str>| {
             self.patch_object::<ConfigMap>(&live.name, &map, &json!({"data": {ROUND_KEY: round, MIN_ZXID_KEY: null}}), false).await
         };

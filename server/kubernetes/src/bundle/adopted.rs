@@ -8,7 +8,7 @@ use k8s_openapi::api::{
     policy::v1::PodDisruptionBudget,
 };
 use kube::Resource;
-use menagerie_model::{EnsembleName, Zxid, plan::DiffLine};
+use menagerie_model::{EnsembleName, Zxid, actions::settings::start_config_map, plan::DiffLine};
 use serde_json::{Value, json};
 
 use super::{BundleObject, budget_body, build_object, config_map, headless_service_body, secret, yaml_lines};
@@ -46,7 +46,7 @@ impl AdoptedBundle {
         body["binaryData"]["LastZxid.class"] = json!(STANDARD.encode(LAST_ZXID));
         body["data"][ROUND_KEY] = json!("first-round");
         body["data"][MIN_ZXID_KEY] = json!(min_zxid.0.to_string());
-        self.object::<ConfigMap>(&format!("{}-start", self.ensemble.name), body)
+        self.object::<ConfigMap>(&start_config_map(&self.ensemble.name), body)
     }
 
     fn secret(&self, body: Value) -> BundleObject {

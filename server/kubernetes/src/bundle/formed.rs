@@ -13,9 +13,9 @@ use k8s_openapi::{
 };
 use kube::{
     Api, Resource,
-    api::{ApiResource, DynamicObject, Patch, PatchParams},
+    api::{ApiResource, DynamicObject, Patch},
 };
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, actions::settings::start_config_map};
 use serde_json::{Value, json};
 
 use super::config_map;
@@ -30,7 +30,7 @@ impl Cluster {
     /// Idempotent. Objects that Menagerie didn't create are left unchanged.
     pub async fn mark_formed(&self, name: &EnsembleName, uid: &str) -> Result<(), WriteError> {
         let set = name.name.clone();
-        let map = format!("{}-start", name.name);
+        let map = start_config_map(&name.name);
         self.get_owned_metadata::<StatefulSet>(name, &set, uid).await?;
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
         let description = format!("ConfigMap {map}");

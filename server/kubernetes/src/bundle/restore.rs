@@ -6,12 +6,9 @@
 use std::{io, time::Duration};
 
 use k8s_openapi::api::core::v1::ConfigMap;
-use kube::{
-    Api,
-    api::{Patch, PatchParams},
-};
+use kube::{Api, api::Patch};
 use menagerie_core::observed::Directories;
-use menagerie_model::{EnsembleName, Zxid};
+use menagerie_model::{EnsembleName, Zxid, actions::settings::start_config_map};
 use serde_json::{Value, json};
 
 use super::config_map::{FORMED_KEY, SCRIPT_KEY};
@@ -76,7 +73,7 @@ impl Cluster {
 
     async fn start_config_map(&self, name: &EnsembleName) -> Result<ConfigMap, WriteError> {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
-        let map = with_timeout(title(name), maps.get(&format!("{}-start", name.name))).await?;
+        let map = with_timeout(title(name), maps.get(&start_config_map(&name.name))).await?;
         if mark::is_managed(&map.metadata) { Ok(map) } else { Err(refused(name, "Menagerie didn't create it")) }
     }
 
@@ -84,7 +81,7 @@ impl Cluster {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
         let patch = json!({"metadata": {"resourceVersion": seen.metadata.resource_version}, "data": data});
         let params = patch_params(dry_run);
-        with_timeout(title(name), maps.patch_metadata(&format!("{}-start", name.name), &params, &Patch::Merge(&patch))).await.map(drop)
+        with_timeout(title(name), maps.patch_metadata(&start_config_map(&name.name), &params, &Patch::Merge(&patch))).await.map(drop)
     }
 }
 
@@ -93,7 +90,7 @@ fn value<'a>(map: &'a ConfigMap, key: &str) -> Option<&'a str> {
 }
 
 fn title(name: &EnsembleName) -> String {
-    format!("ConfigMap {}-start", name.name)
+    format!("ConfigMap {}", start_config_map(&name.name))
 }
 
 fn refused(name: &EnsembleName, message: &str) -> WriteError {

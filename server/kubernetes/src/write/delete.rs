@@ -11,9 +11,9 @@ use k8s_openapi::{
 };
 use kube::{
     Api, Resource,
-    api::{ApiResource, DynamicObject, Patch, PatchParams, PropagationPolicy},
+    api::{ApiResource, DynamicObject, Patch, PropagationPolicy},
 };
-use menagerie_model::{EnsembleName, kubernetes::object::ObjectRef};
+use menagerie_model::{EnsembleName, actions::settings::start_config_map, kubernetes::object::ObjectRef};
 use serde_json::json;
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
@@ -67,7 +67,7 @@ impl Cluster {
     pub async fn delete_auxiliary(&self, name: &EnsembleName, include_secret: bool) -> Result<u16, WriteError> {
         let base = &name.name;
         let mut deleted = 0;
-        deleted += self.delete_if_managed::<ConfigMap>(name, &format!("{base}-start")).await?;
+        deleted += self.delete_if_managed::<ConfigMap>(name, &start_config_map(base)).await?;
         deleted += self.delete_if_managed::<Service>(name, &format!("{base}-headless")).await?;
         deleted += self.delete_if_managed::<Service>(name, &format!("{base}-client")).await?;
         deleted += self.delete_if_managed::<PodDisruptionBudget>(name, base).await?;

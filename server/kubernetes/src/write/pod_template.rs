@@ -9,7 +9,10 @@ use k8s_openapi::api::{
 };
 use kube::{Api, api::Patch};
 use menagerie_model::{
-    actions::pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
+    actions::{
+        pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
+        settings::start_config_map,
+    },
     ensemble::{driver::DriverKind, release},
     kubernetes::image::tag,
 };
@@ -108,7 +111,7 @@ impl Cluster {
 
     /// Returns the fields that can't be changed. The log level can be set only if the start script reads it.
     async fn unsupported_pod_fields(&self, namespace: &str, set: &StatefulSet) -> Result<Vec<(PodKey, ReadOnlyReason)>, WriteError> {
-        let name = format!("{}-start", set.metadata.name.as_deref().unwrap_or_default());
+        let name = start_config_map(set.metadata.name.as_deref().unwrap_or_default());
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
         let map = with_timeout(format!("ConfigMap {name}"), maps.get_opt(&name)).await?;
         let supports_log_level = map.and_then(|map| map.data?.remove("start.sh")).is_some_and(|script| script.contains(LOG_LEVEL));
@@ -126,7 +129,7 @@ impl Cluster {
 
     /// Adds the JSON log's configuration to the ConfigMap of an older ensemble. Without it, Logback would log at DEBUG.
     async fn ensure_json_log(&self, namespace: &str, stateful_set: &str, dry_run: bool) -> Result<(), WriteError> {
-        let name = format!("{stateful_set}-start");
+        let name = start_config_map(stateful_set);
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
         let map = with_timeout(format!("ConfigMap {name}"), maps.get(&name)).await?;
         if map.data.is_some_and(|data| data.contains_key(JSON_LOG_KEY)) {
@@ -138,7 +141,7 @@ impl Cluster {
 
     /// Gives an older ensemble the class that answers HTTP probes. It answers TCP probes too, and running members have loaded theirs.
     async fn update_probes_class(&self, namespace: &str, stateful_set: &str, dry_run: bool) -> Result<(), WriteError> {
-        let name = format!("{stateful_set}-start");
+        let name = start_config_map(stateful_set);
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
         let mut patch = Value::Null;
         add_probes(&mut patch);

@@ -23,8 +23,8 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, mask_digests,
-    names_user, parse_cursor, parse_path,
+    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, is_digest_hidden,
+    mask_digests, names_user, parse_cursor, parse_path,
 };
 
 /// The limits for one page of a comparison: time spent and differences found.
@@ -112,7 +112,7 @@ impl ZnodeService {
             let read = async { Ok::<_, ZnodeAccessError>((session.data_and_stat(&from).await?, session.acl(&from).await?)) };
             let ((data, stat), acl) = read.await.map_err(|error| error.into_error(name, &from))?;
             let may_write = cx.rights().may_at(Verb::ZnodeWrite, name, &from);
-            let acl = mask_digests(acl, |entry| !may_write || names_user(entry, &hidden_users));
+            let acl = mask_digests(acl, |entry| is_digest_hidden(entry, may_write, &hidden_users));
             bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len) + acl_bytes(&acl);
             if bytes > MAX_COPIED_BYTES {
                 return Err(blocked(&path, ZnodeBlocker::TooManyBytes { max: MAX_COPIED_BYTES as u64 }));

@@ -14,7 +14,7 @@ use tokio::time::sleep;
 use super::{
     ZnodeAccessError, ZnodeService,
     batch::{Batch, Record, read_batch},
-    names_user, parse_cursor, parse_path,
+    is_digest_hidden, names_user, parse_cursor, parse_path,
     route::{BACKUP_ROLES, global_rights},
 };
 use crate::Services;
@@ -104,7 +104,7 @@ impl Export {
         };
         let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
         let shared_users = services.znodes().users_of_wider_credentials(rights, &self.name);
-        let is_hidden = |entry: &Acl| !may_write || names_user(entry, &shared_users);
+        let is_hidden = |entry: &Acl| is_digest_hidden(entry, may_write, &shared_users);
         let batch = read_batch(&session, &mut walk, &is_hidden).await?;
         self.walk = (!batch.is_truncated).then_some(walk);
         self.has_ended = batch.next.is_none();

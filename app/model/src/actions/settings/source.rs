@@ -140,7 +140,7 @@ impl SettingsObject {
         let name_of = |kind: &str| status.chain.iter().find(|layer| layer.kind == kind).map(|layer| layer.name.clone());
         Some(match source {
             SettingsSource::ConfigMap => {
-                let name = format!("{stateful_set}-start");
+                let name = start_config_map(stateful_set);
                 Self { source, config_map: name.clone(), name }
             }
             SettingsSource::Deployer => return None,
@@ -157,4 +157,9 @@ impl SettingsObject {
     pub fn title(&self) -> String {
         format!("{} {}", self.source.kind(), self.name)
     }
+}
+
+/// Returns the name of the ConfigMap with the start script and `zoo.cfg` of one of Menagerie's own StatefulSets.
+pub fn start_config_map(stateful_set: &str) -> String {
+    format!("{stateful_set}-start")
 }
