@@ -28,7 +28,7 @@ pub struct OperationMessages {
     pub steps: &'static str,
     pub steps_done: fn(u16, u16) -> String,
     pub condition: fn(Condition) -> &'static str,
-    /// What a completed step achieved. Takes its duration as text.
+    /// The result of a completed step. Takes its duration as text.
     pub step_result: fn(&Step, &str) -> String,
     /// The action and who requested it: `Created by admin`.
     pub summary: fn(&OperationRow) -> String,
@@ -90,7 +90,7 @@ pub(crate) fn current_step_number(row: &OperationRow) -> u16 {
     (row.done + 1).min(row.steps)
 }
 
-/// What an operation is waiting for, or where it stopped.
+/// The condition that an operation is waiting for, or where it stopped.
 pub(crate) enum Headline<'a> {
     Queued,
     AwaitsBudget(MyId),

@@ -118,7 +118,7 @@ impl<'a> ClusterStatus<'a> {
     }
 }
 
-/// What is unavailable without a permission. Everything else keeps working.
+/// A feature that is unavailable without a permission. Everything else keeps working.
 pub(crate) enum Unavailable {
     Ensembles,
     Pods,

@@ -109,7 +109,7 @@ pub enum Field {
     Url,
     /// A receiver's signing key or token.
     Secret,
-    /// What a receiver subscribes to.
+    /// The topics that a receiver subscribes to.
     Topics,
     Severity,
     Language,

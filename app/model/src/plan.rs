@@ -50,7 +50,7 @@ pub struct Plan {
     /// The last successful run of this action. Set by the service.
     #[serde(default)]
     pub last: Option<LastRun>,
-    /// What the covering policies say, if there are any. Set by the service.
+    /// The decision of the covering policies, if there are any. Set by the service.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub policy: Option<PolicyDecision>,
 }

@@ -52,7 +52,7 @@ pub struct ChangeRequest {
     pub approval: Option<Decision>,
     /// The override of windows and freezes, with its reason.
     pub emergency: Option<Decision>,
-    /// Who declined or withdrew the request.
+    /// The decision to decline or withdraw the request.
     pub closure: Option<Decision>,
     /// Why an approved request still waits, or why the request expired, became outdated or failed.
     pub cause: Option<Cause>,

@@ -1,4 +1,4 @@
-//! What an action's page shows instead of its form while the action is blocked.
+//! The notice that an action's page shows instead of its form while the action is blocked.
 
 use leptos::prelude::*;
 use menagerie_model::{

@@ -1,4 +1,4 @@
-//! What an approver sees of a change that isn't an operation.
+//! The preview for an approver of a change that isn't an operation.
 
 use leptos::prelude::*;
 use menagerie_model::{

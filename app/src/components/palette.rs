@@ -14,7 +14,7 @@ use crate::{
     state::recent,
 };
 
-/// What the palette's field and its results share.
+/// The state that the palette's field and its results share.
 #[derive(Clone, Copy)]
 pub struct PaletteState {
     /// How often the palette has been opened.

@@ -1,4 +1,4 @@
-//! What people see and send: the data of each page, forms with their validation, and the parameters of URLs.
+//! The data of each page, forms with their validation, and the parameters of URLs.
 //!
 //! Services build the pages and check the forms. Nothing here is stored, so a page's fields can change freely. REST has types of its own.
 //!

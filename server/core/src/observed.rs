@@ -68,7 +68,7 @@ pub struct ObservedEnsemble {
     /// Whether the package's public default password grants super-user access; `None` if it wasn't tested.
     pub default_password_works: Option<bool>,
     pub evidence: Vec<Evidence>,
-    /// What the topmost object is deployed from, if its labels and annotations say so.
+    /// The tool that deploys the topmost object, if its labels and annotations say so.
     pub deployer: Option<Arc<Deployer>>,
     /// The StatefulSets' desired replicas, or the size in the operator's object if there is no StatefulSet.
     pub replicas: u16,

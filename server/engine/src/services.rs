@@ -1,4 +1,4 @@
-//! What steps need from the services.
+//! The services that steps need.
 //!
 //! The services also build the pages. Behind this trait, a change to a page doesn't rebuild the engine.
 

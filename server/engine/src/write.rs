@@ -11,7 +11,7 @@ use super::{halt::Halt, run::Run};
 /// Operators write back defaults and status all the time, but not between a read and a write this often in a row.
 const MAX_ATTEMPTS: usize = 8;
 
-/// What a step finds in the object that it is about to change.
+/// The state in which a step finds the object that it is about to change.
 pub(super) enum Found<T> {
     /// The change is there, perhaps from an earlier engine.
     Applied,
@@ -29,7 +29,7 @@ impl<T> Found<T> {
 
 /// A change to one object, for [`Run::apply`].
 pub(super) trait Write: Send + Sync {
-    /// What the patch needs from the read: at least the resource version.
+    /// The values that the patch needs from the read: at least the resource version.
     type Current: Send;
 
     /// Whether the change only counts once a read shows it, instead of when Kubernetes accepts it.

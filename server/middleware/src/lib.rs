@@ -1,4 +1,4 @@
-//! What every HTTP request passes through before its handler: the listener, the request log, authentication and limits.
+//! The layers that every HTTP request passes before its handler: the listener, the request log, authentication and limits.
 //!
 //! [`Middleware`] wraps routes, and [`serve`] serves them. This crate must not depend on the pages or on an adapter.
 //!

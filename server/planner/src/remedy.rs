@@ -1,4 +1,4 @@
-//! What to do about a finding: the action that fixes it, or else a command to copy.
+//! The remedy for a finding: the action that fixes it, or else a command to copy.
 //!
 //! # Invariants
 //!

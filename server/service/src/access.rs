@@ -38,7 +38,7 @@ subject! {
     AccessService, access
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 pub(crate) struct State {
     credentials: Credentials,
 }

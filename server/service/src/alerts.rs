@@ -28,7 +28,7 @@ subject! {
     AlertService, alerts
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 pub(crate) struct State {
     cache: AlertCache,
     receivers: ReceiverCache,

@@ -47,7 +47,7 @@ subject! {
     BackupService, backups
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 pub(crate) struct State {
     /// The latest backups, which a task refreshes.
     cache: BackupCache,

@@ -29,7 +29,7 @@ subject! {
     EnsembleService, ensembles
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 #[derive(Default)]
 pub(crate) struct State {
     /// The members' recent reports about their clients.

@@ -33,7 +33,7 @@ subject! {
     FleetService, fleet
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 #[derive(Default)]
 pub(crate) struct State {
     /// Recently built fleet pages.
@@ -52,7 +52,7 @@ pub type PageCache = ResponseCache<PageKey, Shared<FleetPage>>;
 /// Recently serialised pages of the REST list, by query string.
 pub type ListCache = ResponseCache<String, Bytes>;
 
-/// What a fleet page depends on, apart from the caller's scopes.
+/// The inputs of a fleet page, apart from the caller's scopes.
 #[derive(PartialEq, Eq, Hash)]
 pub struct PageKey {
     query: FleetQuery,

@@ -78,7 +78,7 @@ impl Deref for Services {
     }
 }
 
-/// What the server sets up before it can build the services.
+/// The parts that the server sets up before it can build the services.
 pub struct Setup {
     pub config: Config,
     pub clock: Clock,

@@ -48,7 +48,7 @@ subject! {
     OpenSaolaService, opensaola
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 #[derive(Default)]
 pub(crate) struct State {
     stored_actions: StoredActions,

@@ -34,13 +34,13 @@ subject! {
     OperationService, operations
 }
 
-/// What a user sends to confirm a plan.
+/// A user's confirmation of a plan.
 #[derive(Clone, Copy, Debug)]
 pub struct Confirmation<'a> {
     pub reason: &'a str,
     /// The fingerprint of the plan that the user has seen. `None` accepts the current plan.
     pub fingerprint: Option<&'a str>,
-    /// What the user has typed as the name. `None` through REST, which asks for none.
+    /// The name as the user has typed it. `None` through REST, which asks for none.
     pub typed_name: Option<&'a str>,
 }
 

@@ -76,7 +76,7 @@ subject! {
     ZnodeService, znodes
 }
 
-/// What only this subject may touch.
+/// The state that only this subject may touch.
 #[derive(Default)]
 pub(crate) struct State {
     /// The sessions of users who browse znodes, and the names that they have listed.
@@ -149,7 +149,7 @@ impl ZnodeService {
         let visible: Vec<ZnodePath> = nearest.iter().filter(|path| readable.iter().any(|root| root.contains(path))).cloned().collect();
         let expanded: &[ZnodePath] = if with_levels { &ancestry } else { &[] };
         let (levels, data, acl, quota) = tokio::try_join!(
-            levels::read(self, name, &session, (expanded, &stats, readable), query),
+            levels::read(self, name, &session, expanded, &stats, readable, query),
             read_data_view(&session, path, &stat, query),
             unless_denied(session.acl(path)),
             session.quota(&visible),

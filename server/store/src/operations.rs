@@ -31,7 +31,7 @@ pub struct NewOperation {
     pub requested_at: Timestamp,
 }
 
-/// What is committed together with a new operation, or not at all.
+/// The rows that are committed together with a new operation, or not at all.
 #[derive(Clone, Debug, Default)]
 pub struct BeginOptions {
     /// The capacity to reserve.

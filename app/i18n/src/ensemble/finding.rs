@@ -41,7 +41,7 @@ pub struct FindingMessages {
     pub explanation: ExplanationMessages,
     /// The label of a remedy's button.
     pub remedy: fn(&Remedy) -> String,
-    /// What to know before running a command.
+    /// The warning before running a command.
     pub command_note: fn(Purpose) -> String,
     /// The link from the verdict to the ensemble's firing alerts.
     pub firing_alerts: fn(u32) -> String,

@@ -8,7 +8,7 @@ use crate::{
     ensemble::{explanation::Explanation, finding::Finding, server_fault::Cure},
 };
 
-/// What one viewer gets to know about a finding, and can do about it.
+/// A finding's explanation and remedies, as far as one viewer may see and use them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnosis {
     pub explanation: Explanation,
@@ -52,7 +52,7 @@ impl Remedy {
     }
 }
 
-/// What a command does.
+/// The effect of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Purpose {
     ExpandVolume,

@@ -1,4 +1,4 @@
-//! What stands behind a finding: its evidence and consequences, or how far the search for its cause has got.
+//! A finding's evidence and consequences, or how far the search for its cause has got.
 //!
 //! Explanations quote logs, so they are never stored, and only receivers and users who may read logs get those quotes.
 

@@ -41,7 +41,7 @@ pub struct EnsembleStatus {
     pub scaling: ScalingMethod,
     /// The objects that own the pods, from the one that a user declares down to the StatefulSets.
     pub chain: Vec<Layer>,
-    /// What the first object of `chain` is deployed from, if its labels and annotations say so.
+    /// The tool that deploys the first object of `chain`, if its labels and annotations say so.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deployer: Option<Arc<Deployer>>,
     /// The reasons that it was identified as ZooKeeper.

@@ -1,4 +1,4 @@
-//! What Kubernetes would do with new pods, as far as it can be found out beforehand.
+//! The forecast of whether Kubernetes would run new pods.
 
 use serde::{Deserialize, Serialize};
 

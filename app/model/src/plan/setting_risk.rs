@@ -1,4 +1,4 @@
-//! What a change to one setting can cost clients or data.
+//! The risks of a change to one setting, for clients or data.
 
 use std::cmp::Ordering;
 

@@ -15,7 +15,7 @@ use crate::{
     self_service::{capacity::CeilingResult, policy::PolicyFact},
 };
 
-/// What keeps or kept a request from starting.
+/// The reason why a request doesn't or didn't start.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]

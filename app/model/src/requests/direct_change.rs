@@ -31,7 +31,7 @@ pub struct DirectChange {
     pub effect: Effect,
 }
 
-/// What a direct change does.
+/// The effect of a direct change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {

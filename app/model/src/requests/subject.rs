@@ -1,4 +1,4 @@
-//! What a request asks for.
+//! The change or role that a request asks for.
 
 use serde::{Deserialize, Serialize};
 

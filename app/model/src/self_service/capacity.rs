@@ -1,4 +1,4 @@
-//! What ensembles use, and the ceilings that policies put on it.
+//! The resources that ensembles use, and the ceilings that policies put on them.
 //!
 //! # Invariants
 //!
@@ -156,7 +156,7 @@ impl Ceilings {
     }
 }
 
-/// What a scope uses now.
+/// The resources that a scope uses now.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScopeUsage {
     /// Everything that counts against ceilings.

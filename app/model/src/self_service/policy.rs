@@ -44,7 +44,7 @@ pub struct Policy {
     pub scope: Scope,
     /// The name of the team that works in the scope. May be empty.
     pub team: String,
-    /// Whom to ask about the rules, such as a chat channel. May be empty.
+    /// The contact for questions about the rules, such as a chat channel. May be empty.
     pub contact: String,
     /// The sizes that may be created. Empty allows all.
     pub presets: Vec<Preset>,

@@ -24,7 +24,7 @@ pub enum RequestState {
     Withdrawn,
     /// Not approved or not started in time.
     Expired,
-    /// What was approved no longer matches the ensemble, the policies or the roles.
+    /// The approved change no longer matches the ensemble, the policies or the roles.
     Outdated,
 }
 

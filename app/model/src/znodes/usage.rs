@@ -25,7 +25,7 @@ pub struct Usage {
     pub at: Timestamp,
 }
 
-/// What a measurement saw below the root's children. It is shown, but not stored.
+/// The sizes that a measurement saw below the root's children. They are shown, but not stored.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct UsageDetail {
     /// Deeper branches with a notable share of the bytes or znodes.

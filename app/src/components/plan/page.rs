@@ -1,4 +1,4 @@
-//! What all pages that confirm a plan have in common.
+//! The common parts of all pages that confirm a plan.
 
 use leptos::prelude::*;
 use menagerie_model::plan::Plan;
@@ -12,7 +12,7 @@ use crate::{
     ui::Loaded,
 };
 
-/// What a page keeps while its plan is computed again.
+/// The state that a page keeps while its plan is computed again.
 #[derive(Clone, Copy)]
 pub struct Confirming {
     form_error: Memo<FormError>,

@@ -17,7 +17,7 @@ use crate::{
     ui::{Badge, Icon, IconName, Loaded, Note, Panel, Shape},
 };
 
-/// What the form adds to the selected pods.
+/// A pod that the form adds to the selected ones.
 #[derive(Clone, Default, PartialEq, Deserialize)]
 #[serde(default)]
 struct AddedPod {

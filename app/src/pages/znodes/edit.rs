@@ -26,7 +26,7 @@ use crate::{
 
 pub use self::draft::{Draft, OtherDrafts, UnsavedDraft};
 
-/// What the explorer has to show after a change.
+/// The result of a change, for the explorer to show.
 #[derive(Clone, Debug)]
 pub struct Changed {
     /// The znodes that were created, written, moved or deleted.

@@ -1,4 +1,4 @@
-//! What a user has sent for an action on an existing ensemble, by form or through REST.
+//! A user's input for an action on an existing ensemble, by form or through REST.
 
 use menagerie_model::{
     MyId,

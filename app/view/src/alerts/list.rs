@@ -61,7 +61,7 @@ impl AlertQuery {
     }
 }
 
-/// What the alerts of a group have in common.
+/// The property that the alerts of a group have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Grouping {
     Rule,

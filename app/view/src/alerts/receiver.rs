@@ -3,7 +3,7 @@
 use menagerie_model::alerts::receiver::ReceiverSettings;
 use serde::{Deserialize, Serialize};
 
-/// What saving a receiver would change.
+/// The changes that saving a receiver would make.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReceiverPreview {
     pub before: Option<ReceiverSettings>,

@@ -7,7 +7,7 @@ use strum::VariantArray;
 /// The local address of the port-forward command.
 pub const FORWARDED_ADDRESS: &str = "localhost:2181";
 
-/// What is known about an ensemble's client port.
+/// The known requirements of an ensemble's client port.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientAccess {
     /// The pods' client port.

@@ -10,7 +10,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What a direct change would do now.
+/// The effect that a direct change would have now.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DirectPreview {
     pub change: DirectChange,
@@ -48,7 +48,7 @@ pub struct WritePreview {
     pub ttl_s: Option<u32>,
 }
 
-/// What a write does to its znode.
+/// The effect of a write on its znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]

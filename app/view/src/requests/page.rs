@@ -69,7 +69,7 @@ pub struct RequestsPage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RequestPage {
     pub request: ChangeRequest,
-    /// What the change would do now. `None` for a role, and once the request has stopped waiting.
+    /// The effect that the change would have now. `None` for a role, and once the request has stopped waiting.
     pub preview: Option<Preview>,
     /// The warnings of the fresh plan that haven't been accepted yet.
     pub new_warnings: Vec<GuardFact>,

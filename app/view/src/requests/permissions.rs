@@ -1,4 +1,4 @@
-//! Who may see a request and act on it.
+//! The permissions to see a request and to act on it.
 
 use menagerie_model::{
     Role, Verb,
@@ -21,7 +21,7 @@ pub struct Caller {
     pub shares_control: bool,
 }
 
-/// What the viewer can do with a request now.
+/// The actions that the viewer can take on a request now.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RequestAbilities {
     pub actions: Vec<RequestAction>,
@@ -113,7 +113,7 @@ fn is_within_limit(rights: &Rights, scope: &Scope) -> bool {
     rights.limit().is_none_or(|limit| limit.scope.contains(scope))
 }
 
-/// What a person can do with an open request.
+/// An action on an open request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]

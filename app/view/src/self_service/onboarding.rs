@@ -123,7 +123,7 @@ impl PolicyForm {
     }
 }
 
-/// What onboarding a team would do.
+/// The changes that onboarding a team would make.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TeamPreview {
     pub policy: PolicyPreview,

@@ -33,7 +33,7 @@ const NOTHING: &str = "-";
 #[serde(transparent)]
 pub struct PolicyForm(BTreeMap<String, String>);
 
-/// What the button that submitted a form asks for.
+/// The step that the button of a submitted form asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormStep {
     Edit,

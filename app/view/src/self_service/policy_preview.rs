@@ -1,4 +1,4 @@
-//! What saving a policy would change.
+//! The changes that saving a policy would make.
 
 use menagerie_model::{
     EnsembleName,

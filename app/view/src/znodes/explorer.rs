@@ -1,4 +1,4 @@
-//! What the znode explorer reads: the selected znode, the table of its children, and windows of the tree's branches.
+//! The znode explorer's data: the selected znode, the table of its children, and windows of the tree's branches.
 
 use menagerie_model::{
     Timestamp,
@@ -17,7 +17,7 @@ pub const FIRST_WINDOW_ROWS: u32 = 100;
 /// The number of branches that one request reads. Further ones are ignored.
 pub const MAX_WINDOWS: usize = 16;
 
-/// What an open page already has, and doesn't need again. The default reads everything.
+/// The parts that an open page already has, and doesn't need again. The default reads everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ExplorerOptions {

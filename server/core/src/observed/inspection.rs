@@ -1,4 +1,4 @@
-//! What was found in the log and the container of a member that is unwell.
+//! The findings in the log and the container of a member that is unwell.
 
 use std::mem::discriminant;
 

@@ -50,7 +50,7 @@ pub(super) fn upgrade_script(script: &str) -> Option<String> {
 
 /// The start of the line with which every released script starts the server.
 const START_COMMAND: &str = "\nexec java ";
-/// What today's script has in its place: from this comment to the end of [`MAX_BUFFER_FLAG`].
+/// The start of its replacement in today's script, which runs from this comment to the end of [`MAX_BUFFER_FLAG`].
 const MAX_BUFFER_COMMENT: &str = "\n# ZooKeeper reads this setting only as a system property.";
 const MAX_BUFFER_FLAG: &str = r#"${max_buffer:+"-Djute.maxbuffer=$max_buffer"} "#;
 const MAX_BUFFER_PROPERTY: &str = "-Djute.maxbuffer";
@@ -87,7 +87,7 @@ pub(crate) fn add_trials(script: &str) -> Option<String> {
     (script.matches(lines).count() == 1).then_some(script)
 }
 
-/// What every released script has, and what today's has before it for TLS and SASL.
+/// Lines that every released script has, each with those that today's has before it for TLS and SASL.
 const LAUNCHER_INSERTIONS: [(&str, &str); 2] = [
     (
         r#"echo "dynamicConfigFile=$dynamic" >>"$conf/zoo.cfg.new""#,

@@ -37,7 +37,7 @@ struct World {
     members: Vec<Pod>,
     /// Whether the ConfigMap has the changed settings for all members.
     are_settings_written: bool,
-    /// What the change makes of a server.
+    /// A server after the change.
     outcome: Server,
     unseen: Option<usize>,
     step: usize,

@@ -1,4 +1,4 @@
-//! What a client needs to connect to an ensemble, as far as the objects, the polls and the stored credentials show it.
+//! A client's requirements for connecting to an ensemble, as far as the objects, the polls and the stored credentials show them.
 
 use menagerie_model::{
     EnsembleName, EnsembleStatus,

@@ -35,7 +35,7 @@ use crate::{audit::audited::Change, opensaola::ChangeOutcome, requests::Admissio
 /// The time that an operator is assumed to take for each member after a package update, which has no plan to estimate it.
 const MEMBER_RESTART_S: u32 = 60;
 
-/// What happens to a change that the policies don't refuse.
+/// The next step for a change that the policies don't refuse.
 #[must_use]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Handling {

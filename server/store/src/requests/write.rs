@@ -33,7 +33,7 @@ pub struct NewRequest<'a> {
     pub payload: Option<&'a str>,
 }
 
-/// What takes effect together with a step.
+/// A change that takes effect together with a step.
 #[derive(Debug)]
 pub enum RequestEffect {
     Reserve(Box<CapacityClaim>),

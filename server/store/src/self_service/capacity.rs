@@ -19,7 +19,7 @@ const GRACE_MS: i64 = 90_000;
 /// How long after its operation a reservation is deleted.
 const RETENTION_MS: i64 = 3_600_000;
 
-/// What a reservation is for.
+/// The holder of a reservation.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Holder {
     /// Counts while the request is approved.

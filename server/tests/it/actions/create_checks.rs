@@ -1,4 +1,4 @@
-//! What the plan of a new ensemble refuses, warns of and reveals.
+//! The refusals, warnings and details in the plan of a new ensemble.
 
 use k8s_openapi::api::core::v1::Secret;
 use kube::Api;

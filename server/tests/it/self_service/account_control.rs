@@ -1,4 +1,4 @@
-//! Who can act as an account, and so doesn't count as its second person.
+//! The accounts that can act as another one, and so don't count as its second person.
 
 use menagerie_core::clock::Clock;
 use menagerie_model::{

@@ -1,4 +1,4 @@
-//! What counts against ceilings, who sees it, and that replicas never exceed one together.
+//! The usage that counts against ceilings, who sees it, and that replicas never exceed one together.
 
 use futures::{FutureExt, StreamExt, stream::FuturesUnordered};
 use kube::api::PostParams;

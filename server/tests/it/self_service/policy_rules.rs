@@ -1,4 +1,4 @@
-//! Who sees and changes policies, and how they reach plans. No test starts an operation.
+//! The permissions for policies, and how policies reach plans. No test starts an operation.
 
 use menagerie_core::context::RequestContext;
 use menagerie_model::{

@@ -1,4 +1,4 @@
-//! What to do about each finding.
+//! The advice for each finding.
 
 use menagerie_model::ensemble::finding::{DownCause, Finding, SkippedBy};
 

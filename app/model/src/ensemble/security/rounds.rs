@@ -141,7 +141,7 @@ mod tests {
         SecurityState { template: template.clone(), pods, is_unreadable: false }
     }
 
-    /// What ZooKeeper does with a connection between two members, stated without the code under test.
+    /// Returns whether ZooKeeper accepts a connection between two members, stated without the code under test.
     fn connects(from: &Security, to: &Security) -> bool {
         let agree = |from: Enforcement, to: Enforcement| if from >= Used { to != Off } else { to != Required };
         let trusts = |verifier: &Security, peer: &Security| verifier.trusted_sources().any(|ca| Some(ca) == peer.certificate_source());

@@ -26,7 +26,7 @@ pub struct BulkPlan {
     pub fingerprint: String,
 }
 
-/// What a bulk change would do to one ensemble.
+/// A bulk change's plan for one ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum ItemPlan {
     /// The plan may be blocked.

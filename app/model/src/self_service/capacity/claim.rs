@@ -114,7 +114,7 @@ pub struct CapacityClaim {
     pub target: Allocation,
     /// The ceilings of the policies that cover the ensemble.
     pub ceilings: Vec<(Scope, Ceilings)>,
-    /// What this replica sees in those scopes.
+    /// The usage that this replica sees in those scopes.
     pub observed: Allocations,
     pub observed_at: Timestamp,
     /// The scopes that include a cluster that is unreachable or not listed yet.

@@ -73,7 +73,7 @@ impl From<ActionKind> for PolicyAction {
     }
 }
 
-/// What a policy requires for an action, most lenient first.
+/// A policy's requirement for an action, most lenient first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -102,7 +102,7 @@ impl Rule {
     }
 }
 
-/// What can delay an action, most lenient first.
+/// The times that can delay an action, most lenient first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TimeLimits {
     /// Recovery never waits.

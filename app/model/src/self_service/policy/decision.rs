@@ -1,4 +1,4 @@
-//! What the policies say about a change.
+//! The decision of the policies about a change.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -65,7 +65,7 @@ pub enum Timing {
 pub struct PolicyCheck {
     /// The scope of the policy.
     pub scope: Scope,
-    /// Whom to ask. May be empty.
+    /// The contact for questions. May be empty.
     pub contact: String,
     pub fact: PolicyFact,
     pub result: CheckResult,
@@ -98,7 +98,7 @@ impl From<Rule> for CheckResult {
     }
 }
 
-/// What a check compared.
+/// The values that a check compared.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]

@@ -12,7 +12,7 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// What a member's menu shows. Rendering it again resets its attributes, which closes it, so do that only when this changes.
+/// The content of a member's menu. Rendering it again resets its attributes, which closes it, so do that only when this changes.
 #[derive(Clone, PartialEq, Eq)]
 pub struct MemberMenu {
     pub myid: MyId,

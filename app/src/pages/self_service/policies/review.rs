@@ -1,4 +1,4 @@
-//! What saving a policy would change, with the form that confirms it. The input is in hidden fields, so only what was reviewed is saved.
+//! The review of a policy, with the form that confirms it. The input is in hidden fields, so only what was reviewed is saved.
 
 use leptos::prelude::*;
 use menagerie_model::{error::AppError, form_field::Field};

@@ -36,7 +36,7 @@ use crate::{
     pages::znodes::change::{fields, policy_fields, submit_button, subtree_panel, warnings},
 };
 
-/// What a dialog changes.
+/// The target of a dialog.
 #[derive(Clone)]
 pub struct Subject {
     pub name: EnsembleName,

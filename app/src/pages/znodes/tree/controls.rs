@@ -1,4 +1,4 @@
-//! What keys and clicks do in the tree. The keys are those of the ARIA tree pattern, in which the selection doesn't follow the focus.
+//! The tree's keys and clicks. The keys are those of the ARIA tree pattern, in which the selection doesn't follow the focus.
 
 use leptos::{
     ev::{KeyboardEvent, MouseEvent},

@@ -43,7 +43,7 @@ pub struct BulkSpec {
     pub concurrency: u16,
 }
 
-/// What to do to each ensemble. Settings always restart the members, or the canary would prove nothing.
+/// The action for each ensemble. Settings always restart the members, or the canary would prove nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BulkAction {
     Restart,

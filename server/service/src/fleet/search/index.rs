@@ -14,7 +14,7 @@ const MAX_MEMBER_RESULTS: usize = 8;
 const MIN_SIMILARITY: f64 = 0.85;
 const MIN_FUZZY_CHARS: usize = 4;
 
-/// What a user can find, and where they are.
+/// A user's permissions and current place, for a search.
 pub struct SearchContext<'a> {
     /// The ensembles that the user can see.
     pub statuses: &'a [Arc<EnsembleStatus>],

@@ -23,7 +23,7 @@ use crate::znodes::ZnodeService;
 
 const PLAINTEXT_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// What one member requires of a client.
+/// One member's requirements for a client.
 #[derive(Clone, Default)]
 pub(super) struct MemberAccess {
     pub transport: Option<(u16, Tls)>,

@@ -1,4 +1,4 @@
-//! What the rules look at.
+//! The facts that the rules look at.
 
 use menagerie_core::observed::{Inspection, ObservedEnsemble, ObservedMember, ProbeState, Sighting, Sign};
 use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, Votes};

@@ -23,7 +23,7 @@ pub struct Case {
     pub needs: Level,
     /// The REST body, without the reason.
     pub body: Value,
-    /// What a request stores.
+    /// The intent that a request stores.
     pub intent: Intent,
 }
 
