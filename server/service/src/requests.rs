@@ -25,7 +25,7 @@ use menagerie_model::{
     access::Scope,
     error::AppError,
     requests::{ChangeRequest, MAX_OPEN_PER_ACCOUNT, RequestId, Subject},
-    self_service::request_state::RequestState,
+    self_service::request_state::{ApprovalRefusal, RequestState},
 };
 use menagerie_store::{Audience, RequestError, RequestFilter, RequestList, StoredRequest};
 use menagerie_view::requests::{
@@ -121,7 +121,11 @@ impl RequestService {
     /// Describes the caller. Control of the requester's account counts both as it was at the filing and as it is now.
     async fn request_caller(&self, cx: &RequestContext, stored: &StoredRequest) -> Result<Caller> {
         let mut caller = unverified_caller(cx, stored);
-        if stored.request.state == RequestState::Pending && !caller.is_requester {
+        // The queries are only worth it for a caller whom no other rule keeps from approving.
+        let refusal = caller.check(RequestAction::Approve, &stored.request);
+        if stored.request.state == RequestState::Pending
+            && refusal == Err(AppError::ApprovalRefused { refusal: ApprovalRefusal::SharedControl })
+        {
             let mut of_requester = self.access().controllers(stored.requester.account).await?;
             of_requester.extend(&stored.controllers);
             let of_caller = self.access().controllers(cx.account()).await?;
