@@ -120,13 +120,13 @@ impl BackupService {
         // An incomplete backup must not be mistaken for the last complete one.
         let unchecked = self.check_older_backups(Some(name)).await?;
         let keep = self.load_schedule(name).await?.effective().keep.into();
-        for at in retention::before_drops(&self.current_backups(name).await?, keep) {
+        for at in retention::before_drops(&retention::facts(&self.current_backups(name).await?), keep) {
             self.store.mark_backup_before_drop(name, at).await?;
         }
         let mut in_use = self.store.requested_backups(name).await?;
         let restores = self.store.restores(name).await?;
         in_use.extend(restores.iter().filter(|restore| restore.state == BackupState::Running).map(|restore| restore.backup_at));
-        let expired = retention::expired(&self.current_backups(name).await?, keep, &unchecked);
+        let expired = retention::expired(&retention::facts(&self.current_backups(name).await?), keep, &unchecked);
         for at in expired.into_iter().filter(|at| !in_use.contains(at)) {
             self.archive()?
                 .remove(&archive_key(name, at))

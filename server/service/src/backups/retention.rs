@@ -10,17 +10,43 @@ use menagerie_model::{
 /// Smaller files vary too much for their size to mean anything.
 const MIN_COMPARED_BYTES: u64 = 4_096;
 
+/// The facts about a portable or an exact backup that retention depends on.
+#[derive(Clone)]
+pub struct Facts {
+    pub at: Timestamp,
+    pub state: BackupState,
+    pub znodes: u64,
+    pub bytes: u64,
+    /// The number of branches that couldn't be read.
+    pub denied: u64,
+    pub is_complete: bool,
+    pub precedes_drop: bool,
+}
+
+pub fn facts(all: &[Backup]) -> Vec<Facts> {
+    let to_facts = |backup: &Backup| Facts {
+        at: backup.at,
+        state: backup.state.clone(),
+        znodes: backup.znodes,
+        bytes: backup.bytes,
+        denied: backup.denied,
+        is_complete: backup.is_complete(),
+        precedes_drop: backup.precedes_drop,
+    };
+    all.iter().map(to_facts).collect()
+}
+
 /// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied branches, or is incomplete
 /// while they are complete. `all` is newest first.
 ///
 /// Marks are stored, because the successor may be removed first. Only the newest `keep` and the one before them are still neighbours.
-pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
-    let done: Vec<&Backup> = all.iter().filter(|backup| backup.state == BackupState::Done).take(keep + 1).collect();
-    let is_drop = |newer: &Backup, older: &Backup| {
+pub fn before_drops(all: &[Facts], keep: usize) -> Vec<Timestamp> {
+    let done: Vec<&Facts> = all.iter().filter(|backup| backup.state == BackupState::Done).take(keep + 1).collect();
+    let is_drop = |newer: &Facts, older: &Facts| {
         (older.znodes > 1 && newer.znodes * 2 <= older.znodes)
             || (older.bytes >= MIN_COMPARED_BYTES && newer.bytes * 2 <= older.bytes)
             || newer.denied > older.denied
-            || (older.is_complete() && !newer.is_complete())
+            || (older.is_complete && !newer.is_complete)
     };
     done.windows(2).filter(|pair| !pair[1].precedes_drop && is_drop(pair[0], pair[1])).map(|pair| pair[1].at).collect()
 }
@@ -29,12 +55,12 @@ pub fn before_drops(all: &[Backup], keep: usize) -> Vec<Timestamp> {
 ///
 /// Retains the newest `keep`, the newest complete one and, among those before a drop, the newest `keep` and the largest. If the newest
 /// complete one is in `unchecked`, also retains the newest that is known to be complete.
-pub fn expired(all: &[Backup], keep: usize, unchecked: &[Timestamp]) -> Vec<Timestamp> {
+pub fn expired(all: &[Facts], keep: usize, unchecked: &[Timestamp]) -> Vec<Timestamp> {
     let done = || all.iter().filter(|backup| backup.state == BackupState::Done);
     let Some(first_old) = done().nth(keep) else { return Vec::new() };
     let before_drop = || done().filter(|backup| backup.precedes_drop);
     let largest = before_drop().min_by_key(|backup| Reverse(backup.znodes));
-    let complete = || done().filter(|backup| backup.is_complete());
+    let complete = || done().filter(|backup| backup.is_complete);
     let known_complete = complete().find(|backup| !unchecked.contains(&backup.at));
     let protected = before_drop().take(keep).chain(largest).chain(complete().next()).chain(known_complete);
     let protected: Vec<Timestamp> = protected.map(|backup| backup.at).collect();
@@ -45,10 +71,10 @@ pub fn expired(all: &[Backup], keep: usize, unchecked: &[Timestamp]) -> Vec<Time
 /// Returns the finished backups that the next one removes with `new_keep`, but not with `old_keep`. `all` is newest first.
 ///
 /// Assumes that the next backup is complete and as large as the last, which protects the fewest.
-pub fn lost_by_change(all: &[Backup], old_keep: usize, new_keep: usize) -> Vec<Timestamp> {
-    let mut done: Vec<Backup> = all.iter().filter(|backup| backup.state == BackupState::Done).cloned().collect();
+pub fn lost_by_change(all: &[Facts], old_keep: usize, new_keep: usize) -> Vec<Timestamp> {
+    let mut done: Vec<Facts> = all.iter().filter(|backup| backup.state == BackupState::Done).cloned().collect();
     let Some(last) = done.first() else { return Vec::new() };
-    let next = Backup { state: BackupState::Done, znodes: last.znodes, bytes: last.bytes, ..Backup::started(last.at.plus_ms(1)) };
+    let next = Facts { at: last.at.plus_ms(1), denied: 0, is_complete: true, precedes_drop: false, ..last.clone() };
     done.insert(0, next);
     let lost_anyway = expired(&done, old_keep, &[]);
     expired(&done, new_keep, &[]).into_iter().filter(|at| !lost_anyway.contains(at)).collect()
@@ -63,9 +89,9 @@ mod tests {
         let mut all: Vec<Backup> = Vec::new();
         for (position, &(znodes, hidden_digests)) in (0..).zip(series) {
             all.insert(0, Backup { state: BackupState::Done, znodes, hidden_digests, ..Backup::started(Timestamp::from_ms(position)) });
-            let marked = before_drops(&all, 2);
+            let marked = before_drops(&facts(&all), 2);
             all.iter_mut().for_each(|backup| backup.precedes_drop |= marked.contains(&backup.at));
-            let expired = expired(&all, 2, &[]);
+            let expired = expired(&facts(&all), 2, &[]);
             all.retain(|backup| !expired.contains(&backup.at));
         }
         all.iter().rev().map(|backup| backup.at.ms()).collect()
@@ -76,8 +102,8 @@ mod tests {
         let at = Timestamp::from_ms;
         let backup = |(ms, hidden_digests)| Backup { state: BackupState::Done, hidden_digests, ..Backup::started(at(ms)) };
         let all = [(3, 1), (2, 0), (1, 0), (0, 0)].map(backup);
-        assert_eq!(expired(&all, 1, &[]), [at(1), at(0)]);
-        assert_eq!(expired(&all, 1, &[at(2)]), [at(0)]);
+        assert_eq!(expired(&facts(&all), 1, &[]), [at(1), at(0)]);
+        assert_eq!(expired(&facts(&all), 1, &[at(2)]), [at(0)]);
     }
 
     #[test]
@@ -85,7 +111,7 @@ mod tests {
         let backup = |ms| Backup { state: BackupState::Done, precedes_drop: ms == 30, ..Backup::started(Timestamp::from_ms(ms)) };
         let all = [50, 40, 30, 20, 10].map(backup);
         for (old_keep, new_keep, expected) in [(14, 6, vec![]), (14, 5, vec![10]), (5, 2, vec![40, 20]), (5, 5, vec![]), (2, 5, vec![])] {
-            let lost: Vec<i64> = lost_by_change(&all, old_keep, new_keep).into_iter().map(Timestamp::ms).collect();
+            let lost: Vec<i64> = lost_by_change(&facts(&all), old_keep, new_keep).into_iter().map(Timestamp::ms).collect();
             assert_eq!(lost, expected, "{old_keep} to {new_keep}");
         }
         assert!(lost_by_change(&[], 14, 1).is_empty());

@@ -11,11 +11,14 @@ use menagerie_model::{
 use menagerie_store::LogChain;
 
 use super::{backup_key, segment_key};
-use crate::backups::{BackupService, retention};
+use crate::backups::{
+    BackupService,
+    retention::{self, Facts},
+};
 
 impl BackupService {
-    /// Returns the backups that count towards the retention, as the rules for portable ones take them.
-    pub(in crate::backups) async fn counted_exact_backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
+    /// Returns the backups that count towards the retention.
+    pub(in crate::backups) async fn counted_exact_backups(&self, name: &EnsembleName) -> Result<Vec<Facts>> {
         Ok(counted(&self.current_exact_backups(name).await?))
     }
 
@@ -73,24 +76,25 @@ fn is_found(backup: &&ExactBackup) -> bool {
     backup.is_done() && backup.cause == BackupCause::Found
 }
 
-/// The size is left out, because it also depends on how much log has followed the snapshot.
-fn to_portable(backup: &ExactBackup) -> Backup {
-    Backup {
+fn to_facts(backup: &ExactBackup) -> Facts {
+    Facts {
+        at: backup.at,
         state: BackupState::Done,
         znodes: backup.znodes,
-        // It then counts as incomplete, so the last verified backup stays.
-        hidden_digests: backup.is_doubtful().into(),
+        // The size is left out, because it also depends on how much log has followed the snapshot.
+        bytes: 0,
+        denied: 0,
+        is_complete: !backup.is_doubtful(),
         precedes_drop: backup.precedes_drop,
-        ..Backup::started(backup.at)
     }
 }
 
-fn counted(all: &[ExactBackup]) -> Vec<Backup> {
-    all.iter().filter(is_counted).map(to_portable).collect()
+fn counted(all: &[ExactBackup]) -> Vec<Facts> {
+    all.iter().filter(is_counted).map(to_facts).collect()
 }
 
-fn counted_and_found(all: &[ExactBackup]) -> Vec<Backup> {
-    all.iter().filter(|backup| is_counted(backup) || is_found(backup)).map(to_portable).collect()
+fn counted_and_found(all: &[ExactBackup]) -> Vec<Facts> {
+    all.iter().filter(|backup| is_counted(backup) || is_found(backup)).map(to_facts).collect()
 }
 
 /// Returns the backups to mark. Found ones have lost their marks with the database, so each is compared with its successor again.
