@@ -1,4 +1,7 @@
-use menagerie_view::znodes::ZnodeQuery;
+use menagerie_view::{
+    actions::{pod_template::form::PodForm, settings::form::ConfigureForm},
+    znodes::ZnodeQuery,
+};
 
 use super::*;
 

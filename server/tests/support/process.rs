@@ -16,6 +16,10 @@ use kube::{
 };
 use menagerie_core::config::ClusterConfig;
 use tempfile::TempDir;
+use tokio::{
+    io::{AsyncBufReadExt, BufReader, Lines},
+    process::{ChildStderr, ChildStdout},
+};
 
 use super::environment::{kubeconfig, repository};
 
@@ -73,12 +77,19 @@ impl ServerProcess {
 
     /// Starts any Menagerie binary. `config` must make it listen on `listen`.
     pub fn start_binary(program: &Path, listen: SocketAddr, config: &str, variables: &[(&str, String)]) -> Self {
+        Self::start_command(listen, config, Command::new(program).envs(variables.iter().cloned()).stdout(Stdio::null()))
+    }
+
+    /// Starts this build, after `prepare` has set its environment or piped its output. `config` must make it listen on `listen`.
+    pub fn start_prepared(listen: SocketAddr, config: &str, prepare: impl FnOnce(&mut Command) -> &mut Command) -> Self {
+        Self::start_command(listen, config, prepare(&mut Command::new(env!("CARGO_BIN_EXE_menagerie"))))
+    }
+
+    fn start_command(listen: SocketAddr, config: &str, command: &mut Command) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("menagerie.toml");
         std::fs::write(&file, config).unwrap();
-        let mut command = Command::new(program);
-        command.args(["serve", "--config"]).arg(&file).envs(variables.iter().cloned()).stdout(Stdio::null());
-        let child = command.spawn().unwrap();
+        let child = command.args(["serve", "--config"]).arg(&file).spawn().unwrap();
         Self { child, listen, _folder: folder }
     }
 
@@ -86,6 +97,16 @@ impl ServerProcess {
     pub async fn address(&self) -> SocketAddr {
         wait_until_listening(self.listen).await;
         self.listen
+    }
+
+    /// Takes the piped standard output.
+    pub fn stdout_lines(&mut self) -> Lines<BufReader<ChildStdout>> {
+        BufReader::new(ChildStdout::from_std(self.child.stdout.take().unwrap()).unwrap()).lines()
+    }
+
+    /// Takes the piped log.
+    pub fn stderr_lines(&mut self) -> Lines<BufReader<ChildStderr>> {
+        BufReader::new(ChildStderr::from_std(self.child.stderr.take().unwrap()).unwrap()).lines()
     }
 
     /// Returns the resident set size in kB.

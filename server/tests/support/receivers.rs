@@ -29,10 +29,14 @@ use menagerie_model::{
 use parking_lot::Mutex;
 use serde_json::Value;
 use tempfile::TempDir;
-use tokio::{net::TcpListener, process::Command, task::JoinHandle};
+use tokio::net::TcpListener;
 
 use super::{
-    authority::Authority, environment::program, operations::wait_until, postgres::TestDatabase, process::free_address,
+    authority::Authority,
+    environment::program,
+    operations::wait_until,
+    postgres::TestDatabase,
+    process::{ServerProcess, free_address},
     test_server::empty_namespace,
 };
 
@@ -62,8 +66,9 @@ pub fn notice(kind: NoticeKind, scope: &str) -> Notice {
 pub async fn deliver_override(authority: &Authority, receivers: &[(&str, String)]) -> Vec<Option<DeliveryError>> {
     let database = TestDatabase::new().await;
     let cluster = empty_namespace();
+    let listen = free_address();
     let mut config = format!(
-        "listen = '127.0.0.1:0'\ndatabase_url = '{}'\nlog = {{ filter = 'error' }}\n\
+        "listen = '{listen}'\ndatabase_url = '{}'\nlog = {{ filter = 'error' }}\n\
          clusters = [{{ name = 'test', kubeconfig = '{}', namespace = '{}' }}]\n[alerts]\nenabled = false\n",
         database.url(),
         cluster.kubeconfig.unwrap().display(),
@@ -74,13 +79,10 @@ pub async fn deliver_override(authority: &Authority, receivers: &[(&str, String)
         database.store.subscribe(name, &[Topic::Requests]).await.unwrap();
     }
     database.store.enqueue_notice(&notice(NoticeKind::Overridden, "test/orders/zk")).await.unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let [config_file, ca_file] = ["menagerie.toml", "ca.pem"].map(|name| folder.path().join(name));
-    std::fs::write(&config_file, config).unwrap();
+    let ca_file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&ca_file, &authority.certificate).unwrap();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
-    command.args(["serve", "--config"]).arg(config_file).env("SSL_CERT_FILE", ca_file).env("NO_PROXY", "127.0.0.1");
-    let _server = command.kill_on_drop(true).spawn().unwrap();
+    let _server =
+        ServerProcess::start_prepared(listen, &config, |command| command.env("SSL_CERT_FILE", ca_file.path()).env("NO_PROXY", "127.0.0.1"));
 
     let mut errors = Vec::new();
     for (name, _) in receivers {

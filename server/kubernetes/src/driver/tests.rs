@@ -166,7 +166,7 @@ fn crashing_pod_reports_last_termination() {
 
 #[test]
 fn pending_pod_reports_scheduling_or_mount_error() {
-    let reason_for = |status: serde_json::Value, events: Vec<KubeEvent>| {
+    let reason_for = |status: Value, events: Vec<KubeEvent>| {
         let mut objects = plain();
         Arc::make_mut(&mut objects.sets[0].pods[0]).status = serde_json::from_value(status).unwrap();
         objects.sets[0].events = events.into_iter().map(Arc::new).collect();

@@ -16,12 +16,7 @@ use menagerie_model::{
 };
 use menagerie_store::{AuditIntent, AuditOutcome, Subscription};
 use serde_json::{Value, json};
-use tokio::{
-    io::{AsyncBufReadExt, BufReader},
-    net::TcpListener,
-    process::Command,
-    time::timeout,
-};
+use tokio::{io::AsyncBufReadExt, net::TcpListener, process::Command, time::timeout};
 
 use crate::{
     operations::begin,
@@ -29,6 +24,7 @@ use crate::{
         alerts::{items, set_file_threshold, start_with_rules_off},
         operations::{self, wait_until},
         postgres::TestDatabase,
+        process::{ServerProcess, free_address},
         receivers::{SECRET, Webhook, notice, receiver},
         shell::Shell,
         test_server::{TestServer, config, empty_namespace, signed_in_to},
@@ -314,20 +310,18 @@ async fn standard_output_catches_up_on_the_audit_after_a_restart() {
     for _ in 0..30 {
         database.store.record_refused(&intent, "busy").await.unwrap();
     }
-    let file = tempfile::NamedTempFile::new().unwrap();
+    let listen = free_address();
     let cluster = empty_namespace();
     let config = format!(
-        "listen = '127.0.0.1:0'\ndatabase_url = '{}'\nlog = {{ audit = true, filter = 'error' }}\n\
+        "listen = '{listen}'\ndatabase_url = '{}'\nlog = {{ audit = true, filter = 'error' }}\n\
          clusters = [{{ name = 'test', kubeconfig = '{}', namespace = '{}' }}]\n",
         database.url(),
         cluster.kubeconfig.unwrap().display(),
         cluster.namespace.unwrap(),
     );
-    std::fs::write(&file, config).unwrap();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
-    let mut server = command.args(["serve", "--config"]).arg(file.path()).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
+    let mut server = ServerProcess::start_prepared(listen, &config, |command| command.stdout(Stdio::piped()));
 
-    let mut lines = BufReader::new(server.stdout.take().unwrap()).lines();
+    let mut lines = server.stdout_lines();
     let mut previous_hash = json!("0".repeat(64));
     for number in 1..=60 {
         let row: Value = timeout(Duration::from_secs(60), lines.next_line()).await.unwrap().unwrap().unwrap().parse().unwrap();

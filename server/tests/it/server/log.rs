@@ -4,30 +4,23 @@ use std::{process::Stdio, time::Duration};
 
 use reqwest::redirect::Policy;
 use serde_json::{Value, json};
-use tokio::{
-    io::{AsyncBufReadExt, BufReader},
-    process::Command,
-    time::timeout,
-};
+use tokio::time::timeout;
 
 use crate::support::{
     kube::offline_cluster,
-    process::{free_address, wait_until_listening},
+    process::{ServerProcess, free_address, wait_until_listening},
 };
 
 #[tokio::test]
 async fn warning_of_a_request_has_the_id_that_its_response_shows() {
     let (listen, no_database) = (free_address(), free_address());
-    let file = tempfile::NamedTempFile::new().unwrap();
     let cluster = offline_cluster();
     let config = format!(
         "listen = '{listen}'\ndatabase_url = 'postgres://{no_database}/m'\nlog = {{ filter = 'warn' }}\n\
          clusters = [{{ name = 'test', kubeconfig = '{}' }}]\n",
         cluster.kubeconfig.unwrap().display(),
     );
-    std::fs::write(&file, config).unwrap();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
-    let mut server = command.args(["serve", "--config"]).arg(file.path()).stderr(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
+    let mut server = ServerProcess::start_prepared(listen, &config, |command| command.stderr(Stdio::piped()));
     wait_until_listening(listen).await;
 
     let client = reqwest::Client::builder().no_proxy().redirect(Policy::none()).build().unwrap();
@@ -35,7 +28,7 @@ async fn warning_of_a_request_has_the_id_that_its_response_shows() {
     let response = form.header("content-type", "application/x-www-form-urlencoded").body("name=mei&password=x").send().await.unwrap();
     let id = response.headers()["x-request-id"].to_str().unwrap();
 
-    let mut lines = BufReader::new(server.stderr.take().unwrap()).lines();
+    let mut lines = server.stderr_lines();
     loop {
         let line: Value = timeout(Duration::from_secs(60), lines.next_line()).await.unwrap().unwrap().unwrap().parse().unwrap();
         if line["level"] == "WARN" && line["request.id"] == id {

@@ -400,7 +400,7 @@ fn finalizer_is_stale_when_volumes_are_retained() {
             value["spec"]["storageType"] = json!(storage);
             value["spec"]["persistence"]["reclaimPolicy"] = json!(policy);
         });
-        driver(&owner).stale_finalizer(&owner)
+        driver(owner.driver).stale_finalizer(&owner)
     };
     assert_eq!(stale("persistence", "Retain"), Some("cleanUpZookeeperPVC".into()));
     assert_eq!(stale("persistence", "Delete"), None, "the operator handles it");
