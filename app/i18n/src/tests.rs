@@ -1,7 +1,7 @@
 mod languages;
 
 use menagerie_model::{
-    Health, Language, QuorumBar, Timestamp, VoterState,
+    Health, Language, QuorumBar, Timestamp, Uid, VoterState,
     opensaola::operator::OperatorOverlap,
     plan::{GuardFact, Step},
 };
@@ -73,7 +73,7 @@ fn health_labels_are_distinct() {
 
 #[test]
 fn steps_and_guards_name_members_by_id() {
-    let step = Step::RestartMember { myid: 3, pod: "zk-orders-2".into(), uid: String::new(), leads: true };
+    let step = Step::RestartMember { myid: 3, pod: "zk-orders-2".into(), uid: Uid::default(), leads: true };
     assert_eq!((ENGLISH.plan.step)(&step), "Member 3 · zk-orders-2, the leader, last");
     assert_eq!((ENGLISH.plan.guard)(&GuardFact::VoterDown { myid: 4, cause: None }), "Voter 4 is down.");
 }

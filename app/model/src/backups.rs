@@ -8,7 +8,7 @@ pub mod stored;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::{EnsembleName, Timestamp, znodes::ZnodePath};
+use crate::{EnsembleName, Timestamp, Uid, znodes::ZnodePath};
 
 /// The metadata of one backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -30,7 +30,7 @@ pub struct Backup {
     pub is_over_limit: bool,
     /// `None` for backups created by older releases.
     #[serde(skip)]
-    pub ensemble_uid: Option<String>,
+    pub ensemble_uid: Option<Uid>,
 }
 
 impl Backup {
@@ -126,7 +126,7 @@ pub struct Restore {
     pub has_ledgers: bool,
     /// Set once writing has started. `None` for restores by older releases.
     #[serde(skip)]
-    pub target_uid: Option<String>,
+    pub target_uid: Option<Uid>,
 }
 
 /// The differences between a restored ensemble and the original, apart from znode data.

@@ -27,6 +27,7 @@ pub mod requests;
 pub mod self_service;
 pub mod timeline;
 pub mod timestamp;
+pub mod uid;
 pub mod variants;
 pub mod znodes;
 pub mod zxid;
@@ -47,6 +48,7 @@ pub use self::{
     name::{ClusterName, EnsembleName, OperationId},
     operations::Operation,
     timestamp::Timestamp,
+    uid::Uid,
     zxid::Zxid,
 };
 

@@ -10,7 +10,7 @@ pub use failure::FailureReason;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, MyId, OperationId, Timestamp, Zxid,
+    EnsembleName, MyId, OperationId, Timestamp, Uid, Zxid,
     actions::ActionKind,
     plan::{Plan, Step},
 };
@@ -78,7 +78,7 @@ pub struct StepRecord {
     /// The UID of the object that the step created, which identifies the ensemble.
     #[serde(default)]
     #[serde(rename = "made")]
-    pub created_uid: Option<String>,
+    pub created_uid: Option<Uid>,
 }
 
 /// The level of an ensemble's data at a point in time.

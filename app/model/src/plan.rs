@@ -13,7 +13,7 @@ pub mod step;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, EnsembleStatus, Member, QuorumBar, Timestamp,
+    EnsembleName, EnsembleStatus, Member, QuorumBar, Timestamp, Uid,
     actions::{adoption::AdoptionStep, delete::DeleteFact, intent::Intent, restart::RestartFact},
     ensemble::storage::StorageLocation,
     self_service::policy::{CheckResult, PolicyDecision},
@@ -40,7 +40,7 @@ pub struct Plan {
     /// The writes to Kubernetes and to the ensemble.
     pub writes: Vec<Write>,
     /// The top-level object's UID. An object recreated with the same name is a different ensemble. Empty for a creation.
-    pub uid: String,
+    pub uid: Uid,
     /// That object's resource version at planning time. Empty for a creation.
     #[serde(rename = "seen")]
     pub observed_version: String,

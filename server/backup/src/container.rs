@@ -10,7 +10,7 @@ use std::{
 
 use flate2::{Compression, read::GzDecoder, write::GzEncoder};
 use menagerie_datadir::FileName;
-use menagerie_model::{Timestamp, Zxid};
+use menagerie_model::{Timestamp, Uid, Zxid};
 use ring::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +36,7 @@ pub struct Manifest {
     pub format: u32,
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    pub ensemble_uid: String,
+    pub ensemble_uid: Uid,
     /// The pod that the files are from.
     pub member: String,
     pub taken_at: Timestamp,
@@ -54,7 +54,7 @@ pub struct Manifest {
 
 impl Manifest {
     /// Describes a file that is yet to be written. Writing it fills in the rest.
-    pub const fn new(ensemble: String, ensemble_uid: String, member: String, taken_at: Timestamp) -> Self {
+    pub const fn new(ensemble: String, ensemble_uid: Uid, member: String, taken_at: Timestamp) -> Self {
         Self {
             format: FORMAT,
             ensemble,

@@ -8,7 +8,7 @@ use std::{
 use menagerie_datadir::{
     Change, FileName, LogFile, LogReader, Overlay, Retained, RetainedAcl, SessionId, SnapshotReader, StoredAcl, Transaction, Znode, follows,
 };
-use menagerie_model::{Timestamp, Zxid};
+use menagerie_model::{Timestamp, Uid, Zxid};
 
 use crate::{
     Error, Keys, Manifest, container,
@@ -59,7 +59,7 @@ pub struct Point<'a> {
 /// Keeps another file from passing for a backup, such as an unencrypted one or that of another ensemble.
 #[derive(Clone, Debug)]
 pub struct Origin {
-    pub ensemble_uid: String,
+    pub ensemble_uid: Uid,
     pub taken_at: Timestamp,
     pub is_encrypted: bool,
 }

@@ -11,7 +11,7 @@ mod reported;
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_model::{
-    EnsembleName, MyId, Timestamp, Zxid,
+    EnsembleName, MyId, Timestamp, Uid, Zxid,
     actions::{adoption::Adoption, last_good::LastKnownGood},
     ensemble::{
         deployer::Deployer,
@@ -44,7 +44,7 @@ pub struct ObservedEnsemble {
     pub name: EnsembleName,
     /// The UID of the topmost object that a driver recognises. `resource_version` and `created_at` are from the same object.
     /// If Menagerie has recreated that object, the UID and `created_at` stay those of the first one.
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     pub created_at: Option<Timestamp>,
     /// Labels, used to route alerts.
@@ -186,7 +186,7 @@ pub type Probes = HashMap<String, Box<ProbeState>>;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ProbeState {
     /// The UID of the polled pod. Results from an earlier pod don't apply to its replacement.
-    pub pod_uid: Option<String>,
+    pub pod_uid: Option<Uid>,
     /// How long an outcome counts as current: four poll intervals.
     pub max_age_ms: i64,
     /// The latest outcome and its time.
@@ -247,7 +247,7 @@ impl ProbeState {
     pub const RECOVERY_MS: i64 = 20_000;
 
     /// Records a poll outcome. Discards the state of an earlier pod with the same name.
-    pub fn record_srvr(&mut self, pod_uid: &str, max_age_ms: i64, at: Timestamp, outcome: ProbeOutcome, from: Source) {
+    pub fn record_srvr(&mut self, pod_uid: &Uid, max_age_ms: i64, at: Timestamp, outcome: ProbeOutcome, from: Source) {
         self.bind_to_pod(pod_uid);
         self.max_age_ms = max_age_ms;
         self.track_service(&outcome, at);
@@ -300,7 +300,7 @@ impl ProbeState {
     }
 
     /// Returns whether the same pod is still serving in the same mode and epoch.
-    pub fn is_unchanged(&self, pod_uid: &str, outcome: &ProbeOutcome) -> bool {
+    pub fn is_unchanged(&self, pod_uid: &Uid, outcome: &ProbeOutcome) -> bool {
         let role = |outcome: &ProbeOutcome| {
             if let ProbeOutcome::Serving { mode, srvr } = outcome { Some((*mode, srvr.zxid.epoch())) } else { None }
         };
@@ -322,7 +322,7 @@ impl ProbeState {
     }
 
     /// Resets the state if it belongs to another pod with the same name.
-    pub fn bind_to_pod(&mut self, pod_uid: &str) {
+    pub fn bind_to_pod(&mut self, pod_uid: &Uid) {
         if self.pod_uid.as_deref() != Some(pod_uid) {
             *self = Self { pod_uid: Some(pod_uid.to_owned()), max_age_ms: self.max_age_ms, ..Self::default() };
         }

@@ -4,7 +4,7 @@
 
 use menagerie_kubernetes::adoption::{LiveSet, Transition};
 use menagerie_model::{
-    Zxid,
+    Uid, Zxid,
     actions::{
         adoption::{AdoptionFact, AdoptionStage, AdoptionStep},
         intent::Intent,
@@ -112,7 +112,7 @@ async fn advance(run: &mut Run<'_>, transition: Transition) -> Result<(), Halt> 
 }
 
 /// Returns the pod's UID if it lacks the current stage's template. A plan can't know the UIDs of the second round.
-pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option<String>, Halt> {
+pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option<Uid>, Halt> {
     let (live, snapshot) = read_settled(run).await?;
     if !live.matches_stage() {
         return Err(Halt::conflict(live.title()));

@@ -2,7 +2,7 @@
 //! evaluated is not met.
 
 use menagerie_model::{
-    Member, MyId, Timestamp, Zxid,
+    Member, MyId, Timestamp, Uid, Zxid,
     ensemble::member::{MemberState, Mntr, PodFacts},
     operations::{Check, Condition},
 };
@@ -33,7 +33,7 @@ pub(super) struct ExpectedVoters {
 pub(super) fn restart_checks(
     snapshot: &Snapshot,
     myid: MyId,
-    old_uid: &str,
+    old_uid: &Uid,
     target_zxid: Option<Zxid>,
     expected: ExpectedVoters,
 ) -> Vec<Check> {
@@ -48,11 +48,11 @@ pub(super) fn restart_checks(
     ]
 }
 
-fn new_pod_ready(snapshot: &Snapshot, facts: Option<&PodFacts>, old_uid: &str) -> Check {
+fn new_pod_ready(snapshot: &Snapshot, facts: Option<&PodFacts>, old_uid: &Uid) -> Check {
     let short = |uid: &str| uid.chars().take(8).collect::<String>();
     let (met, evidence) = match facts {
         None => (false, format!("{} → none", short(old_uid))),
-        Some(pod) if pod.uid == old_uid => (false, format!("{} {}", short(&pod.uid), if pod.terminating { "terminating" } else { "old" })),
+        Some(pod) if pod.uid == *old_uid => (false, format!("{} {}", short(&pod.uid), if pod.terminating { "terminating" } else { "old" })),
         Some(pod) => {
             let state = pod.reason.as_deref().unwrap_or(if pod.ready { "Ready" } else { "not Ready" });
             (pod.ready && !pod.terminating, format!("{} → {} {state}", short(old_uid), short(&pod.uid)))

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use menagerie_kubernetes::EvictOutcome;
 use menagerie_model::{
-    MyId,
+    MyId, Uid,
     operations::{Condition, FailureReason},
     plan::Step,
 };
@@ -30,7 +30,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(3);
 /// Evicts the pod with this UID.
 ///
 /// Deletes it instead if the member isn't serving, because a PodDisruptionBudget could block the eviction forever.
-pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
+pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     loop {

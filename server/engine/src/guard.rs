@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use menagerie_model::{
-    MemberState, MyId,
+    MemberState, MyId, Uid,
     actions::restart::RestartFact,
     operations::{Condition, FailureReason},
     plan::GuardFact,
@@ -162,7 +162,7 @@ fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {
 
 /// The last observed state of the pods, and the time since which it has been unchanged.
 struct FreshnessCheck {
-    pods: Option<Vec<(String, Option<String>, bool)>>,
+    pods: Option<Vec<(String, Option<Uid>, bool)>>,
     since: Instant,
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use menagerie_kubernetes::{LiveStopState, StopCommand};
 use menagerie_model::{
-    Member, MyId,
+    Member, MyId, Uid,
     actions::{restart::PlannedPod, settings::SettingsObject},
     operations::{Condition, FailureReason},
     plan::GuardFact,
@@ -29,10 +29,10 @@ const MAX_RESTARTS: u32 = 2;
 const LASTING_SERVICE: Duration = Duration::from_secs(60);
 
 /// Replaces the pod, and waits until its successor has loaded its data.
-pub(super) async fn try_change(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
+pub(super) async fn try_change(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     // The quorum may come back at any time, so each attempt checks again.
-    while run.await_snapshot().await?.pod(pod).is_some_and(|facts| facts.uid == uid && !facts.terminating) {
+    while run.await_snapshot().await?.pod(pod).is_some_and(|facts| facts.uid == *uid && !facts.terminating) {
         preflight::await_pass(run, pod).await?;
         guard::await_pass(run, Target::NoMember).await?;
         match cluster.delete_pod(&run.name.namespace, pod, uid, false).await {
@@ -44,7 +44,7 @@ pub(super) async fn try_change(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &s
 }
 
 /// Tries the settings on one pod, and writes them for all if it loads its data.
-pub(super) async fn try_settings(run: &mut Run<'_>, object: &SettingsObject, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
+pub(super) async fn try_settings(run: &mut Run<'_>, object: &SettingsObject, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
     let trial = async {
         if settings::trial::begin(run, object, pod, uid).await? {
             try_change(run, myid, pod, uid).await?;
@@ -61,7 +61,7 @@ pub(super) async fn try_settings(run: &mut Run<'_>, object: &SettingsObject, myi
     settings::trial::discard(run, object, pod).await?;
     let snapshot = run.await_snapshot().await?;
     // A server that keeps running keeps the settings with which it has started.
-    if snapshot.pod(pod).is_some_and(|facts| facts.uid != uid && facts.restarts <= MAX_RESTARTS) {
+    if snapshot.pod(pod).is_some_and(|facts| facts.uid != *uid && facts.restarts <= MAX_RESTARTS) {
         settings::require_restart(run, object).await?;
     }
     Err(halt)

@@ -10,6 +10,7 @@ mod rollout;
 pub(super) use direct::{is_up_to_date, skip_restart, verify_new_pod};
 use menagerie_kubernetes::{Cluster, LivePodTemplate, WriteError};
 use menagerie_model::{
+    Uid,
     actions::{
         intent::Intent,
         pod_template::{PodChange, PodObject, PodTemplateSource, PodValues},
@@ -85,7 +86,7 @@ async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodT
 }
 
 /// Reads the values from the pod itself. Returns `None` if there is no pod with this UID.
-async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, Halt> {
+async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &Uid) -> Result<Option<PodValues>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.pod_values(&namespace, object, pod, uid)).await

@@ -53,7 +53,7 @@ pub(super) async fn recreate(run: &mut Run<'_>, change: Change<'_>) -> Result<()
     };
     let uid = match record.new_uid.clone() {
         Some(uid) => uid,
-        None => replace(run, &mut record, change).await?,
+        None => replace(run, &mut record, change).await?.into(),
     };
     record.new_uid = Some(uid.clone());
     save(run, &record).await?;
@@ -67,7 +67,7 @@ pub(super) async fn recreate(run: &mut Run<'_>, change: Change<'_>) -> Result<()
     save(run, &Recreation { manifest: None, ..record }).await?;
     // The next plan must see the new object.
     await_stand_in(run, false).await?;
-    report(run, true, uid).await
+    report(run, true, uid.into()).await
 }
 
 /// Checks that the recreation would be accepted, and announces it to all replicas.
@@ -100,7 +100,7 @@ async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>)
     let token = saved.token().cloned().ok_or(GONE)?;
     loop {
         let result = match cluster.fetch_stateful_set(&run.name.namespace, &run.name.name).await {
-            Ok(Some(live)) if live.token() == Some(&token) => return Ok(live.uid()),
+            Ok(Some(live)) if live.token() == Some(&token) => return Ok(live.uid().into()),
             Ok(Some(live)) if live.uid() != saved.uid() => return Err(GONE),
             // Someone else has deleted it.
             Ok(live) if !record.is_deleting && live.as_ref().is_none_or(FullStatefulSet::is_terminating) => return Err(GONE),

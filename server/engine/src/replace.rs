@@ -10,7 +10,7 @@
 use std::time::Duration;
 
 use menagerie_model::{
-    Member, MyId, Zxid,
+    Member, MyId, Uid, Zxid,
     actions::replace::{AgreementFact, LostMember},
     operations::{Condition, FailureReason},
     plan::{Guard, GuardFact, Step},
@@ -42,7 +42,7 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
     let planned = run.plan.now.voters.len() as u16;
     let down = run.planned_down_voters();
     let steady_s = run.engine.config.operation.steady_s;
-    let uid = lost.uid.as_deref().unwrap_or_default();
+    let uid = &lost.uid.clone().unwrap_or_default();
     let mut target_zxid: Option<Zxid> = None;
     run.wait_until(steady_s, |snapshot| {
         target_zxid = target_zxid.or_else(|| restart::catch_up_target(snapshot, lost.myid, uid));
@@ -122,7 +122,7 @@ async fn old_objects_exist(run: &mut Run<'_>, lost: &LostMember) -> Result<bool,
     Ok(has_pod || claim_exists(run, lost).await?)
 }
 
-fn pod_uid(snapshot: &Snapshot, myid: MyId) -> Option<String> {
+fn pod_uid(snapshot: &Snapshot, myid: MyId) -> Option<Uid> {
     snapshot.member(myid).and_then(|member| member.facts.as_deref()).map(|facts| facts.uid.clone())
 }
 

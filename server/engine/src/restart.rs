@@ -2,7 +2,7 @@
 //!
 //! The current leader always goes last, regardless of which member led at planning time.
 
-use menagerie_model::{MyId, Zxid, actions::intent::Intent, ensemble::member::PodFacts, operations, plan::Step};
+use menagerie_model::{MyId, Uid, Zxid, actions::intent::Intent, ensemble::member::PodFacts, operations, plan::Step};
 
 use super::{
     adopt,
@@ -35,14 +35,14 @@ pub(super) fn target_current_pods(run: &mut Run<'_>, snapshot: &Snapshot, is_out
         if let Step::RestartMember { pod, uid, .. } = &mut record.step {
             *uid = match snapshot.pod(pod) {
                 Some(facts) if is_outdated(pod) => facts.uid.clone(),
-                _ => String::new(),
+                _ => Uid::default(),
             };
         }
     }
 }
 
 /// Removes the pod if it is still the planned one, and waits until its replacement is serving like the others.
-pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &str) -> Result<(), Halt> {
+pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
     if pods::is_up_to_date(run, pod, uid).await? {
         return pods::skip_restart(run, myid).await;
     }
@@ -55,7 +55,7 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
     }
     let watermark = run.progress.steps[run.step_index].watermark;
     // In a round, the planned pod itself may have the right template already.
-    let uid = old_uid.as_deref().unwrap_or(if run.plan.intent.action().has_rounds() { "" } else { uid });
+    let uid = &old_uid.clone().unwrap_or_else(|| if run.plan.intent.action().has_rounds() { Uid::default() } else { uid.clone() });
     let expected = ExpectedVoters { voters: run.plan.now.voters.len() as u16, down: run.planned_down_voters() };
     let steady_s = run.engine.config.operation.steady_s;
     let version = match &run.plan.intent {
@@ -83,7 +83,7 @@ pub(super) async fn restart_member(run: &mut Run<'_>, myid: MyId, pod: &str, uid
 ///
 /// A pod with another UID than planned has already been restarted, externally or by this operation before a crash. It needs another restart
 /// only if it doesn't run the upgrade's image.
-async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option<String>, Halt> {
+async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &Uid) -> Result<Option<Uid>, Halt> {
     if run.plan.intent.action().is_adoption() {
         return adopt::uid_to_remove(run, pod).await;
     }
@@ -92,7 +92,8 @@ async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option
     }
     loop {
         if let Some(snapshot) = run.snapshot().await? {
-            let is_old = |facts: &&PodFacts| !facts.terminating && (facts.uid == uid || upgrade::runs_another_image(run, &snapshot, facts));
+            let is_old =
+                |facts: &&PodFacts| !facts.terminating && (facts.uid == *uid || upgrade::runs_another_image(run, &snapshot, facts));
             return Ok(snapshot.pod(pod).filter(is_old).map(|facts| facts.uid.clone()));
         }
         run.tick().await?;
@@ -100,9 +101,9 @@ async fn uid_to_remove(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<Option
 }
 
 /// Returns the leader's zxid once the new pod is serving. Callers keep the first value as the zxid that the member must reach.
-pub(super) fn catch_up_target(snapshot: &Snapshot, myid: MyId, old_uid: &str) -> Option<Zxid> {
+pub(super) fn catch_up_target(snapshot: &Snapshot, myid: MyId, old_uid: &Uid) -> Option<Zxid> {
     let member = snapshot.member(myid)?;
-    let is_new = member.facts.as_ref().is_some_and(|facts| facts.uid != old_uid);
+    let is_new = member.facts.as_ref().is_some_and(|facts| facts.uid != *old_uid);
     if !is_new || serving_srvr(member).is_none() {
         return None;
     }

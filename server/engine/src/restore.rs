@@ -12,7 +12,7 @@ use std::{collections::HashMap, time::Duration};
 use futures::future::join_all;
 use menagerie_core::error::Error;
 use menagerie_model::{
-    Member, MyId, Zxid,
+    Member, MyId, Uid, Zxid,
     actions::{
         intent::Intent,
         replace::LostMember,
@@ -243,7 +243,7 @@ async fn await_held(run: &mut Run<'_>, lost: &[LostMember], recreates: bool) -> 
     let is_kept = |myid: MyId| lost.iter().all(|lost| lost.myid != myid);
     let first = run.await_snapshot().await?;
     // The pods that exist now may predate the hold.
-    let mut delete_at: HashMap<String, Instant> =
+    let mut delete_at: HashMap<Uid, Instant> =
         first.status.desired_members().filter_map(|member| Some((member.facts.as_ref()?.uid.clone(), Instant::now()))).collect();
     loop {
         let snapshot = run.await_snapshot().await?;

@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use menagerie_core::{clock::Clock, span};
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
-    EnsembleName, Operation, OperationId, Timestamp,
+    EnsembleName, Operation, OperationId, Timestamp, Uid,
     actions::{adoption::AdoptionStep, restore::RestoreStep},
     operations::{Condition, ControlRequest, FailureReason, StepState},
     plan::{Plan, Step},
@@ -281,7 +281,7 @@ impl<'a> Run<'a> {
     }
 
     /// Records the UID of the created ensemble, for this engine and any later one.
-    pub fn record_created_uid(&mut self, uid: String) {
+    pub fn record_created_uid(&mut self, uid: Uid) {
         self.progress.steps[self.step_index].created_uid = Some(uid.clone());
         self.plan.uid = uid;
     }

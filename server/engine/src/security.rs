@@ -4,6 +4,7 @@
 
 use menagerie_kubernetes::LiveSecurity;
 use menagerie_model::{
+    Uid,
     actions::security::{CertificateProblem, SecurityFact, SecurityStep},
     ensemble::security::{Security, SecurityState},
     operations::{Condition, FailureReason},
@@ -96,7 +97,7 @@ async fn clean_up(run: &mut Run<'_>, earlier: &[Security]) -> Result<(), Halt> {
 }
 
 /// Returns the pod's UID if it lacks the current round's configuration.
-pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option<String>, Halt> {
+pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option<Uid>, Halt> {
     let (live, state, snapshot) = read_settled(run).await?;
     if !live.is_effective || current_round(run).is_none_or(|(_, to)| *to != state.template) {
         return Err(run.conflict());

@@ -4,7 +4,7 @@
 //! a mere status update, so a refusal only means that the object must be read again.
 
 use menagerie_kubernetes::{Cluster, WriteError};
-use menagerie_model::operations::FailureReason;
+use menagerie_model::{Uid, operations::FailureReason};
 
 use super::{halt::Halt, run::Run};
 
@@ -72,7 +72,7 @@ impl Run<'_> {
     }
 
     /// Fails if the object was recreated under its name, because it then belongs to another ensemble.
-    pub fn ensure_same_ensemble(&self, uid: &str) -> Result<(), Halt> {
-        if uid == self.plan.uid { Ok(()) } else { Err(Halt::Failed(FailureReason::EnsembleGone)) }
+    pub fn ensure_same_ensemble(&self, uid: &Uid) -> Result<(), Halt> {
+        if uid == &self.plan.uid { Ok(()) } else { Err(Halt::Failed(FailureReason::EnsembleGone)) }
     }
 }

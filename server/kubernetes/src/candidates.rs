@@ -4,6 +4,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use k8s_openapi::api::apps::v1::StatefulSet;
+use menagerie_model::Uid;
 use parking_lot::{Mutex, RwLock};
 
 use super::{Cluster, PodPort, driver, pod::Pod};
@@ -12,7 +13,7 @@ use super::{Cluster, PodPort, driver, pod::Pod};
 #[derive(Clone, Debug)]
 pub struct Candidate {
     /// The UID of the StatefulSet, or of the pods' controller.
-    pub uid: String,
+    pub uid: Uid,
     pub name: String,
     /// The pod and client port to probe.
     pub target: PodPort,
@@ -22,9 +23,9 @@ pub struct Candidate {
 #[derive(Debug, Default)]
 pub(super) struct Candidates {
     /// Candidates that haven't been probed yet.
-    pending: Mutex<HashMap<String, Candidate>>,
+    pending: Mutex<HashMap<Uid, Candidate>>,
     /// Whether the probed pod responded as a ZooKeeper server.
-    probe_results: RwLock<HashMap<String, bool>>,
+    probe_results: RwLock<HashMap<Uid, bool>>,
 }
 
 impl Candidates {
@@ -69,14 +70,18 @@ impl Cluster {
         let name = set.metadata.name.clone()?;
         let is_probeable = |pod: &Pod| pod.controller().map(|controller| &controller.uid) == Some(&uid) && pod.status.pod_ip.is_some();
         let pod = self.objects.pods.in_namespace(&namespace).into_iter().find(|pod| is_probeable(pod))?;
-        Some(Candidate { uid, name, target: probe_target(&pod, driver::client_port(container))? })
+        Some(Candidate { uid: uid.into(), name, target: probe_target(&pod, driver::client_port(container))? })
     }
 
     fn pod_candidate(&self, pod: &Pod) -> Option<Candidate> {
         let uid = driver::workload_uid(pod)?.to_owned();
         let is_pending = self.candidates.probe_result(Some(&uid)).is_none() && pod.status.pod_ip.is_some();
         is_pending.then(|| {
-            Some(Candidate { uid, name: driver::workload_name(pod)?, target: probe_target(pod, driver::workload_client_port(pod))? })
+            Some(Candidate {
+                uid: uid.into(),
+                name: driver::workload_name(pod)?,
+                target: probe_target(pod, driver::workload_client_port(pod))?,
+            })
         })?
     }
 
@@ -88,7 +93,7 @@ impl Cluster {
     }
 
     /// Accepts the results of earlier probes that found ZooKeeper. A probe by this replica that got no response doesn't overrule them.
-    pub fn restore_confirmed(&self, uids: Vec<String>) {
+    pub fn restore_confirmed(&self, uids: Vec<Uid>) {
         if !uids.is_empty() {
             self.candidates.probe_results.write().extend(uids.into_iter().map(|uid| (uid, true)));
             self.changes.touch_everything();
@@ -96,11 +101,11 @@ impl Cluster {
     }
 
     /// Returns the UIDs of the existing workloads that are listed only because a probe found ZooKeeper.
-    pub fn confirmed_workloads(&self) -> BTreeSet<String> {
+    pub fn confirmed_workloads(&self) -> BTreeSet<Uid> {
         let sets = self.objects.stateful_sets.all().into_iter().filter(|set| self.is_confirmed_zookeeper(set));
         let pods = self.objects.pods.all().into_iter().filter(|pod| !pod.is_in_stateful_set() && self.is_confirmed_zookeeper_pod(pod));
         let set_uids = sets.filter_map(|set| set.metadata.uid.clone());
-        set_uids.chain(pods.filter_map(|pod| driver::workload_uid(&pod).map(str::to_owned))).collect()
+        set_uids.chain(pods.filter_map(|pod| driver::workload_uid(&pod).map(str::to_owned))).map(Uid::from).collect()
     }
 
     /// Returns whether a probe found ZooKeeper and the StatefulSet itself is still inconclusive.

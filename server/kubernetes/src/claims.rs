@@ -28,7 +28,7 @@ impl Cluster {
         let is_bound = claim.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
         Some(ClaimState {
             name: name.to_owned(),
-            uid: claim.metadata.uid.clone()?,
+            uid: claim.metadata.uid.clone()?.into(),
             purpose,
             requested: requested(&claim)?.to_owned(),
             capacity: if is_bound && claim.metadata.deletion_timestamp.is_none() { capacity(&claim).map(str::to_owned) } else { None },

@@ -163,7 +163,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
     let has_unknown_owner = objects.sets.iter().any(|set| evidence::unknown_owner(objects, set).is_some());
     Some(ObservedEnsemble {
         name: EnsembleName::new(cluster, meta.namespace.clone()?, &objects.name),
-        uid: meta.uid.clone()?,
+        uid: meta.uid.clone()?.into(),
         resource_version: meta.resource_version.clone()?,
         created_at: created_at(meta),
         labels: meta.labels.clone().unwrap_or_default(),

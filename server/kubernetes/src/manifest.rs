@@ -9,7 +9,10 @@ use kube::{
     Api, Resource, ResourceExt,
     api::{ApiResource, DynamicObject, GroupVersionKind},
 };
-use menagerie_model::kubernetes::object::{ObjectRef, Presence};
+use menagerie_model::{
+    Uid,
+    kubernetes::object::{ObjectRef, Presence},
+};
 use serde_json::Value;
 
 use super::{
@@ -33,12 +36,12 @@ pub struct LiveObject {
 
 impl Cluster {
     /// Looks up the objects for Prometheus that OpenSaola's package creates for the `Middleware` with this name and UID.
-    pub async fn monitoring_objects(&self, namespace: &str, name: &str, uid: &str) -> Vec<(ObjectRef, Presence)> {
+    pub async fn monitoring_objects(&self, namespace: &str, name: &str, uid: &Uid) -> Vec<(ObjectRef, Presence)> {
         let mut objects = Vec::new();
         for resource in monitoring_kinds() {
             let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
             let presence = match with_timeout(format!("{} {name}", resource.kind), api.get_metadata(name)).await {
-                Ok(live) if live.owner_references().iter().any(|owner| owner.uid == uid) => Presence::Present,
+                Ok(live) if live.owner_references().iter().any(|owner| owner.uid == uid.as_str()) => Presence::Present,
                 Ok(_) | Err(WriteError::NotFound { .. }) => Presence::Missing,
                 Err(WriteError::Refused { .. }) => Presence::Forbidden,
                 Err(_) => Presence::Unknown,

@@ -15,7 +15,7 @@ use k8s_openapi::{
 };
 use kube::Resource;
 use menagerie_core::recreation::Recreation;
-use menagerie_model::Timestamp;
+use menagerie_model::{Timestamp, Uid};
 use serde::Deserialize;
 
 use crate::{Cluster, event_log::strip_ordinal, pod::Pod, prune::Watched};
@@ -23,7 +23,7 @@ use crate::{Cluster, event_log::strip_ordinal, pod::Pod, prune::Watched};
 #[derive(Default, PartialEq)]
 pub(crate) struct Recreated {
     /// The UID and creation time of an ensemble's first StatefulSet, by the UID of a later one.
-    origins: HashMap<String, (String, Timestamp)>,
+    origins: HashMap<Uid, (Uid, Timestamp)>,
     stand_ins: Vec<Arc<StatefulSet>>,
 }
 
@@ -47,13 +47,13 @@ impl Cluster {
     }
 
     /// Returns the UID of the ensemble whose topmost object has this UID.
-    pub fn ensemble_uid(&self, object_uid: &str) -> String {
-        self.recreated.read().origins.get(object_uid).map_or(object_uid, |(uid, _)| uid).to_owned()
+    pub fn ensemble_uid(&self, object_uid: &str) -> Uid {
+        self.recreated.read().origins.get(object_uid).map_or(object_uid, |(uid, _)| uid).into()
     }
 
     /// Returns whether the object is the topmost one of the ensemble with this UID.
-    pub(crate) fn is_ensemble(&self, meta: &ObjectMeta, ensemble_uid: &str) -> bool {
-        meta.uid.as_deref().is_some_and(|uid| self.ensemble_uid(uid) == ensemble_uid)
+    pub(crate) fn is_ensemble(&self, meta: &ObjectMeta, ensemble_uid: &Uid) -> bool {
+        meta.uid.as_deref().is_some_and(|uid| self.ensemble_uid(uid) == *ensemble_uid)
     }
 
     /// Returns a StatefulSet or its stand-in, with the ensemble's creation time.
@@ -93,7 +93,7 @@ impl Cluster {
     }
 
     fn backdate(&self, mut set: Arc<StatefulSet>) -> Arc<StatefulSet> {
-        let created_at = set.metadata.uid.as_ref().and_then(|uid| self.recreated.read().origins.get(uid).map(|(_, at)| *at));
+        let created_at = set.metadata.uid.as_deref().and_then(|uid| self.recreated.read().origins.get(uid).map(|(_, at)| *at));
         if let Some(created_at) = created_at {
             Arc::make_mut(&mut set).metadata.creation_timestamp = jiff::Timestamp::from_millisecond(created_at.ms()).ok().map(Time);
         }

@@ -17,7 +17,7 @@ use k8s_openapi::{
 };
 use kube::{Api, api::Patch};
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Uid,
     actions::security::SecurityFact,
     ensemble::security::{Generation, MENAGERIE_USER, Security, SecurityState, TLS_PORT},
     plan::DiffLine,
@@ -45,7 +45,7 @@ const SASL_SIGNS: [&str; 6] =
 /// An ensemble's StatefulSet and ConfigMap, just fetched from the API server.
 pub struct LiveSecurity {
     /// The ensemble's UID.
-    pub uid: String,
+    pub uid: Uid,
     /// The template's configuration, or `None` if it is unreadable.
     pub security: Option<Security>,
     /// Whether new pods get this template, and Kubernetes replaces none by itself.

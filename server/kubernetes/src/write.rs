@@ -23,7 +23,7 @@ mod stop;
 mod target;
 mod trigger;
 
-use menagerie_model::MyId;
+use menagerie_model::{MyId, Uid};
 use std::time::Duration;
 
 pub(crate) use delete::is_part_of;
@@ -71,23 +71,23 @@ pub enum DeleteOutcome {
 
 impl Cluster {
     /// Deletes the pod if it has this UID. The StatefulSet recreates it.
-    pub async fn delete_pod(&self, namespace: &str, pod: &str, uid: &str, dry_run: bool) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_pod(&self, namespace: &str, pod: &str, uid: &Uid, dry_run: bool) -> Result<DeleteOutcome, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         delete_by_uid(&pods, format!("Pod {pod}"), pod, uid, dry_run, None).await
     }
 
     /// Deletes the claim if it has this UID. With most storage classes, this also deletes the data.
-    pub async fn delete_claim(&self, namespace: &str, claim: &str, uid: &str) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_claim(&self, namespace: &str, claim: &str, uid: &Uid) -> Result<DeleteOutcome, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         delete_by_uid(&claims, format!("PersistentVolumeClaim {claim}"), claim, uid, false, None).await
     }
 
     /// Fetches a claim's UID, or `None` if it doesn't exist. Bypasses the cache, so that a recreated claim is never deleted in place of the
     /// old one.
-    pub async fn claim_uid(&self, namespace: &str, claim: &str) -> Result<Option<String>, WriteError> {
+    pub async fn claim_uid(&self, namespace: &str, claim: &str) -> Result<Option<Uid>, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let live = with_timeout(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim)).await?;
-        Ok(live.and_then(|claim| claim.metadata.uid))
+        Ok(live.and_then(|claim| claim.metadata.uid).map(Uid::from))
     }
 
     /// Returns the name of the PersistentVolume that a claim is bound to.
@@ -134,14 +134,14 @@ impl Cluster {
         &self,
         namespace: &str,
         name: &str,
-        uid: &str,
+        uid: &Uid,
         observers: &[MyId],
         target: u16,
     ) -> Result<(), WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("StatefulSet {name}");
         let set = with_timeout(object.clone(), sets.get(name)).await?;
-        if self.ensemble_uid(set.metadata.uid.as_deref().unwrap_or_default()) != uid {
+        if self.ensemble_uid(set.metadata.uid.as_deref().unwrap_or_default()) != *uid {
             return Err(WriteError::NotFound { object });
         }
         let value = mark::format_observers(observers.iter().copied().map(u16::from));
@@ -154,7 +154,7 @@ impl Cluster {
 /// A StatefulSet's replica count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveReplicas {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     pub replicas: u16,
 }

@@ -1,7 +1,7 @@
 //! Plans a new ensemble: write its objects, then wait for its voters. The caller supplies the objects.
 
 use menagerie_model::{
-    EnsembleName, OperationId, Permission, QuorumBar, Timestamp, VoterState,
+    EnsembleName, OperationId, Permission, QuorumBar, Timestamp, Uid, VoterState,
     actions::{
         create::{CreateSpec, VolumePolicy, fact::CreateFact},
         intent::Intent,
@@ -64,7 +64,7 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, cx: CreateContext) -> Plan {
         steps: steps(spec.driver, voters, cx.objects.len() as u16, cx.pace),
         writes: cx.objects,
         intent: Intent::Create(Box::new(spec)),
-        uid: String::new(),
+        uid: Uid::default(),
         observed_version: String::new(),
         fingerprint: String::new(),
         planned_at: cx.now,

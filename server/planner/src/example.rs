@@ -100,7 +100,7 @@ fn member(myid: MyId) -> Member {
         behind: Some(0),
         srvr: None,
         mntr: None,
-        facts: Some(Arc::new(PodFacts { uid: format!("pod{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        facts: Some(Arc::new(PodFacts { uid: format!("pod{myid}").into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: Some(Volume {
             claim: format!("data-orders-{}", myid - 1),
             phase: "Bound".into(),

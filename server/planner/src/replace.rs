@@ -5,7 +5,7 @@
 mod agreement;
 
 use menagerie_model::{
-    MemberState, MyId, Quorum,
+    MemberState, MyId, Quorum, Uid,
     actions::{
         intent::Intent,
         last_good::Unverified,
@@ -63,7 +63,7 @@ pub fn log_claim(member: &Member) -> Option<&String> {
 /// Facts about the member's claims and node that aren't cached, and are read at planning time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MemberResources {
-    pub claim_uid: Option<String>,
+    pub claim_uid: Option<Uid>,
     /// The claim that `log_claim` names.
     pub log_claim: Option<PlannedClaim>,
     /// Whether the node is gone or unreachable.

@@ -147,7 +147,7 @@ impl BackupService {
     }
 
     fn is_backup_of_current(&self, name: &EnsembleName, backup: &Backup) -> bool {
-        self.ensembles().belongs_to_current(name, backup.ensemble_uid.as_deref(), backup.at)
+        self.ensembles().belongs_to_current(name, backup.ensemble_uid.as_ref(), backup.at)
     }
 
     /// Returns the last backup of each ensemble that has one.

@@ -70,7 +70,7 @@ fn member(name: &str, myid: u8, at: Timestamp) -> Member {
         behind: Some(0),
         srvr: Some(Observation { value: srvr, at, from: Source::Srvr }),
         mntr: None,
-        facts: Some(Arc::new(PodFacts { uid: format!("p{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        facts: Some(Arc::new(PodFacts { uid: format!("p{myid}").into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: None,
         storage: Default::default(),
         diagnostics: Default::default(),

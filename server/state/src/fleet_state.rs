@@ -12,7 +12,7 @@ use std::{
 };
 
 use menagerie_core::observed::{CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
-use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, ensemble::finding::Finding, timeline::past::PastState};
+use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid, ensemble::finding::Finding, timeline::past::PastState};
 use parking_lot::{Mutex, MutexGuard, RwLock};
 use tokio::{sync::watch, time::Instant};
 
@@ -170,7 +170,7 @@ impl FleetState {
     }
 
     /// Returns what was found in this pod so far, and when its member last served for a while.
-    pub fn inspection_of(&self, name: &EnsembleName, pod: &str, uid: &str) -> (Inspection, Option<Timestamp>) {
+    pub fn inspection_of(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> (Inspection, Option<Timestamp>) {
         self.read(|ensembles| {
             let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod)).filter(|probe| probe.pod_uid.as_deref() == Some(uid));
             probe.map(|probe| (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.recovered_at)).unwrap_or_default()
@@ -223,12 +223,12 @@ impl FleetState {
     }
 
     /// Returns whether a probe found that the pod's client port accepts only TLS.
-    pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
+    pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> bool {
         self.probe_matches(name, pod, uid, |probe| probe.tls_only == Some(true))
     }
 
     /// Returns the pod's TLS client port, if it differs from the ensemble's client port.
-    pub fn tls_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> Option<u16> {
+    pub fn tls_port(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> Option<u16> {
         let mut port = None;
         self.probe_matches(name, pod, uid, |probe| {
             port = probe.tls_port;
@@ -239,7 +239,7 @@ impl FleetState {
 
     /// Returns the cause of a recent TLS failure with a pod that has never responded on that port. Each failed handshake leaves a stack
     /// trace in the pod's log.
-    pub fn recent_tls_failure(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> Option<String> {
+    pub fn recent_tls_failure(&self, name: &EnsembleName, pod: &str, uid: &Uid, now: Timestamp) -> Option<String> {
         let mut cause = None;
         self.probe_matches(name, pod, uid, |probe| {
             let recent =
@@ -251,21 +251,21 @@ impl FleetState {
     }
 
     /// Returns whether a pod has never responded on the client port and has no known TLS port either.
-    pub fn has_no_known_port(&self, name: &EnsembleName, pod: &str, uid: &str) -> bool {
+    pub fn has_no_known_port(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> bool {
         !self.probe_matches(name, pod, uid, |probe| {
             probe.tls_only == Some(true) || probe.client_port_served_at.is_some() || probe.not_serving_at.is_some()
         })
     }
 
     /// Returns whether the pod's AdminServer recently failed to respond.
-    pub fn is_admin_unreachable(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
+    pub fn is_admin_unreachable(&self, name: &EnsembleName, pod: &str, uid: &Uid, now: Timestamp) -> bool {
         self.probe_matches(name, pod, uid, |probe| probe.admin_failed_at.is_some_and(|at| at.plus_ms(ADMIN_RETRY_DELAY_MS) > now))
     }
 
     /// Returns whether the AdminServer may be polled instead of the client port.
     ///
     /// The client port must have served within `CLIENT_PORT_TTL_MS` plus `extra_ttl`, and the AdminServer must not have failed recently.
-    pub fn can_poll_via_admin(&self, name: &EnsembleName, pod: &str, uid: &str, extra_ttl: Duration, now: Timestamp) -> bool {
+    pub fn can_poll_via_admin(&self, name: &EnsembleName, pod: &str, uid: &Uid, extra_ttl: Duration, now: Timestamp) -> bool {
         let ttl_ms = CLIENT_PORT_TTL_MS + extra_ttl.as_millis() as i64;
         let within = |at: Option<Timestamp>, span: i64| at.is_some_and(|at| at.plus_ms(span) > now);
         let serves = |probe: &ProbeState| matches!(probe.last, Some((_, ProbeOutcome::Serving { .. })));
@@ -276,7 +276,7 @@ impl FleetState {
 
     /// Returns whether a TLS handshake is worth trying: the pod has never responded, has had time to, and TLS hasn't been tried yet. A
     /// server that is only slow to start would log the handshake as an error.
-    pub fn should_try_tls(&self, name: &EnsembleName, pod: &str, uid: &str, now: Timestamp) -> bool {
+    pub fn should_try_tls(&self, name: &EnsembleName, pod: &str, uid: &Uid, now: Timestamp) -> bool {
         let has_responded = |probe: &ProbeState| probe.srvr.is_some() || probe.not_serving_at.is_some();
         let is_unresponsive = |probe: &ProbeState| {
             probe.unresponsive_since.is_some_and(|since| since.plus_ms(FIRST_RESPONSE_TIMEOUT_MS) <= now) && !has_responded(probe)
@@ -368,7 +368,7 @@ impl FleetState {
         self.read(|ensembles| ensembles.values().map(|entry| entry.observed.clone()).collect())
     }
 
-    fn probe_matches(&self, name: &EnsembleName, pod: &str, uid: &str, predicate: impl FnOnce(&ProbeState) -> bool) -> bool {
+    fn probe_matches(&self, name: &EnsembleName, pod: &str, uid: &Uid, predicate: impl FnOnce(&ProbeState) -> bool) -> bool {
         self.read(|ensembles| {
             let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod));
             probe.is_some_and(|probe| probe.pod_uid.as_deref() == Some(uid) && predicate(probe))

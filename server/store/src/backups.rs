@@ -9,7 +9,7 @@ mod scan;
 mod schedule;
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Uid,
     backups::{Backup, BackupState},
 };
 use time::OffsetDateTime;
@@ -30,7 +30,7 @@ const HEARTBEAT_TIMEOUT_MS: i64 = 180_000;
 pub struct BackupClaim {
     pub name: EnsembleName,
     /// The ensemble's UID.
-    pub uid: String,
+    pub uid: Uid,
     /// The start of the time slot. Each slot has one backup.
     pub slot_ms: i64,
     /// The time at which the backup started.
@@ -54,7 +54,7 @@ impl Store {
             claim.slot_ms,
             claim.at.to_datetime(),
             stale_before.to_datetime(),
-            claim.uid,
+            claim.uid.as_str(),
         );
         Ok(run_query("begin a backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -216,7 +216,7 @@ impl Row {
             hidden_digests,
             precedes_drop: self.precedes_drop,
             is_over_limit: self.is_over_limit,
-            ensemble_uid: self.ensemble_uid.clone(),
+            ensemble_uid: self.ensemble_uid.clone().map(Uid::from),
         })
     }
 }

@@ -43,6 +43,7 @@ pub use error::{Error, Result};
 pub use fleet::StoredView;
 pub use idempotency::{KeyState, StoredResponse};
 use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
+use menagerie_model::Uid;
 pub use operations::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome, Progress};
 pub use requests::{
     Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest,
@@ -117,6 +118,11 @@ impl Store {
 /// Prepares user input for Postgres: replaces NUL characters and truncates to `max_chars`.
 fn sanitize_text(text: &str, max_chars: usize) -> String {
     text.chars().take(max_chars).map(|c| if c == '\0' { '\u{fffd}' } else { c }).collect()
+}
+
+/// Converts UIDs to the parameter for a `text[]`.
+fn uid_strings<'a>(uids: impl IntoIterator<Item = &'a Uid>) -> Vec<String> {
+    uids.into_iter().map(Uid::to_string).collect()
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ impl Store {
              on conflict (cluster, uid) do update set state = excluded.state, said = excluded.said, seen_at = excluded.seen_at
              where (platform_action.state, platform_action.said) is distinct from (excluded.state, excluded.said)",
             row.ensemble.cluster,
-            row.uid,
+            row.uid.as_str(),
             row.ensemble.namespace,
             sanitize_text(&row.ensemble.name, 253),
             row.name,
@@ -41,7 +41,7 @@ impl Store {
         );
         let rows = run_query("read platform actions", rows.fetch_all(&self.pool)).await?;
         let rows = rows.into_iter().map(|row| ActionRow {
-            uid: row.uid,
+            uid: row.uid.into(),
             ensemble: EnsembleName::new(cluster, row.namespace, row.ensemble),
             name: row.name,
             baseline: row.baseline,

@@ -5,7 +5,7 @@
 use std::{collections::HashMap, time::Duration};
 
 use menagerie_kubernetes::Cluster;
-use menagerie_model::opensaola::ActionRow;
+use menagerie_model::{Uid, opensaola::ActionRow};
 use menagerie_service::Services;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -38,7 +38,7 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 /// The actions of one cluster that this replica has saved.
 #[derive(Default)]
 struct SavedActions {
-    rows: HashMap<String, ActionRow>,
+    rows: HashMap<Uid, ActionRow>,
     passes_until_read: u32,
 }
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::VariantArray;
 
-use crate::{kubernetes::quantity::Quantity, variants::variants};
+use crate::{Uid, kubernetes::quantity::Quantity, variants::variants};
 
 /// One of a member's volumes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
@@ -30,7 +30,7 @@ impl VolumePurpose {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimState {
     pub name: String,
-    pub uid: String,
+    pub uid: Uid,
     pub purpose: VolumePurpose,
     pub requested: String,
     /// `None` if the claim isn't bound, or is being deleted.
@@ -90,7 +90,7 @@ pub enum ExpansionFact {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GrowingClaim {
     pub name: String,
-    pub uid: String,
+    pub uid: Uid,
     pub requested: String,
 }
 

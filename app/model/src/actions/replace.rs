@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::MyId;
+use crate::{MyId, Uid};
 
 /// The member to replace, as it was at planning time. Objects created later aren't touched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -10,7 +10,7 @@ pub struct LostMember {
     pub myid: MyId,
     pub pod: String,
     /// The pod's UID, if the pod exists.
-    pub uid: Option<String>,
+    pub uid: Option<Uid>,
     /// The data claim, if it exists.
     pub claim: Option<PlannedClaim>,
     /// The transaction log's claim, if separate. A server refuses a log without its snapshots, so both are deleted.
@@ -31,7 +31,7 @@ impl LostMember {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedClaim {
     pub name: String,
-    pub uid: String,
+    pub uid: Uid,
 }
 
 /// A fact about the agreement of the members that stay, or about the data of the one that is replaced.

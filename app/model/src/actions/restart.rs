@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use crate::{
+    Uid,
     ensemble::{driver::RolloutBlocker, member::Member},
     variants::variants,
 };
@@ -76,7 +77,7 @@ impl RestartTrigger {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedPod {
     pub pod: String,
-    pub uid: String,
+    pub uid: Uid,
 }
 
 /// The reason why the owner can't be made to restart the ensemble.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::BackupState;
-use crate::{Timestamp, Zxid, variants::variants};
+use crate::{Timestamp, Uid, Zxid, variants::variants};
 
 /// The metadata of one exact backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -35,10 +35,10 @@ pub struct ExactBackup {
     pub ownership: Ownership,
     /// The ensemble whose data it holds.
     #[serde(skip)]
-    pub ensemble_uid: String,
+    pub ensemble_uid: Uid,
     /// Another ensemble of that name, whose administrators may use it too.
     #[serde(skip)]
-    pub assigned_uid: Option<String>,
+    pub assigned_uid: Option<Uid>,
 }
 
 /// How a backup relates to the ensemble that has its name now.
@@ -62,7 +62,7 @@ impl Ownership {
 }
 
 impl ExactBackup {
-    pub fn started(at: Timestamp, cause: BackupCause, ensemble_uid: String) -> Self {
+    pub fn started(at: Timestamp, cause: BackupCause, ensemble_uid: Uid) -> Self {
         Self {
             at,
             state: BackupState::Running,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Timestamp, VoterState, Zxid,
+    Timestamp, Uid, VoterState, Zxid,
     ensemble::{diagnostics::Diagnostics, storage::Storage},
 };
 
@@ -177,7 +177,7 @@ pub const UNSCHEDULABLE: &str = "Unschedulable";
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PodFacts {
     /// The pod's unique id; a new one means a new pod under the same name.
-    pub uid: String,
+    pub uid: Uid,
     /// Pending, Running, Succeeded, Failed or Unknown.
     pub phase: String,
     /// Whether all containers are ready. This doesn't imply that the member is serving.

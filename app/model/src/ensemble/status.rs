@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, ServerFault, Timestamp, VoterState, Votes,
+    EnsembleName, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, ServerFault, Timestamp, Uid, VoterState, Votes,
     ensemble::{
         deployer::Deployer,
         driver::{DriverKind, Layer, ScalingMethod},
@@ -33,7 +33,7 @@ pub struct Evidence {
 pub struct EnsembleStatus {
     pub name: EnsembleName,
     /// The UID of the topmost object that a driver recognises. It stays the same if Menagerie recreates that object.
-    pub uid: String,
+    pub uid: Uid,
     /// The observed resource version of that object. It lets Kubernetes reject a planned change if the object was modified since.
     pub resource_version: String,
     pub driver: DriverKind,

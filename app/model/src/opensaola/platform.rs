@@ -2,14 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleName, Timestamp};
+use crate::{EnsembleName, Timestamp, Uid};
 
 /// An action that OpenSaola was requested to run on an ensemble.
 ///
 /// OpenSaola garbage-collects the object ten minutes after it ends. Menagerie retains the last state that it saw.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionRow {
-    pub uid: String,
+    pub uid: Uid,
     pub ensemble: EnsembleName,
     pub name: String,
     /// The baseline that defines the action.

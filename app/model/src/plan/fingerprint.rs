@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::{GuardFact, GuardOutcome, Plan, Step};
 use crate::{
-    EnsembleName,
+    EnsembleName, Uid,
     actions::{create::fact::CreateFact, intent::Intent},
     self_service::policy::PolicyDecision,
 };
@@ -15,7 +15,7 @@ use crate::{
 #[derive(Serialize)]
 pub struct FingerprintInput<'a> {
     ensemble: &'a EnsembleName,
-    uid: &'a str,
+    uid: &'a Uid,
     intent: &'a Intent,
     against: Vec<(GuardOutcome, GuardFact)>,
     steps: Vec<&'a Step>,

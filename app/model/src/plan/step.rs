@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::deployed_settings::DeployedSettings;
 use crate::{
-    MyId, QuorumBar,
+    MyId, QuorumBar, Uid,
     actions::{
         adoption::AdoptionStep,
         expand_volumes::GrowingClaim,
@@ -37,7 +37,7 @@ pub enum Step {
     #[serde(rename = "check_again")]
     Recheck,
     /// Delete the member's pod with this UID, and wait for the restart checks to pass.
-    RestartMember { myid: MyId, pod: String, uid: String, leads: bool },
+    RestartMember { myid: MyId, pod: String, uid: Uid, leads: bool },
     /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader reports it as synced.
     StartMember { myid: MyId, pod: String },
     /// Promote this member and those in `others` to voters in one `reconfig`.
@@ -104,9 +104,9 @@ pub enum Step {
     /// Delete these non-serving pods, and wait until each has been recreated.
     ReplacePods { pods: Vec<PlannedPod> },
     /// Delete this non-serving pod, and wait until its successor has loaded its data with the change.
-    TryChange { myid: MyId, pod: String, uid: String },
+    TryChange { myid: MyId, pod: String, uid: Uid },
     /// Like `TryChange`, with settings that only this pod reads. They are written for all members once it has loaded its data.
-    TrySettings { object: SettingsObject, myid: MyId, pod: String, uid: String },
+    TrySettings { object: SettingsObject, myid: MyId, pod: String, uid: Uid },
     /// Start the first member, wait until it has loaded its data with the change, and stop it again.
     TryWhileStopped { myid: MyId, pod: String, members: u16 },
     /// Export the znodes of a member whose data differs to the backup storage.

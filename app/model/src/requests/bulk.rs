@@ -14,7 +14,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use strum::IntoStaticStr;
 
 use crate::{
-    EnsembleName, OperationId, Timestamp, Verb,
+    EnsembleName, OperationId, Timestamp, Uid, Verb,
     access::{Rights, Scope},
     actions::{ActionKind, intent::Intent},
     operations::{ControlRequest, OperationRow, OperationState},
@@ -39,7 +39,7 @@ pub struct BulkChange {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct BulkItem {
     pub ensemble: EnsembleName,
-    pub uid: String,
+    pub uid: Uid,
     pub intent: Intent,
     /// The warnings that the requester or the approver has accepted for this ensemble.
     pub warnings: Vec<GuardFact>,

@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Uid,
     access::{Rights, Verb},
     audit::AuditAction,
     self_service::policy::{PolicyAction, ProposedChange},
@@ -27,7 +27,7 @@ pub struct DirectChange {
     /// The ensemble that changes: the target of a restore, or the deleted ensemble that left volumes.
     pub ensemble: EnsembleName,
     /// `None` if the ensemble no longer existed when the change was requested.
-    pub ensemble_uid: Option<String>,
+    pub ensemble_uid: Option<Uid>,
     pub effect: Effect,
 }
 
@@ -65,7 +65,7 @@ pub struct ZnodeEffect {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claim {
     pub name: String,
-    pub uid: String,
+    pub uid: Uid,
 }
 
 impl DirectChange {

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Cause, warnings};
 use crate::{
-    EnsembleName, Verb,
+    EnsembleName, Uid, Verb,
     access::{Rights, RoleRequest, Scope},
     actions::{create::fact::CreateFact, intent::Intent},
     audit::AuditAction,
@@ -20,7 +20,7 @@ pub enum Subject {
     Operation {
         ensemble: EnsembleName,
         /// The ensemble's UID. Empty for a creation.
-        uid: String,
+        uid: Uid,
         intent: Intent,
         /// The warnings that the requester or the approver has accepted.
         warnings: Vec<GuardFact>,

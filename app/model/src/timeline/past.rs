@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Health, Maintenance, MemberState, MyId, QuorumBar, Timestamp, VoterState,
+    Health, Maintenance, MemberState, MyId, QuorumBar, Timestamp, Uid, VoterState,
     ensemble::{diagnostics::RunningSettings, finding::Finding},
 };
 
@@ -51,7 +51,7 @@ pub struct PastMember {
     #[serde(rename = "cell")]
     pub voter_state: VoterState,
     /// The pod's UID. `None` once the pod was deleted.
-    pub uid: Option<String>,
+    pub uid: Option<Uid>,
     pub node: Option<String>,
     /// Number of container restarts.
     pub restarts: u32,

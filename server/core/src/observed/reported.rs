@@ -1,7 +1,7 @@
 //! The ensemble configuration as reported by its members, and what is stored of their reports.
 
 use menagerie_model::{
-    EnsembleName, MyId, Timestamp, Votes,
+    EnsembleName, MyId, Timestamp, Uid, Votes,
     ensemble::{agreement::Difference, member::PeerType},
 };
 use serde::{Deserialize, Serialize};
@@ -50,7 +50,7 @@ impl CommittedConfig {
 pub struct StoredConfig {
     pub name: EnsembleName,
     /// The UID of the object that the ensemble is named after.
-    pub uid: String,
+    pub uid: Uid,
     pub config: CommittedConfig,
 }
 
@@ -58,7 +58,7 @@ pub struct StoredConfig {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredDifference {
     pub name: EnsembleName,
-    pub uid: String,
+    pub uid: Uid,
     pub difference: Difference,
     pub split: Option<Split>,
 }

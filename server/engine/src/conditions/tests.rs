@@ -73,7 +73,7 @@ fn member(myid: MyId) -> Member {
         behind: None,
         srvr: Some(Observation { value: srvr, at: NOW, from: Source::Srvr }),
         mntr: (myid == 1).then_some(Arc::new(Observation { value: counts, at: NOW, from: Source::Mntr })),
-        facts: Some(Arc::new(PodFacts { uid: format!("new{myid}"), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        facts: Some(Arc::new(PodFacts { uid: format!("new{myid}").into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
         volume: None,
         storage: Default::default(),
         diagnostics: Default::default(),
@@ -143,7 +143,7 @@ const ALL_VOTERS: ExpectedVoters = ExpectedVoters { voters: 3, down: 0 };
 
 /// Returns the unmet conditions for member 3 after its restart.
 fn unmet(snapshot: &Snapshot) -> Vec<Condition> {
-    restart_checks(snapshot, 3, "old", TARGET_ZXID, ALL_VOTERS)
+    restart_checks(snapshot, 3, &"old".into(), TARGET_ZXID, ALL_VOTERS)
         .into_iter()
         .filter(|check| !check.met)
         .map(|check| check.condition)
@@ -152,7 +152,7 @@ fn unmet(snapshot: &Snapshot) -> Vec<Condition> {
 
 #[test]
 fn restarted_member_passes_all_checks() {
-    assert_eq!(restart_checks(&snapshot(), 3, "old", TARGET_ZXID, ALL_VOTERS).len(), 6);
+    assert_eq!(restart_checks(&snapshot(), 3, &"old".into(), TARGET_ZXID, ALL_VOTERS).len(), 6);
     assert_eq!(unmet(&snapshot()), []);
 }
 
@@ -190,7 +190,7 @@ fn voter_down_at_planning_is_not_awaited() {
     });
     assert_eq!(unmet(&second_down), [Condition::SyncedWithLeader]);
     let expected = ExpectedVoters { down: 1, ..ALL_VOTERS };
-    assert!(restart_checks(&second_down, 3, "old", TARGET_ZXID, expected).iter().all(|check| check.met));
+    assert!(restart_checks(&second_down, 3, &"old".into(), TARGET_ZXID, expected).iter().all(|check| check.met));
     assert!(voters_serving(&second_down, expected).met && !voters_serving(&second_down, ALL_VOTERS).met);
 }
 
@@ -208,15 +208,15 @@ fn sync_check_falls_back_to_srvr_without_mntr() {
 fn zxid_check_rejects_lower_zxid_or_old_epoch() {
     assert_eq!(unmet(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe))), [Condition::ZxidReached]);
     assert_eq!(unmet(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x1_0000_ffff))), [Condition::ZxidReached]);
-    let behind = restart_checks(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe)), 3, "old", TARGET_ZXID, ALL_VOTERS);
+    let behind = restart_checks(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe)), 3, &"old".into(), TARGET_ZXID, ALL_VOTERS);
     assert_eq!(behind[3].evidence, "0x2000000fe, 2 behind");
-    assert!(!restart_checks(&snapshot(), 3, "old", None, ALL_VOTERS)[3].met, "the check needs a target zxid");
+    assert!(!restart_checks(&snapshot(), 3, &"old".into(), None, ALL_VOTERS)[3].met, "the check needs a target zxid");
 }
 
 #[test]
 fn zxid_check_accepts_old_epoch_before_first_write() {
     let elected = snapshot_with(|s| srvr(s, 0).zxid = Zxid(0x3_0000_0000));
-    assert!(restart_checks(&elected, 3, "old", Some(Zxid(0x3_0000_0000)), ALL_VOTERS)[3].met);
+    assert!(restart_checks(&elected, 3, &"old".into(), Some(Zxid(0x3_0000_0000)), ALL_VOTERS)[3].met);
 }
 
 #[test]

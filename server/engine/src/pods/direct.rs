@@ -2,7 +2,7 @@
 //! pod.
 
 use menagerie_model::{
-    MyId, Timestamp,
+    MyId, Timestamp, Uid,
     actions::intent::Intent,
     ensemble::member::{PodFacts, UNSCHEDULABLE},
     kubernetes::node::{NodeFit, PodRequirements},
@@ -25,7 +25,7 @@ use super::{
 const SCHEDULING_TIMEOUT_S: i64 = 20;
 
 /// Returns whether the planned pod already has all the new values, as it does after a rollback to the template it was created from.
-pub(crate) async fn is_up_to_date(run: &mut Run<'_>, pod: &str, uid: &str) -> Result<bool, Halt> {
+pub(crate) async fn is_up_to_date(run: &mut Run<'_>, pod: &str, uid: &Uid) -> Result<bool, Halt> {
     let Some(object) = direct_template(run) else { return Ok(false) };
     let changes = changes(run);
     let values = pod_values(run, &object, pod, uid).await?;

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
-    Member, Timestamp,
+    Member, Timestamp, Uid,
     actions::pod_template::PodObject,
     operations::{Check, Condition},
 };
@@ -75,10 +75,10 @@ const MAX_DELETED_PODS: usize = 3;
 /// The rollout's pods, by UID. Each is read only once, because its values never change.
 #[derive(Default)]
 struct PodTracker {
-    has_new_values: BTreeMap<String, bool>,
+    has_new_values: BTreeMap<Uid, bool>,
     /// The time since which each old pod has blocked the rollout. Includes deleted pods.
     stuck: BTreeMap<String, Timestamp>,
-    deleted: BTreeSet<String>,
+    deleted: BTreeSet<Uid>,
 }
 
 impl PodTracker {
@@ -117,14 +117,14 @@ impl PodTracker {
     }
 
     /// Returns the name and UID of an old pod that has blocked the rollout for too long, unless the deletion limit is reached.
-    fn next_stuck_pod(&mut self, snapshot: &Snapshot) -> Option<(String, String)> {
+    fn next_stuck_pod(&mut self, snapshot: &Snapshot) -> Option<(String, Uid)> {
         let stuck = snapshot.status.members.iter().find_map(|member| {
             let facts = member.facts.as_deref()?;
             let is_old = self.has_new_values.get(&facts.uid) == Some(&false) && !self.deleted.contains(&facts.uid);
             let is_blocking = unschedulable_message(facts).is_some() || is_failing_on_old_revision(snapshot, member);
             (is_old && is_blocking).then(|| (member.pod.clone(), facts.uid.clone()))
         })?;
-        let since = *self.stuck.entry(stuck.1.clone()).or_insert(snapshot.at);
+        let since = *self.stuck.entry(stuck.1.to_string()).or_insert(snapshot.at);
         (since.seconds_until(snapshot.at) >= STUCK_TIMEOUT_S && self.deleted.len() < MAX_DELETED_PODS).then_some(stuck)
     }
 }

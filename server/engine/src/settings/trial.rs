@@ -2,6 +2,7 @@
 
 use menagerie_kubernetes::{Cluster, LiveSettings, WriteError};
 use menagerie_model::{
+    Uid,
     actions::settings::{SettingChange, SettingsObject},
     plan::Step,
 };
@@ -16,7 +17,7 @@ use crate::{
 /// Makes the planned settings those of this pod alone. With a start script that someone has rewritten, all members get them.
 ///
 /// Returns whether the pod has yet to prove them. If not, an earlier engine has seen it do so.
-pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &str) -> Result<bool, Halt> {
+pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &Uid) -> Result<bool, Halt> {
     let mut trial = Trial { object, pod, uid, changes: run.plan.intent.setting_changes().to_vec(), needs_proof: true };
     run.apply(&mut trial).await?;
     Ok(trial.needs_proof)
@@ -25,7 +26,7 @@ pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &
 struct Trial<'a> {
     object: &'a SettingsObject,
     pod: &'a str,
-    uid: &'a str,
+    uid: &'a Uid,
     changes: Vec<SettingChange>,
     needs_proof: bool,
 }
@@ -40,7 +41,7 @@ impl Write for Trial<'_> {
     async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<LiveSettings>, Halt> {
         let current = read(run, self.object).await?;
         ensure_untouched(&current, self.object, &self.changes)?;
-        let is_planned_pod = run.await_snapshot().await?.pod(self.pod).is_some_and(|facts| facts.uid == self.uid);
+        let is_planned_pod = run.await_snapshot().await?.pod(self.pod).is_some_and(|facts| facts.uid == *self.uid);
         if !is_planned_pod {
             if current.has_trial_of(self.pod) {
                 return Ok(Found::Applied);

@@ -10,7 +10,7 @@ use k8s_openapi::api::{
 };
 use kube::{Api, Resource, ResourceExt, api::Patch};
 use menagerie_model::{
-    EnsembleName, Zxid,
+    EnsembleName, Uid, Zxid,
     actions::{
         adoption::{AdoptionFact, AdoptionStage, PodManagement, RELEASED_ANNOTATION},
         settings::start_config_map,
@@ -141,7 +141,7 @@ impl LiveSet {
 
 impl Cluster {
     /// Fetches the StatefulSet of the ensemble with this UID.
-    pub async fn fetch_for_adoption(&self, name: &EnsembleName, uid: &str) -> Result<LiveSet, WriteError> {
+    pub async fn fetch_for_adoption(&self, name: &EnsembleName, uid: &Uid) -> Result<LiveSet, WriteError> {
         let object = format!("StatefulSet {}", name.name);
         let live = with_timeout(object.clone(), self.namespaced_api::<StatefulSet>(name).get(&name.name)).await?;
         let is_current = self.is_ensemble(&live.metadata, uid) && live.metadata.deletion_timestamp.is_none();

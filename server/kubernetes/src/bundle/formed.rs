@@ -15,7 +15,7 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject, Patch},
 };
-use menagerie_model::{EnsembleName, actions::settings::start_config_map};
+use menagerie_model::{EnsembleName, Uid, actions::settings::start_config_map};
 use serde_json::{Value, json};
 
 use super::config_map;
@@ -28,7 +28,7 @@ impl Cluster {
     /// Sets the marker on the ensemble with this UID, and upgrades the start script for members that join later.
     ///
     /// Idempotent. Objects that Menagerie didn't create are left unchanged.
-    pub async fn mark_formed(&self, name: &EnsembleName, uid: &str) -> Result<(), WriteError> {
+    pub async fn mark_formed(&self, name: &EnsembleName, uid: &Uid) -> Result<(), WriteError> {
         let set = name.name.clone();
         let map = start_config_map(&name.name);
         self.get_owned_metadata::<StatefulSet>(name, &set, uid).await?;
@@ -52,7 +52,7 @@ impl Cluster {
         &self,
         name: &EnsembleName,
         object: &str,
-        uid: &str,
+        uid: &Uid,
     ) -> Result<ObjectMeta, WriteError> {
         let description = format!("{} {object}", K::kind(&()));
         let existing = with_timeout(description.clone(), self.namespaced_api::<K>(name).get_metadata_opt(object)).await?;

@@ -96,7 +96,8 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
         uid: first
             .controller()
             .filter(|controller| controller.name == workload.name)
-            .map_or_else(|| workload.name.clone(), |controller| controller.uid.clone()),
+            .map_or_else(|| workload.name.clone(), |controller| controller.uid.clone())
+            .into(),
         resource_version: String::new(),
         created_at: super::created_at(&first.metadata),
         labels: first.metadata.labels.clone().unwrap_or_default(),

@@ -31,7 +31,7 @@ pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -
     let [pod_started_at, created_at] =
         [&status.start_time, &pod.metadata.creation_timestamp].map(|time| time.as_ref().map(|t| Timestamp::from_ms(t.0.as_millisecond())));
     PodFacts {
-        uid: pod.metadata.uid.clone().unwrap_or_default(),
+        uid: pod.metadata.uid.clone().unwrap_or_default().into(),
         phase: status.phase.clone().unwrap_or_else(|| "Unknown".into()),
         ready,
         reason,

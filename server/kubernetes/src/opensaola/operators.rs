@@ -93,7 +93,7 @@ fn action_row(cluster: &str, action: &Custom<MiddlewareAction>) -> ActionRow {
         .flatten()
         .filter(|condition| condition["type"] != "Checked" || condition["status"] == "False");
     ActionRow {
-        uid: action.metadata.uid.clone().unwrap_or_default(),
+        uid: action.metadata.uid.clone().unwrap_or_default().into(),
         ensemble: EnsembleName::new(cluster, namespace, text(spec, "middlewareName")),
         name,
         baseline: text(spec, "baseline"),

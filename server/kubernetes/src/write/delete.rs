@@ -13,7 +13,7 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject, Patch, PropagationPolicy},
 };
-use menagerie_model::{EnsembleName, actions::settings::start_config_map, kubernetes::object::ObjectRef};
+use menagerie_model::{EnsembleName, Uid, actions::settings::start_config_map, kubernetes::object::ObjectRef};
 use serde_json::json;
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
@@ -24,7 +24,7 @@ const MAX_ORDINALS: u16 = 256;
 
 impl Cluster {
     /// Deletes the topmost object of the ensemble with this UID. Kubernetes garbage-collects its dependents.
-    pub async fn delete_object(&self, namespace: &str, object: &ObjectRef, uid: &str, dry_run: bool) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_object(&self, namespace: &str, object: &ObjectRef, uid: &Uid, dry_run: bool) -> Result<DeleteOutcome, WriteError> {
         let api = self.dynamic_api(namespace, object)?;
         // A recreated StatefulSet has another UID than its ensemble.
         let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?.map(|live| live.metadata);
@@ -33,7 +33,7 @@ impl Cluster {
     }
 
     /// Removes a finalizer, if present, from the object with this UID.
-    pub async fn remove_finalizer(&self, namespace: &str, object: &ObjectRef, uid: &str, finalizer: &str) -> Result<(), WriteError> {
+    pub async fn remove_finalizer(&self, namespace: &str, object: &ObjectRef, uid: &Uid, finalizer: &str) -> Result<(), WriteError> {
         let api = self.dynamic_api(namespace, object)?;
         let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
         let Some(meta) = live.map(|live| live.metadata).filter(|meta| self.is_ensemble(meta, uid)) else { return Ok(()) };
@@ -48,7 +48,7 @@ impl Cluster {
     }
 
     /// Fetches the finalizers of the object with this UID. Returns `None` once the object is gone.
-    pub async fn pending_finalizers(&self, namespace: &str, object: &ObjectRef, uid: &str) -> Result<Option<Vec<String>>, WriteError> {
+    pub async fn pending_finalizers(&self, namespace: &str, object: &ObjectRef, uid: &Uid) -> Result<Option<Vec<String>>, WriteError> {
         let api = self.dynamic_api(namespace, object)?;
         let live = with_timeout(display_name(object), api.get_metadata_opt(&object.name)).await?;
         let metadata = live.map(|live| live.metadata).filter(|meta| self.is_ensemble(meta, uid));

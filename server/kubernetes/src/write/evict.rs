@@ -7,6 +7,7 @@ use kube::{
     api::{DeleteParams, PostParams, Preconditions},
     core::Status,
 };
+use menagerie_model::Uid;
 use serde_json::json;
 
 use super::{DeleteOutcome, REQUEST_TIMEOUT, WriteError};
@@ -25,12 +26,12 @@ impl Cluster {
     ///
     /// Deletes it instead unless Menagerie has permission to evict and exactly one PodDisruptionBudget covers the StatefulSet. Kubernetes
     /// never evicts a pod that two budgets cover.
-    pub async fn evict_pod(&self, namespace: &str, set: &str, pod: &str, uid: &str) -> Result<EvictOutcome, WriteError> {
+    pub async fn evict_pod(&self, namespace: &str, set: &str, pod: &str, uid: &Uid) -> Result<EvictOutcome, WriteError> {
         if self.count_budgets(namespace, set) != 1 || !self.missing_permissions(&[EVICT], namespace).is_empty() {
             return self.delete_pod(namespace, pod, uid, false).await.map(EvictOutcome::Removed);
         }
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
+        let preconditions = Preconditions { uid: Some(uid.to_string()), resource_version: None };
         let delete = DeleteParams { preconditions: Some(preconditions), ..DeleteParams::default() };
         // `Api::evict` of kube 5.0 sends the key `delete_options`, which Kubernetes ignores.
         let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": pod }, "deleteOptions": delete });

@@ -34,7 +34,7 @@ impl Cluster {
         let api: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("PersistentVolumeClaim {}", planned.name);
         let live = with_timeout(object.clone(), api.get_opt(&planned.name)).await?;
-        let Some(live) = live.filter(|live| live.metadata.uid.as_ref() == Some(&planned.uid)) else { return Ok(Expansion::Gone) };
+        let Some(live) = live.filter(|live| live.metadata.uid.as_deref() == Some(planned.uid.as_str())) else { return Ok(Expansion::Gone) };
         let progress = progress(&live, storage);
         if progress == Expansion::Done || !planned.needs_write(claims::requested(&live).unwrap_or_default(), storage) {
             return Ok(progress);

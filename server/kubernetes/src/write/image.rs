@@ -2,7 +2,7 @@
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{Api, api::Patch};
-use menagerie_model::kubernetes::image::may_stand_for;
+use menagerie_model::{Uid, kubernetes::image::may_stand_for};
 use serde_json::json;
 
 use super::{PatchTarget, WriteError, patch_params, target::contains, with_timeout};
@@ -17,7 +17,7 @@ use crate::{
 /// The state of an image change, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveImage {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     /// Whether the object already has the change, as admission would have stored it.
     pub is_written: bool,

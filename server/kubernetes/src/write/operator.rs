@@ -7,7 +7,10 @@ use kube::{
     Api,
     api::{ApiResource, DynamicObject, Patch, PostParams},
 };
-use menagerie_model::opensaola::operator::{EnabledPackage, OperatorSpec};
+use menagerie_model::{
+    Uid,
+    opensaola::operator::{EnabledPackage, OperatorSpec},
+};
 use serde_json::{Value, json};
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
@@ -24,7 +27,7 @@ const CONTAINER: &str = "{{ .Globe.Name }}";
 /// An operator just fetched from the API server. Its overrides aren't redacted, so don't store or display them as they are.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LiveOperator {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     /// `spec.deployment`, unless it is empty.
     pub deployment: Option<Value>,
@@ -40,7 +43,7 @@ impl Cluster {
         Ok(operator.map(|operator| {
             let mut annotations: BTreeMap<String, String> = operator.metadata.annotations.unwrap_or_default();
             LiveOperator {
-                uid: operator.metadata.uid.unwrap_or_default(),
+                uid: operator.metadata.uid.unwrap_or_default().into(),
                 resource_version: operator.metadata.resource_version.unwrap_or_default(),
                 deployment: operator.data.pointer("/spec/deployment").filter(|deployment| !is_empty(deployment)).cloned(),
                 saved_deployment: annotations
@@ -79,7 +82,7 @@ impl Cluster {
     }
 
     /// Deletes the operator if it has this UID. OpenSaola removes everything created for it except the CRD.
-    pub async fn delete_operator(&self, namespace: &str, name: &str, uid: &str) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_operator(&self, namespace: &str, name: &str, uid: &Uid) -> Result<DeleteOutcome, WriteError> {
         delete_by_uid(&self.operators_api(namespace), title(name), name, uid, false, None).await
     }
 

@@ -4,7 +4,10 @@ use kube::{
     Api,
     api::{DynamicObject, Patch},
 };
-use menagerie_model::ensemble::driver::{DriverKind, OwnerSize};
+use menagerie_model::{
+    Uid,
+    ensemble::driver::{DriverKind, OwnerSize},
+};
 use serde_json::{Value, json};
 
 use super::{WriteError, patch_params, with_timeout};
@@ -13,7 +16,7 @@ use crate::{Cluster, driver::driver};
 /// A custom resource's member count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveSize {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     pub declared: Option<u16>,
 }
@@ -29,7 +32,7 @@ impl Cluster {
                 .try_fold(&object.data, |value, key| value.get(key))
                 .and_then(|number| number.as_u64().or_else(|| number.as_str()?.trim().parse().ok()))
                 .and_then(|number| u16::try_from(number).ok()),
-            uid: object.metadata.uid.unwrap_or_default(),
+            uid: object.metadata.uid.unwrap_or_default().into(),
             resource_version: object.metadata.resource_version.unwrap_or_default(),
         }))
     }

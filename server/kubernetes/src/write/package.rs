@@ -7,7 +7,7 @@ use kube::{
     Api,
     api::{Patch, PostParams},
 };
-use menagerie_model::{EnsembleName, ensemble::driver::DriverKind, opensaola::PackageCheck};
+use menagerie_model::{EnsembleName, Uid, ensemble::driver::DriverKind, opensaola::PackageCheck};
 use serde_json::{Value, json};
 
 use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
@@ -19,7 +19,7 @@ use crate::{
 /// The metadata of a package's Secret, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LivePackage {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     /// OpenSaola's message if uninstalling failed.
     pub uninstall_error: Option<String>,
@@ -30,7 +30,7 @@ impl Cluster {
     pub async fn find_package(&self, name: &str) -> Result<Option<LivePackage>, WriteError> {
         let secret = with_timeout(title(name), self.package_secrets().get_metadata_opt(name)).await?;
         Ok(secret.map(|secret| secret.metadata).filter(is_package).map(|meta| LivePackage {
-            uid: meta.uid.unwrap_or_default(),
+            uid: meta.uid.unwrap_or_default().into(),
             resource_version: meta.resource_version.unwrap_or_default(),
             uninstall_error: meta.annotations.and_then(|mut annotations| annotations.remove("middleware.cn/uninstallError")),
         }))
@@ -70,7 +70,7 @@ impl Cluster {
     }
 
     /// Deletes the Secret if it has this UID. OpenSaola removes the objects created from it.
-    pub async fn delete_package(&self, name: &str, uid: &str) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_package(&self, name: &str, uid: &Uid) -> Result<DeleteOutcome, WriteError> {
         delete_by_uid(&self.package_secrets(), title(name), name, uid, false, None).await
     }
 

@@ -8,6 +8,7 @@ use kube::{
     api::{ApiResource, ObjectMeta, Patch, PostParams},
 };
 use menagerie_model::{
+    Uid,
     actions::security::rotation_secret,
     ensemble::{driver::DriverKind, security::SUPER_USER},
 };
@@ -68,10 +69,10 @@ impl LiveLogin {
 
 impl Cluster {
     /// Fetches the user of the `Middleware` with this UID. Whatever it leaves out has the package's default.
-    pub async fn fetch_login(&self, namespace: &str, middleware: &str, uid: &str) -> Result<LiveLogin, WriteError> {
+    pub async fn fetch_login(&self, namespace: &str, middleware: &str, uid: &Uid) -> Result<LiveLogin, WriteError> {
         let object = format!("Middleware {middleware}");
         let live = with_timeout(object.clone(), self.owners_api(namespace, DriverKind::OpenSaola).get(middleware)).await?;
-        let owner = live.owner_ref(&ApiResource::erase::<Custom<Middleware>>(&())).filter(|owner| owner.uid == uid);
+        let owner = live.owner_ref(&ApiResource::erase::<Custom<Middleware>>(&())).filter(|owner| owner.uid == uid.as_str());
         let sasl = &live.data["spec"]["parameters"]["sasl"];
         Ok(LiveLogin {
             user: sasl["user"].as_str().unwrap_or(SUPER_USER).into(),

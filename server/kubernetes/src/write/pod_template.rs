@@ -9,6 +9,7 @@ use k8s_openapi::api::{
 };
 use kube::{Api, api::Patch};
 use menagerie_model::{
+    Uid,
     actions::{
         pod_template::{AntiAffinity, PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason},
         settings::start_config_map,
@@ -36,7 +37,7 @@ const LOG_LEVEL: &str = "LOG_LEVEL";
 
 /// A pod template just fetched from the API server.
 pub struct LivePodTemplate {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     pub values: PodValues,
     /// Fields that can't be changed for this ensemble.
@@ -95,7 +96,7 @@ impl Cluster {
     }
 
     /// Fetches the actual values of the pod with this UID. Returns `None` if it doesn't exist.
-    pub async fn pod_values(&self, namespace: &str, object: &PodObject, pod: &str, uid: &str) -> Result<Option<PodValues>, WriteError> {
+    pub async fn pod_values(&self, namespace: &str, object: &PodObject, pod: &str, uid: &Uid) -> Result<Option<PodValues>, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let live = with_timeout(format!("Pod {pod}"), pods.get_opt(pod)).await?;
         let live = live.filter(|live| live.metadata.uid.as_deref() == Some(uid));
@@ -168,7 +169,7 @@ fn live_template(
     unsupported: Vec<(PodKey, ReadOnlyReason)>,
 ) -> LivePodTemplate {
     LivePodTemplate {
-        uid: metadata.uid.unwrap_or_default(),
+        uid: metadata.uid.unwrap_or_default().into(),
         resource_version: metadata.resource_version.unwrap_or_default(),
         values: declared_values(object, &body["spec"]),
         unsupported,

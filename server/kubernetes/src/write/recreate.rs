@@ -8,7 +8,7 @@ use kube::{
     Api, ResourceExt,
     api::{DeleteParams, Patch, PostParams, Preconditions},
 };
-use menagerie_model::actions::adoption::PodManagement;
+use menagerie_model::{Uid, actions::adoption::PodManagement};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -28,8 +28,8 @@ impl FullStatefulSet {
         json!(self.0)
     }
 
-    pub fn uid(&self) -> String {
-        self.0.uid().unwrap_or_default()
+    pub fn uid(&self) -> Uid {
+        self.0.uid().unwrap_or_default().into()
     }
 
     pub fn is_terminating(&self) -> bool {
@@ -136,7 +136,7 @@ impl Cluster {
         if let Some(finalizer) = set.finalizers().first() {
             return Err(WriteError::Refused { object: set.title(), message: format!("finalizer {finalizer}") });
         }
-        let preconditions = Preconditions { uid: Some(set.uid()), resource_version: set.0.resource_version() };
+        let preconditions = Preconditions { uid: Some(set.uid().into()), resource_version: set.0.resource_version() };
         let params = DeleteParams { dry_run, preconditions: Some(preconditions), ..DeleteParams::orphan() };
         match with_timeout(set.title(), self.api_of(set).delete(&set.0.name_any(), &params)).await {
             Ok(_) | Err(WriteError::Conflict { .. }) => Ok(()),
@@ -154,10 +154,10 @@ impl Cluster {
     }
 
     /// Returns whether the caches show the StatefulSet with this UID as the owner of all its pods.
-    pub fn has_adopted_pods(&self, namespace: &str, name: &str, uid: &str) -> bool {
+    pub fn has_adopted_pods(&self, namespace: &str, name: &str, uid: &Uid) -> bool {
         let pods = self.objects.pods.numbered(namespace, name, MAX_ORDINALS);
         self.objects.stateful_sets.find(namespace, name).is_some_and(|set| set.metadata.uid.as_deref() == Some(uid) && is_observed(&set))
-            && pods.iter().all(|pod| pod.controller().is_some_and(|owner| owner.uid == uid))
+            && pods.iter().all(|pod| pod.controller().is_some_and(|owner| owner.uid == uid.as_str()))
     }
 
     fn api_of(&self, set: &FullStatefulSet) -> Api<StatefulSet> {

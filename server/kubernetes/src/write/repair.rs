@@ -2,7 +2,7 @@
 //! by itself: after `UpgradeFailed` it stops reconciling.
 
 use kube::api::Patch;
-use menagerie_model::ensemble::driver::DriverKind;
+use menagerie_model::{Uid, ensemble::driver::DriverKind};
 use serde_json::{Value, json};
 
 use super::{WriteError, patch_params, with_timeout};
@@ -15,7 +15,7 @@ use crate::{
 #[derive(Clone, Debug, PartialEq)]
 pub struct LiveUpgrade {
     /// The UIDs of the resource and of its owners.
-    pub uids: Vec<String>,
+    pub uids: Vec<Uid>,
     pub resource_version: String,
     /// Whether an upgrade has failed or is in progress.
     pub is_blocked: bool,
@@ -30,7 +30,15 @@ impl Cluster {
         Ok(object.map(|object| LiveUpgrade {
             is_blocked: is_blocked(&object.data["status"]),
             status: object.data["status"].clone(),
-            uids: object.metadata.owner_references.into_iter().flatten().map(|owner| owner.uid).chain(object.metadata.uid).collect(),
+            uids: object
+                .metadata
+                .owner_references
+                .into_iter()
+                .flatten()
+                .map(|owner| owner.uid)
+                .chain(object.metadata.uid)
+                .map(Uid::from)
+                .collect(),
             resource_version: object.metadata.resource_version.unwrap_or_default(),
         }))
     }

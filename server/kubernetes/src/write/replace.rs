@@ -5,6 +5,7 @@ use kube::{
     Api,
     api::{DeleteParams, Preconditions},
 };
+use menagerie_model::Uid;
 
 use super::{DeleteOutcome, WriteError, with_timeout};
 use crate::Cluster;
@@ -24,9 +25,9 @@ impl Cluster {
     }
 
     /// Deletes the pod if it has this UID. With `force`, doesn't wait for the kubelet to confirm that the containers have stopped.
-    pub async fn terminate_pod(&self, namespace: &str, pod: &str, uid: &str, force: bool) -> Result<DeleteOutcome, WriteError> {
+    pub async fn terminate_pod(&self, namespace: &str, pod: &str, uid: &Uid, force: bool) -> Result<DeleteOutcome, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
+        let preconditions = Preconditions { uid: Some(uid.to_string()), resource_version: None };
         let params =
             DeleteParams { grace_period_seconds: force.then_some(0), preconditions: Some(preconditions), ..DeleteParams::default() };
         match with_timeout(format!("Pod {pod}"), pods.delete(pod, &params)).await {

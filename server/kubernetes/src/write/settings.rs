@@ -9,7 +9,7 @@ use kube::{
     api::{DynamicObject, Patch},
 };
 use menagerie_model::{
-    Timestamp,
+    Timestamp, Uid,
     actions::settings::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, zoo_cfg},
     ensemble::driver::DriverKind,
 };
@@ -28,7 +28,7 @@ const ZOO_CFG: &str = "zoo.cfg";
 /// Settings just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveSettings {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     pub values: SettingValues,
     /// The full `zoo.cfg` if the source is a ConfigMap, and otherwise empty.
@@ -49,7 +49,7 @@ impl LiveSettings {
             values.remove(&SettingKey::MaxBuffer);
         }
         Self {
-            uid: map.metadata.uid.unwrap_or_default(),
+            uid: map.metadata.uid.unwrap_or_default().into(),
             resource_version: map.metadata.resource_version.unwrap_or_default(),
             values,
             text,
@@ -91,7 +91,7 @@ impl Cluster {
         let live = with_timeout(object.title(), self.settings_api(namespace, object.source).get_opt(&object.name)).await?;
         Ok(live.map(|live| LiveSettings {
             values: parse_fields(object.source, &live.data),
-            uid: live.metadata.uid.unwrap_or_default(),
+            uid: live.metadata.uid.unwrap_or_default().into(),
             resource_version: live.metadata.resource_version.unwrap_or_default(),
             text: String::new(),
             script: String::new(),

@@ -1,6 +1,7 @@
 //! Stops and starts an ensemble, with the resource version as a precondition. A Menagerie-managed StatefulSet is scaled to zero and
 //! annotated with its previous size. A custom resource may have a flag.
 
+use menagerie_model::Uid;
 use serde_json::json;
 
 use super::{PatchTarget, WriteError, target::contains, with_timeout};
@@ -15,7 +16,7 @@ use crate::{
 /// An object's stopped state, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveStopState {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     /// The StatefulSet's replicas, or `None` for a custom resource, which has a flag instead.
     pub replicas: Option<u16>,
@@ -38,7 +39,7 @@ impl Cluster {
                 Ok(live.map(|object| LiveStopState {
                     is_stopped: contains(&object.data["spec"], &stopped),
                     replicas: None,
-                    uid: object.metadata.uid.unwrap_or_default(),
+                    uid: object.metadata.uid.unwrap_or_default().into(),
                     resource_version: object.metadata.resource_version.unwrap_or_default(),
                 }))
             }

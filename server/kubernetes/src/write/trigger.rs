@@ -15,7 +15,7 @@ use kube::{
     api::{DynamicObject, Patch, PostParams},
 };
 use menagerie_model::{
-    Timestamp,
+    Timestamp, Uid,
     actions::restart::{RestartTrigger, is_shell_safe},
     ensemble::driver::DriverKind,
 };
@@ -38,7 +38,7 @@ pub struct RestartRequest {
 /// The state of a trigger's target, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveTrigger {
-    pub uid: String,
+    pub uid: Uid,
     pub resource_version: String,
     /// Whether this operation has already written the trigger.
     pub is_written: bool,
@@ -176,7 +176,7 @@ impl Cluster {
 
 fn live_trigger(meta: kube::core::ObjectMeta, is_written: bool) -> LiveTrigger {
     LiveTrigger {
-        uid: meta.uid.unwrap_or_default(),
+        uid: meta.uid.unwrap_or_default().into(),
         resource_version: meta.resource_version.unwrap_or_default(),
         is_written,
         labels: meta.labels.unwrap_or_default(),

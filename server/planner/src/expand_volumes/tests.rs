@@ -1,4 +1,5 @@
 use menagerie_model::{
+    Uid,
     actions::expand_volumes::proposed_size,
     ensemble::storage::StorageLocation,
     plan::PlanVerdict,
@@ -11,7 +12,7 @@ use crate::example::{Example, ensemble, step_labels};
 fn claims(sizes: [&str; 3]) -> Vec<ClaimState> {
     let claim = |(ordinal, size): (usize, &str)| ClaimState {
         name: format!("data-orders-{ordinal}"),
-        uid: ordinal.to_string(),
+        uid: ordinal.to_string().into(),
         purpose: VolumePurpose::Data,
         requested: size.into(),
         capacity: Some(size.into()),
@@ -128,7 +129,7 @@ fn pod_is_deleted_only_if_that_loses_nothing() {
 #[test]
 fn request_is_lowered_only_as_planned() {
     for (planned, current, expected) in [("1Gi", "1Gi", true), ("1Gi", "2048Mi", false), ("1Gi", "5Gi", false), ("2Ti", "2Ti", true)] {
-        let claim = GrowingClaim { name: String::new(), uid: String::new(), requested: planned.into() };
+        let claim = GrowingClaim { name: String::new(), uid: Uid::default(), requested: planned.into() };
         assert_eq!(claim.needs_write(current, "2Gi"), expected, "{planned} {current}");
     }
 }

@@ -264,7 +264,7 @@ fn claims(example: &Example) -> Vec<ClaimState> {
     let claim = |member: &Member| {
         Some(ClaimState {
             name: member.volume.as_ref()?.claim.clone(),
-            uid: member.myid.to_string(),
+            uid: member.myid.to_string().into(),
             purpose: VolumePurpose::Data,
             requested: "1Gi".into(),
             capacity: Some("1Gi".into()),

@@ -14,7 +14,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Uid,
     access::{Credential, CredentialId, Scheme, Scope, Verb},
     audit::AuditAction,
     error::AppError,
@@ -196,7 +196,7 @@ impl AccessService {
 }
 
 /// Prefixes a UID with the ensemble's name. Pods without a StatefulSet use their name as the UID, which may recur in another namespace.
-fn qualified_uid(name: &EnsembleName, uid: &str) -> String {
+fn qualified_uid(name: &EnsembleName, uid: &Uid) -> String {
     format!("{name}/{uid}")
 }
 

@@ -1,10 +1,7 @@
 //! Turns the input of any action into its intent.
 
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
-use menagerie_model::{EnsembleName, actions::intent::Intent, error::AppError, form_field::InvalidField, plan::Plan};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{EnsembleName, actions::intent::Intent, plan::Plan};
 use menagerie_view::actions::input::{ActionInput, parse_member};
 
 use super::ActionService;

@@ -13,7 +13,6 @@ use menagerie_model::{
         pod_template::{PodChange, PodObject, PodTemplateSource},
     },
     error::AppError,
-    form_field::InvalidField,
 };
 use menagerie_view::actions::{
     pages::PodTemplatePage,

@@ -13,7 +13,6 @@ use menagerie_model::{
         settings::{SettingValues, SettingsObject, SettingsSource},
     },
     error::AppError,
-    form_field::InvalidField,
 };
 use menagerie_view::actions::{
     pages::ConfigurePage,

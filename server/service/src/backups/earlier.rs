@@ -52,7 +52,7 @@ impl BackupService {
         let mut all: Vec<EarlierBackups> = Vec::new();
         for BackupGroup { name, ensemble_uid, assigned_uid, count, bytes, newest } in self.store.backup_groups().await? {
             let is_assigned = assigned_uid.is_some_and(|uid| self.ensembles().belongs_to_current(&name, Some(&uid), newest));
-            let is_current = is_assigned || self.ensembles().belongs_to_current(&name, ensemble_uid.as_deref(), newest);
+            let is_current = is_assigned || self.ensembles().belongs_to_current(&name, ensemble_uid.as_ref(), newest);
             if is_current || !may_see_deleted(&rights, &name) || !self.knows_ensembles_of(&name) {
                 continue;
             }

@@ -32,7 +32,7 @@ use menagerie_core::{
 };
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, Timestamp, Uid, Verb,
     access::Rights,
     actions::restore::EXEC,
     audit::AuditAction,
@@ -67,9 +67,9 @@ const MAX_OFFERED_TARGETS: usize = 20;
 
 pub(super) struct ExactCache {
     /// By the ensemble's UID: when its newest backup began, and how far its logs are shipped.
-    newest: watch::Sender<HashMap<String, (Timestamp, Option<Timestamp>)>>,
+    newest: watch::Sender<HashMap<Uid, (Timestamp, Option<Timestamp>)>>,
     /// By the UID of each ensemble with a rehearsal schedule: when its last proven rehearsal began.
-    proven: watch::Sender<HashMap<String, Option<Timestamp>>>,
+    proven: watch::Sender<HashMap<Uid, Option<Timestamp>>>,
     reads: Arc<Semaphore>,
     /// Apart from `reads`, so that a slow download can't prolong an outage.
     replays: Arc<Semaphore>,
@@ -141,7 +141,7 @@ impl BackupService {
             return Vec::new();
         }
         let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
-        let is_due = |name: &EnsembleName, uid: &str| {
+        let is_due = |name: &EnsembleName, uid: &Uid| {
             let is_shipping = self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
             self.has_exact_backups(name) && (self.lacks_scheduled_backup(name, uid) || self.ships_logs(name) && !is_shipping)
         };
@@ -188,11 +188,11 @@ impl BackupService {
         AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details))
     }
 
-    fn newest_exact_backup(&self, uid: &str) -> Option<(Timestamp, Option<Timestamp>)> {
+    fn newest_exact_backup(&self, uid: &Uid) -> Option<(Timestamp, Option<Timestamp>)> {
         self.backups.cache.exact.newest.borrow().get(uid).copied()
     }
 
-    fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &str) -> bool {
+    fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &Uid) -> bool {
         self.newest_exact_backup(uid).is_none_or(|(at, _)| at.ms() < self.period_start(name, self.clock.now()))
     }
 
@@ -220,7 +220,7 @@ impl BackupService {
     fn ownership(&self, name: &EnsembleName, backup: &ExactBackup) -> Ownership {
         if self.is_exact_backup_of_current(name, backup) {
             Ownership::Own
-        } else if backup.assigned_uid.as_deref().is_some_and(|uid| self.ensembles().belongs_to_current(name, Some(uid), backup.at)) {
+        } else if backup.assigned_uid.as_ref().is_some_and(|uid| self.ensembles().belongs_to_current(name, Some(uid), backup.at)) {
             Ownership::Assigned
         } else {
             Ownership::Earlier

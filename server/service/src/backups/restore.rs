@@ -201,7 +201,7 @@ impl BackupService {
         let is_resumable = |restore: &&Restore| {
             is_unfinished(restore)
                 && last.contains(&restore.number)
-                && self.ensembles().belongs_to_current(&restore.into, restore.target_uid.as_deref(), restore.at)
+                && self.ensembles().belongs_to_current(&restore.into, restore.target_uid.as_ref(), restore.at)
         };
         Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
     }

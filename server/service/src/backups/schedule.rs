@@ -9,10 +9,10 @@ use std::collections::HashMap;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, Timestamp, Uid, Verb,
     audit::AuditAction,
     backups::{
-        Backup, BackupBlocker, BackupState,
+        BackupBlocker, BackupState,
         schedule::{BackupSchedule, MAX_EVERY_HOURS, MAX_KEEP},
     },
     form_field::Field,
@@ -25,7 +25,7 @@ use super::{BackupService, HOUR_MS, blocked, retention};
 use crate::{access::validate, operations::validate_reason};
 
 /// The custom schedules, each with the UID of its ensemble.
-pub(super) type Schedules = HashMap<EnsembleName, (String, BackupSchedule)>;
+pub(super) type Schedules = HashMap<EnsembleName, (Uid, BackupSchedule)>;
 
 impl BackupService {
     /// Fails if the ensemble isn't backed up.
@@ -113,15 +113,15 @@ impl BackupService {
     /// Returns the schedules as of the last refresh.
     pub(super) fn cached_schedule(&self, name: &EnsembleName) -> ScheduleSettings {
         let uid = self.state.observed(name).map(|observed| observed.uid.clone());
-        self.schedule_settings(uid.as_deref(), self.backups.cache.schedules.borrow().get(name))
+        self.schedule_settings(uid.as_ref(), self.backups.cache.schedules.borrow().get(name))
     }
 
     /// Without the UID of a present ensemble, a stored schedule is that of an earlier one.
-    fn schedule_settings(&self, uid: Option<&str>, stored: Option<&(String, BackupSchedule)>) -> ScheduleSettings {
+    fn schedule_settings(&self, uid: Option<&Uid>, stored: Option<&(Uid, BackupSchedule)>) -> ScheduleSettings {
         ScheduleSettings {
             default: BackupSchedule { every_hours: self.config.backup.every_hours, keep: self.config.backup.keep },
-            custom: stored.filter(|(owner, _)| Some(owner.as_str()) == uid).map(|(_, schedule)| *schedule),
-            earlier: stored.filter(|(owner, _)| Some(owner.as_str()) != uid).map(|(_, schedule)| *schedule),
+            custom: stored.filter(|(owner, _)| Some(owner) == uid).map(|(_, schedule)| *schedule),
+            earlier: stored.filter(|(owner, _)| Some(owner) != uid).map(|(_, schedule)| *schedule),
         }
     }
 }
@@ -156,6 +156,8 @@ fn audit_state(settings: ScheduleSettings) -> Value {
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::backups::Backup;
+
     use menagerie_model::error::AppError;
 
     use super::*;

@@ -9,7 +9,6 @@ use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backups::BackupBlo
 use menagerie_store::{AuditIntent, AuditOutcome};
 use menagerie_zookeeper::admin_server::{SnapshotError, snapshot};
 use serde_json::json;
-use tokio::time::timeout;
 
 use super::{BackupService, Download, blocked};
 

@@ -28,7 +28,7 @@ use menagerie_zookeeper::{
     clients::{Connection, PathsBySession},
     four_letter,
 };
-use tokio::time::{Instant, timeout};
+use tokio::time::Instant;
 
 use self::cache::FetchCache;
 use super::EnsembleService;

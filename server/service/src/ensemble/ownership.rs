@@ -1,7 +1,7 @@
 //! Decides which stored rows belong to the current ensemble of a name. An earlier one with that name may have been another team's.
 
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, Timestamp, Uid, Verb,
     access::{Rights, Scope},
 };
 use menagerie_store::Incarnation;
@@ -36,8 +36,8 @@ impl EnsembleService {
     }
 
     /// Returns whether a row belongs to the current ensemble, judging by its UID or, without one, by its time.
-    pub(crate) fn belongs_to_current(&self, name: &EnsembleName, uid: Option<&str>, at: Timestamp) -> bool {
-        self.state.observed(name).is_some_and(|observed| uid.map_or_else(|| at >= self.lifetime_start(name), |uid| uid == observed.uid))
+    pub(crate) fn belongs_to_current(&self, name: &EnsembleName, uid: Option<&Uid>, at: Timestamp) -> bool {
+        self.state.observed(name).is_some_and(|observed| uid.map_or_else(|| at >= self.lifetime_start(name), |uid| uid == &observed.uid))
     }
 
     /// Returns whether a row scoped to one ensemble was written before the current ensemble of that name began.

@@ -25,7 +25,7 @@ impl EnsembleService {
     pub async fn list_status_links(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<StatusLink>> {
         cx.authorize(Verb::Configure, name)?;
         let uid = self.status_of(name).ok().map(|status| status.uid.clone());
-        Ok(self.store.status_links(name, uid.as_deref(), self.clock.now()).await?)
+        Ok(self.store.status_links(name, uid.as_ref(), self.clock.now()).await?)
     }
 
     /// Creates a link and returns its URL. Only the hash of its secret is stored.

@@ -9,6 +9,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, LivePackage};
 use menagerie_model::{
+    Uid,
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -155,7 +156,7 @@ async fn enable(cluster: &Cluster, package: &str, version: &str) -> Result<Chang
     wait::until_installed(cluster, package).await
 }
 
-async fn remove(cluster: &Cluster, package: &str, uid: &str) -> Result<ChangeOutcome> {
+async fn remove(cluster: &Cluster, package: &str, uid: &Uid) -> Result<ChangeOutcome> {
     cluster.delete_package(package, uid).await.map_err(|error| map_write_error(cluster, package, error))?;
     wait::until_removed(cluster, package).await
 }

@@ -24,7 +24,7 @@ use tokio::time::Instant;
 
 use super::{
     ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, is_digest_hidden,
-    mask_digests, names_user, parse_cursor, parse_path,
+    mask_digests, parse_cursor, parse_path,
 };
 
 /// The limits for one page of a comparison: time spent and differences found.

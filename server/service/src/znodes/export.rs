@@ -14,7 +14,7 @@ use tokio::time::sleep;
 use super::{
     ZnodeAccessError, ZnodeService,
     batch::{Batch, Record, read_batch},
-    is_digest_hidden, names_user, parse_cursor, parse_path,
+    is_digest_hidden, parse_cursor, parse_path,
     route::{BACKUP_ROLES, global_rights},
 };
 use crate::Services;

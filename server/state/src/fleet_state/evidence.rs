@@ -1,7 +1,7 @@
 //! Keeps the results of each ensemble's comparisons, and tracks which differences Postgres has.
 
 use menagerie_core::observed::{Split, StoredDifference};
-use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::agreement::Difference};
+use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, Uid, ensemble::agreement::Difference};
 
 use super::FleetState;
 use crate::agreement::{DataEvidence, FinishedComparison, is_steady};
@@ -9,7 +9,7 @@ use crate::agreement::{DataEvidence, FinishedComparison, is_steady};
 #[derive(Debug, Default)]
 pub struct EvidenceEntry {
     /// A later ensemble of the same name inherits nothing.
-    uid: String,
+    uid: Uid,
     evidence: DataEvidence,
     saved: Difference,
 }
@@ -35,8 +35,8 @@ impl EvidenceEntry {
 
 impl FleetState {
     /// Returns what comparisons have shown about the ensemble with this UID.
-    pub fn evidence_of(&self, name: &EnsembleName, uid: &str) -> DataEvidence {
-        self.evidence.read().get(name).filter(|entry| entry.uid == uid).map(|entry| entry.evidence.clone()).unwrap_or_default()
+    pub fn evidence_of(&self, name: &EnsembleName, uid: &Uid) -> DataEvidence {
+        self.evidence.read().get(name).filter(|entry| entry.uid == *uid).map(|entry| entry.evidence.clone()).unwrap_or_default()
     }
 
     /// Records a comparison of the members in `status`, and refreshes that.
@@ -114,10 +114,10 @@ impl FleetState {
         }
     }
 
-    fn update_evidence(&self, name: &EnsembleName, uid: &str, update: impl FnOnce(&mut EvidenceEntry)) {
+    fn update_evidence(&self, name: &EnsembleName, uid: &Uid, update: impl FnOnce(&mut EvidenceEntry)) {
         let mut entries = self.evidence.write();
         let entry = entries.entry(name.clone()).or_default();
-        if entry.uid != uid {
+        if entry.uid != *uid {
             *entry = EvidenceEntry { uid: uid.to_owned(), ..EvidenceEntry::default() };
         }
         update(entry);

@@ -128,7 +128,7 @@ impl EnsembleFixture {
     fn member(mut self, myid: MyId, is_desired: bool) -> Self {
         let pod = self.pod(myid);
         let facts = PodFacts {
-            uid: format!("uid-{myid}"),
+            uid: format!("uid-{myid}").into(),
             phase: "Running".into(),
             ready: true,
             started_at: Some(self.now.plus_ms(-3_600_000)),
@@ -173,8 +173,8 @@ impl EnsembleFixture {
     pub fn responds(mut self, myid: MyId, response: ProbeOutcome) -> Self {
         let pod = self.pod(myid);
         let now = self.now;
-        let uid = self.facts(myid).map_or_else(|| format!("uid-{myid}"), |facts| facts.uid.clone());
-        self.probes.entry(pod).or_default().record_srvr(&uid, TIMEOUT_MS, now, response, Source::Srvr);
+        let uid = self.facts(myid).map_or_else(|| format!("uid-{myid}"), |facts| facts.uid.to_string());
+        self.probes.entry(pod).or_default().record_srvr(&uid.into(), TIMEOUT_MS, now, response, Source::Srvr);
         self
     }
 

@@ -1,6 +1,6 @@
 //! The backups under a name, and its highest epoch. Both outlive the ensemble.
 
-use menagerie_model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp, Uid};
 
 use crate::{Result, Store, error::run_query};
 
@@ -8,8 +8,8 @@ use crate::{Result, Store, error::run_query};
 pub struct BackupGroup {
     pub name: EnsembleName,
     /// `None` for a portable backup of an older release, which is a group by itself.
-    pub ensemble_uid: Option<String>,
-    pub assigned_uid: Option<String>,
+    pub ensemble_uid: Option<Uid>,
+    pub assigned_uid: Option<Uid>,
     pub count: u64,
     pub bytes: u64,
     pub newest: Timestamp,
@@ -30,8 +30,8 @@ impl Store {
         let rows = run_query("sum up the backups", query.fetch_all(&self.pool)).await?;
         let groups = rows.into_iter().map(|row| BackupGroup {
             name: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
-            ensemble_uid: row.ensemble_uid,
-            assigned_uid: row.assigned_uid,
+            ensemble_uid: row.ensemble_uid.map(Uid::from),
+            assigned_uid: row.assigned_uid.map(Uid::from),
             count: row.count.cast_unsigned(),
             bytes: row.bytes.cast_unsigned(),
             newest: row.newest.into(),
@@ -40,14 +40,14 @@ impl Store {
     }
 
     /// Lets the ensemble with this UID use the exact backups of an earlier one of its name.
-    pub async fn assign_exact_backups(&self, name: &EnsembleName, uid: &str, earlier_uid: &str) -> Result<()> {
+    pub async fn assign_exact_backups(&self, name: &EnsembleName, uid: &Uid, earlier_uid: &Uid) -> Result<()> {
         let query = sqlx::query!(
             "update exact_backup set assigned_uid = $4 where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $5",
             name.cluster,
             name.namespace,
             name.name,
-            uid,
-            earlier_uid,
+            uid.as_str(),
+            earlier_uid.as_str(),
         );
         run_query("assign exact backups", query.execute(&self.pool)).await.map(drop)
     }

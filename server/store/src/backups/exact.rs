@@ -1,7 +1,7 @@
 //! The metadata of exact backups.
 
 use menagerie_model::{
-    EnsembleName, Timestamp, Zxid,
+    EnsembleName, Timestamp, Uid, Zxid,
     backups::exact::{BackupCause, Contents, ExactBackup, Ownership},
 };
 use serde_json::json;
@@ -31,12 +31,12 @@ impl Store {
             name.namespace,
             name.name,
             backup.at.to_datetime(),
-            backup.ensemble_uid,
+            backup.ensemble_uid.as_str(),
             cause,
             backup.is_encrypted,
             unless_since.map(Timestamp::to_datetime),
             origin,
-            backup.assigned_uid,
+            backup.assigned_uid.as_deref(),
         );
         Ok(run_query("begin an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -136,22 +136,22 @@ impl Store {
                 },
                 precedes_drop: row.precedes_drop,
                 ownership: Ownership::default(),
-                ensemble_uid: row.ensemble_uid,
-                assigned_uid: row.assigned_uid,
+                ensemble_uid: row.ensemble_uid.into(),
+                assigned_uid: row.assigned_uid.map(Uid::from),
             })
         });
         backups.collect()
     }
 
     /// Returns for each ensemble's UID when its newest finished backup began, and how far its logs are shipped if they still are.
-    pub async fn newest_exact_backups(&self) -> Result<Vec<(String, Timestamp, Option<Timestamp>)>> {
+    pub async fn newest_exact_backups(&self) -> Result<Vec<(Uid, Timestamp, Option<Timestamp>)>> {
         let query = sqlx::query!(
             r#"select ensemble_uid, max(began_at) as "began_at!",
                    (select max(covered_until) from log_chain where is_open and ensemble_uid = exact_backup.ensemble_uid) as covered_until
                from exact_backup where state = 'done' and cause in ('schedule', 'request') group by ensemble_uid"#
         );
         let rows = run_query("read the newest exact backups", query.fetch_all(&self.pool)).await?;
-        Ok(rows.into_iter().map(|row| (row.ensemble_uid, row.began_at.into(), row.covered_until.map(Timestamp::from))).collect())
+        Ok(rows.into_iter().map(|row| (row.ensemble_uid.into(), row.began_at.into(), row.covered_until.map(Timestamp::from))).collect())
     }
 
     /// Records that the next backup was much smaller, which protects this one from retention.

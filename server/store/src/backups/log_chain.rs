@@ -1,6 +1,6 @@
 //! Shipped transaction logs. A chain is a series of segments without a gap, and each ensemble has at most one that is open.
 
-use menagerie_model::{EnsembleName, Timestamp, Zxid};
+use menagerie_model::{EnsembleName, Timestamp, Uid, Zxid};
 use time::OffsetDateTime;
 
 use crate::{Result, Store, error::run_query, sanitize_text};
@@ -9,7 +9,7 @@ use crate::{Result, Store, error::run_query, sanitize_text};
 pub struct LogChain {
     pub id: i64,
     pub ensemble: EnsembleName,
-    pub ensemble_uid: String,
+    pub ensemble_uid: Uid,
     /// It continues the backups from this time on.
     pub began_at: Timestamp,
     /// Every earlier transaction is shipped.
@@ -45,7 +45,7 @@ impl Store {
             chain.ensemble.cluster,
             chain.ensemble.namespace,
             chain.ensemble.name,
-            chain.ensemble_uid,
+            chain.ensemble_uid.as_str(),
             chain.began_at.to_datetime(),
             chain.covered_until.to_datetime(),
             chain.last_zxid.0.cast_signed(),
@@ -125,7 +125,7 @@ impl Store {
             chain.ensemble.cluster,
             chain.ensemble.namespace,
             chain.ensemble.name,
-            chain.ensemble_uid,
+            chain.ensemble_uid.as_str(),
             chain.began_at.to_datetime(),
             chain.covered_until.to_datetime(),
             chain.last_zxid.0.cast_signed(),
@@ -153,8 +153,9 @@ impl Store {
     }
 
     /// Ends an ensemble's open chain, whose transactions the next ones won't continue.
-    pub async fn close_log_chain(&self, ensemble_uid: &str) -> Result<()> {
-        let query = sqlx::query!("update log_chain set is_open = false, error = null where ensemble_uid = $1 and is_open", ensemble_uid);
+    pub async fn close_log_chain(&self, ensemble_uid: &Uid) -> Result<()> {
+        let query =
+            sqlx::query!("update log_chain set is_open = false, error = null where ensemble_uid = $1 and is_open", ensemble_uid.as_str());
         run_query("stop shipping logs", query.execute(&self.pool)).await.map(drop)
     }
 
@@ -236,7 +237,7 @@ impl From<Row> for LogChain {
         Self {
             id: row.id,
             ensemble: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
-            ensemble_uid: row.ensemble_uid,
+            ensemble_uid: row.ensemble_uid.into(),
             began_at: row.began_at.into(),
             covered_until: row.covered_until.into(),
             last_zxid: Zxid(row.last_zxid.cast_unsigned()),

@@ -1,7 +1,7 @@
 //! Rehearsals of restores, and their schedules.
 
 use menagerie_model::{
-    EnsembleName, OperationId, Timestamp,
+    EnsembleName, OperationId, Timestamp, Uid,
     rehearsal::{Proof, Rehearsal, RehearsalSchedule, RehearsalStage},
     requests::Cause,
 };
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::{AuditIntent, Error, Result, Store, audit::append_done, error::run_query};
+use crate::{AuditIntent, Error, Result, Store, audit::append_done, error::run_query, uid_strings};
 
 /// The number of rehearsals that are kept for each ensemble, beside its last proven one.
 const KEPT_REHEARSALS: i64 = 10;
@@ -20,7 +20,7 @@ const MAX_PARALLEL: i64 = 2;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RehearsalOwner {
     pub ensemble: EnsembleName,
-    pub ensemble_uid: String,
+    pub ensemble_uid: Uid,
     pub account: Uuid,
     pub token: Option<Uuid>,
 }
@@ -52,7 +52,7 @@ impl Store {
                 owner.ensemble.cluster,
                 owner.ensemble.namespace,
                 owner.ensemble.name,
-                owner.ensemble_uid,
+                owner.ensemble_uid.as_str(),
                 rehearsal.began_at.to_datetime(),
                 owner.account,
                 owner.token,
@@ -68,7 +68,7 @@ impl Store {
                  delete from rehearsal where ensemble_uid = $1 and stage = 'ended'
                  and id not in (select id from rehearsal where ensemble_uid = $1 order by began_at desc limit $3)
                  and id not in (select id from rehearsal where ensemble_uid = $1 and point is not null order by began_at desc limit 1)",
-                owner.ensemble_uid,
+                owner.ensemble_uid.as_str(),
                 next_due.map(Timestamp::to_datetime),
                 KEPT_REHEARSALS,
             );
@@ -80,13 +80,13 @@ impl Store {
     }
 
     /// Lists an ensemble's rehearsals, newest first.
-    pub async fn rehearsals(&self, ensemble_uid: &str) -> Result<Vec<StoredRehearsal>> {
+    pub async fn rehearsals(&self, ensemble_uid: &Uid) -> Result<Vec<StoredRehearsal>> {
         let query = sqlx::query_as!(
             Row,
             "select id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token, requested_by, target_namespace, target_name,
                  stage, operation, point, duration_ms, failure, delay, has_leftovers
              from rehearsal where ensemble_uid = $1 order by began_at desc",
-            ensemble_uid,
+            ensemble_uid.as_str(),
         );
         run_query("read the rehearsals of an ensemble", query.fetch_all(&self.pool)).await?.into_iter().map(Row::into_stored).collect()
     }
@@ -142,21 +142,21 @@ impl Store {
     }
 
     /// Returns for the UID of each ensemble with a schedule when its last proven rehearsal began.
-    pub async fn last_proven_rehearsals(&self) -> Result<Vec<(String, Option<Timestamp>)>> {
+    pub async fn last_proven_rehearsals(&self) -> Result<Vec<(Uid, Option<Timestamp>)>> {
         let query = sqlx::query!(
             "select s.ensemble_uid, (select max(began_at) from rehearsal r where r.ensemble_uid = s.ensemble_uid and point is not null) as at
              from rehearsal_schedule s"
         );
         let rows = run_query("read the last proven rehearsals", query.fetch_all(&self.pool)).await?;
-        Ok(rows.into_iter().map(|row| (row.ensemble_uid, row.at.map(Timestamp::from))).collect())
+        Ok(rows.into_iter().map(|row| (row.ensemble_uid.into(), row.at.map(Timestamp::from))).collect())
     }
 
-    pub async fn find_rehearsal_schedule(&self, ensemble_uid: &str) -> Result<Option<RehearsalSchedule>> {
+    pub async fn find_rehearsal_schedule(&self, ensemble_uid: &Uid) -> Result<Option<RehearsalSchedule>> {
         let query = sqlx::query_as!(
             ScheduleRow,
             "select cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace, account, token, set_by, due_at
              from rehearsal_schedule where ensemble_uid = $1",
-            ensemble_uid
+            ensemble_uid.as_str()
         );
         Ok(run_query("read a rehearsal schedule", query.fetch_optional(&self.pool)).await?.map(|row| row.into_stored().schedule))
     }
@@ -181,7 +181,7 @@ impl Store {
                     name.cluster,
                     name.namespace,
                     name.name,
-                    owner.ensemble_uid,
+                    owner.ensemble_uid.as_str(),
                     i32::from(schedule.every_days),
                     schedule.namespace,
                     owner.account,
@@ -210,7 +210,7 @@ impl Store {
         &self,
         now: Timestamp,
         retry_at: Timestamp,
-        uids: &[String],
+        uids: &[Uid],
     ) -> Result<Option<StoredRehearsalSchedule>> {
         let query = sqlx::query_as!(
             ScheduleRow,
@@ -222,7 +222,7 @@ impl Store {
              returning cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace, account, token, set_by, due_at",
             now.to_datetime(),
             retry_at.to_datetime(),
-            uids,
+            &uid_strings(uids),
             MAX_PARALLEL,
         );
         Ok(run_query("claim a rehearsal schedule", query.fetch_optional(&self.pool)).await?.map(ScheduleRow::into_stored))
@@ -267,7 +267,7 @@ impl Row {
             has_leftovers: self.has_leftovers,
         };
         let ensemble = EnsembleName::new(self.cluster, self.namespace, self.ensemble);
-        let owner = RehearsalOwner { ensemble, ensemble_uid: self.ensemble_uid, account: self.account, token: self.token };
+        let owner = RehearsalOwner { ensemble, ensemble_uid: self.ensemble_uid.into(), account: self.account, token: self.token };
         Ok(StoredRehearsal { id: self.id, owner, rehearsal })
     }
 }
@@ -291,7 +291,7 @@ impl ScheduleRow {
         let every_days = u16::try_from(self.every_days).unwrap_or(u16::MAX);
         let ensemble = EnsembleName::new(self.cluster, self.namespace, self.ensemble);
         StoredRehearsalSchedule {
-            owner: RehearsalOwner { ensemble, ensemble_uid: self.ensemble_uid, account: self.account, token: self.token },
+            owner: RehearsalOwner { ensemble, ensemble_uid: self.ensemble_uid.into(), account: self.account, token: self.token },
             schedule: RehearsalSchedule { every_days, namespace: self.target_namespace, set_by: self.set_by, due_at: self.due_at.into() },
         }
     }

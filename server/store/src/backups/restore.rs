@@ -1,7 +1,7 @@
 //! Restores of backups and their progress.
 
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Uid,
     access::Scope,
     backups::{Restore, RestoreGaps},
     znodes::ZnodePath,
@@ -43,7 +43,7 @@ impl Store {
             gaps.counters_behind.cast_signed(),
             &parents_behind,
             restore.has_ledgers,
-            restore.target_uid,
+            restore.target_uid.as_deref(),
         );
         run_query("save the progress of a restore", query.execute(&self.pool)).await.map(drop)
     }
@@ -93,7 +93,7 @@ impl Store {
                 different,
                 gaps,
                 has_ledgers: row.has_ledgers,
-                target_uid: row.target_uid,
+                target_uid: row.target_uid.map(Uid::from),
             })
         });
         self.all_or_error("restore", restores)

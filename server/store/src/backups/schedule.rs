@@ -1,23 +1,27 @@
 //! The backup schedules that were set for single ensembles.
 
-use menagerie_model::{EnsembleName, backups::schedule::BackupSchedule};
+use menagerie_model::{EnsembleName, Uid, backups::schedule::BackupSchedule};
 
 use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query};
 
 impl Store {
     /// Lists all schedules, each with the name and UID of its ensemble.
-    pub async fn backup_schedules(&self) -> Result<Vec<(EnsembleName, String, BackupSchedule)>> {
+    pub async fn backup_schedules(&self) -> Result<Vec<(EnsembleName, Uid, BackupSchedule)>> {
         let query = sqlx::query!("select cluster, namespace, ensemble, ensemble_uid, every_hours, keep from backup_schedule");
         let rows = run_query("read the backup schedules", query.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows
             .map(|row| {
-                (EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.ensemble_uid, to_schedule(row.every_hours, row.keep))
+                (
+                    EnsembleName::new(row.cluster, row.namespace, row.ensemble),
+                    row.ensemble_uid.into(),
+                    to_schedule(row.every_hours, row.keep),
+                )
             })
             .collect())
     }
 
     /// Returns the schedule stored under a name, with the UID of the ensemble that it was set for.
-    pub async fn find_backup_schedule(&self, name: &EnsembleName) -> Result<Option<(String, BackupSchedule)>> {
+    pub async fn find_backup_schedule(&self, name: &EnsembleName) -> Result<Option<(Uid, BackupSchedule)>> {
         let query = sqlx::query!(
             "select ensemble_uid, every_hours, keep from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3",
             name.cluster,
@@ -25,14 +29,14 @@ impl Store {
             name.name,
         );
         let row = run_query("read a backup schedule", query.fetch_optional(&self.pool)).await?;
-        Ok(row.map(|row| (row.ensemble_uid, to_schedule(row.every_hours, row.keep))))
+        Ok(row.map(|row| (row.ensemble_uid.into(), to_schedule(row.every_hours, row.keep))))
     }
 
     /// Sets or removes a schedule, and writes its audit rows in the same transaction.
     pub async fn save_backup_schedule(
         &self,
         name: &EnsembleName,
-        uid: &str,
+        uid: &Uid,
         schedule: Option<BackupSchedule>,
         intent: &AuditIntent,
     ) -> Result<()> {
@@ -46,7 +50,7 @@ impl Store {
                     name.cluster,
                     name.namespace,
                     name.name,
-                    uid,
+                    uid.as_str(),
                     i32::from(schedule.every_hours),
                     i32::from(schedule.keep),
                 ),

@@ -1,7 +1,7 @@
 //! The committed configuration that each ensemble's members last reported.
 
 use menagerie_core::observed::{CommittedConfig, StoredConfig};
-use menagerie_model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp, Uid};
 use sqlx::types::Json;
 
 use crate::{Result, Store, error::run_query};
@@ -11,7 +11,7 @@ const RETENTION_MS: i64 = 400 * 86_400_000;
 
 impl Store {
     /// Stores a configuration. Writes only if it has changed, or the stored one is more than a day old.
-    pub async fn save_configuration(&self, name: &EnsembleName, uid: &str, config: &CommittedConfig) -> Result<()> {
+    pub async fn save_configuration(&self, name: &EnsembleName, uid: &Uid, config: &CommittedConfig) -> Result<()> {
         let query = sqlx::query!(
             "insert into ensemble_configuration as known (cluster, namespace, ensemble, uid, configuration, read_at)
              values ($1, $2, $3, $4, $5, $6)
@@ -22,7 +22,7 @@ impl Store {
             name.cluster,
             name.namespace,
             name.name,
-            uid,
+            uid.as_str(),
             Json(config) as _,
             config.at.to_datetime(),
         );
@@ -38,7 +38,7 @@ impl Store {
             let name = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
             let config: CommittedConfig =
                 self.unreadable.check("ensemble_configuration", &name, serde_json::from_value(row.configuration)).ok()?;
-            Some(StoredConfig { name, uid: row.uid, config: CommittedConfig { at: row.read_at.into(), ..config } })
+            Some(StoredConfig { name, uid: row.uid.into(), config: CommittedConfig { at: row.read_at.into(), ..config } })
         });
         Ok(stored.collect())
     }

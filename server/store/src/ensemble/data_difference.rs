@@ -31,7 +31,7 @@ impl Store {
             name.cluster,
             name.namespace,
             name.name,
-            uid,
+            uid.as_str(),
             &diverged,
             &disputed,
             difference.is_confirmed,
@@ -47,7 +47,7 @@ impl Store {
         );
         let query = query.map(|row| StoredDifference {
             name: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
-            uid: row.ensemble_uid,
+            uid: row.ensemble_uid.into(),
             split: row.comparison.map(|Json(split)| split),
             difference: Difference {
                 diverged: from_column(row.diverged),

@@ -1,7 +1,7 @@
 //! Recreated StatefulSets. The rows are never removed, because an ensemble's identity depends on them.
 
 use menagerie_core::recreation::Recreation;
-use menagerie_model::{EnsembleName, OperationId};
+use menagerie_model::{EnsembleName, OperationId, Uid};
 
 use crate::{Result, Store, error::run_query};
 
@@ -19,10 +19,10 @@ impl Store {
             recreation.ensemble.cluster,
             recreation.ensemble.namespace,
             recreation.ensemble.name,
-            recreation.ensemble_uid,
+            recreation.ensemble_uid.as_str(),
             recreation.created_at.to_datetime(),
             recreation.manifest,
-            recreation.new_uid,
+            recreation.new_uid.as_deref(),
             recreation.is_deleting,
         );
         run_query("save the recreation of a StatefulSet", query.execute(&self.pool)).await.map(drop)
@@ -41,11 +41,11 @@ impl Store {
         let query = query.map(|row| Recreation {
             operation: OperationId(row.operation.to_string()),
             ensemble: EnsembleName::new(row.cluster, row.namespace, row.ensemble),
-            ensemble_uid: row.ensemble_uid,
+            ensemble_uid: row.ensemble_uid.into(),
             created_at: row.created_at.into(),
             manifest: row.manifest,
             is_deleting: row.is_deleting,
-            new_uid: row.new_uid,
+            new_uid: row.new_uid.map(Uid::from),
         });
         run_query("read the recreated StatefulSets", query.fetch_all(&self.pool)).await
     }

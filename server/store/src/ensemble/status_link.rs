@@ -1,6 +1,6 @@
 //! Links to status pages, and the history that those pages show.
 
-use menagerie_model::{EnsembleName, Health, Maintenance, Timestamp, access::Scope, ensemble::status_link::StatusLink};
+use menagerie_model::{EnsembleName, Health, Maintenance, Timestamp, Uid, access::Scope, ensemble::status_link::StatusLink};
 
 use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query, sanitize_text};
 
@@ -10,7 +10,7 @@ pub struct LinkTarget {
     pub written_at: Timestamp,
     pub ensemble: EnsembleName,
     /// The ensemble's UID. Links from earlier releases have none.
-    pub uid: Option<String>,
+    pub uid: Option<Uid>,
 }
 
 impl Store {
@@ -18,7 +18,7 @@ impl Store {
     pub async fn add_status_link(
         &self,
         name: &EnsembleName,
-        uid: &str,
+        uid: &Uid,
         link: &StatusLink,
         hash: &[u8],
         intent: &AuditIntent,
@@ -33,7 +33,7 @@ impl Store {
                 sanitize_text(&link.name, 100),
                 sanitize_text(&link.by, 100),
                 link.until.to_datetime(),
-                uid,
+                uid.as_str(),
             );
             query.execute(&mut *tx).await?;
             append_done(&mut tx, intent).await?;
@@ -54,13 +54,13 @@ impl Store {
     }
 
     /// Returns an ensemble's unexpired links, newest first.
-    pub async fn status_links(&self, name: &EnsembleName, uid: Option<&str>, now: Timestamp) -> Result<Vec<StatusLink>> {
+    pub async fn status_links(&self, name: &EnsembleName, uid: Option<&Uid>, now: Timestamp) -> Result<Vec<StatusLink>> {
         let rows = sqlx::query!(
             "select id, name, created_by, ends_at from status_link where ensemble = $1 and ends_at > $2
                  and coalesce(ensemble_uid = $3, true) order by id desc",
             sanitize_text(&name.to_string(), 900),
             now.to_datetime(),
-            uid,
+            uid.map(Uid::as_str),
         );
         let rows = run_query("read status links", rows.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows.map(|row| StatusLink { id: row.id, name: row.name, by: row.created_by, until: row.ends_at.into() }).collect())
@@ -78,7 +78,7 @@ impl Store {
             self.unreadable.record("status_link", row.id, "it names no ensemble");
             return Ok(None);
         };
-        Ok(Some(LinkTarget { written_at: row.written_at.into(), ensemble, uid: row.ensemble_uid }))
+        Ok(Some(LinkTarget { written_at: row.written_at.into(), ensemble, uid: row.ensemble_uid.map(Uid::from) }))
     }
 
     /// Returns an ensemble's verdicts, oldest first, starting with the last one before `from`.

@@ -1,7 +1,7 @@
 //! Znode changes and their undo data. The actor and the outcome are in the audit log.
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Uid,
     audit::{AuditAction, AuditResult, znode_change::ZnodeChangeRecord},
     znodes::ZnodePath,
 };
@@ -28,7 +28,7 @@ pub struct Undo {
 #[derive(Clone, Debug)]
 pub struct Incarnation {
     /// The ensemble's UID.
-    pub uid: String,
+    pub uid: Uid,
     /// The time from which rows without a UID are attributed to this ensemble.
     pub since: Timestamp,
 }
@@ -39,7 +39,7 @@ impl Store {
         &self,
         intent: &AuditIntent,
         name: &EnsembleName,
-        uid: &str,
+        uid: &Uid,
         path: &ZnodePath,
         undo: Option<&str>,
     ) -> Result<i64> {
@@ -56,7 +56,7 @@ impl Store {
                 path.as_str(),
                 intent.at.to_datetime(),
                 undo,
-                uid,
+                uid.as_str(),
             );
             query.execute(&mut *tx).await?;
             tx.commit().await?;
@@ -97,7 +97,7 @@ impl Store {
             name.cluster,
             name.namespace,
             name.name,
-            incarnation.uid,
+            incarnation.uid.as_str(),
             incarnation.since.to_datetime(),
         );
         let row = run_query("read the undo data of a znode change", row.fetch_optional(&self.pool)).await?;
@@ -136,7 +136,7 @@ impl Store {
             root.as_str(),
             prefix,
             limit,
-            incarnation.uid,
+            incarnation.uid.as_str(),
             incarnation.since.to_datetime(),
         );
         let rows = run_query("read znode changes", rows.fetch_all(&self.pool)).await?;

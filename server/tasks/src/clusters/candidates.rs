@@ -10,6 +10,7 @@ use std::{
 use futures::{StreamExt, stream};
 use menagerie_core::error::{Error, LogError};
 use menagerie_kubernetes::{Candidate, Cluster};
+use menagerie_model::Uid;
 use menagerie_service::Services;
 use menagerie_zookeeper::{four_letter, four_letter::CommandError};
 use tokio::{
@@ -84,9 +85,9 @@ async fn save_changes(services: &Services, cluster: &Cluster, probed: &Notify) {
     }
 }
 
-async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<String, Retry>, probed: &Notify) {
+async fn probe_due(services: &Services, cluster: &Cluster, retries_by_uid: &mut HashMap<Uid, Retry>, probed: &Notify) {
     let mut due = cluster.candidates();
-    let uids: HashSet<&String> = due.iter().map(|candidate| &candidate.uid).collect();
+    let uids: HashSet<&Uid> = due.iter().map(|candidate| &candidate.uid).collect();
     retries_by_uid.retain(|uid, _| uids.contains(uid));
     due.retain(|candidate| retries_by_uid.get(&candidate.uid).is_none_or(|retry| retry.at <= Instant::now()));
     let mut probes = stream::iter(due)

@@ -11,7 +11,7 @@ use std::{
 
 use futures::{FutureExt, StreamExt, stream::FuturesUnordered};
 use menagerie_core::error::Error;
-use menagerie_model::{EnsembleName, EnsembleStatus, Member, MyId, Timestamp};
+use menagerie_model::{EnsembleName, EnsembleStatus, Member, MyId, Timestamp, Uid};
 use menagerie_service::Services;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
@@ -34,7 +34,7 @@ const MAX_ROUTINE_BYTES: u64 = 64 << 20;
 /// The values whose change calls for another comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Situation {
-    uid: String,
+    uid: Uid,
     /// Each serving member, since when it has had its role, and whether it has ever counted a digest mismatch.
     members: Vec<(MyId, Option<Timestamp>, bool)>,
     leader_epoch: Option<u32>,

@@ -6,7 +6,7 @@ use std::{
 };
 
 use menagerie_core::observed::ObservedEnsemble;
-use menagerie_model::ensemble::security::CertificateSource;
+use menagerie_model::{Uid, ensemble::security::CertificateSource};
 use menagerie_service::Services;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -19,7 +19,7 @@ const RECHECK_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Checks ensembles until cancelled. If two replicas renew the same certificate, either result is valid.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
-    let mut checked: HashMap<String, Instant> = HashMap::new();
+    let mut checked: HashMap<Uid, Instant> = HashMap::new();
     while stop.run_until_cancelled(sleep(POLL_INTERVAL)).await.is_some() {
         checked.retain(|_, at| at.elapsed() < RECHECK_INTERVAL);
         let all = services.state.all_observed().into_iter();

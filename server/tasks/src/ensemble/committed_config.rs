@@ -9,7 +9,7 @@ use std::{
 
 use futures::{StreamExt, stream};
 use menagerie_core::{error::Error, observed::CommittedConfig};
-use menagerie_model::{EnsembleName, EnsembleStatus, MyId, ensemble::member::PeerType};
+use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Uid, ensemble::member::PeerType};
 use menagerie_service::Services;
 use menagerie_zookeeper::config::read_committed;
 use tokio::time::sleep;
@@ -27,7 +27,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(60);
 /// The values whose change suggests that the configuration has changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Fingerprint {
-    uid: String,
+    uid: Uid,
     epoch: Option<u32>,
     size: Option<u16>,
     voters: Vec<MyId>,

@@ -16,7 +16,7 @@ use futures::TryStreamExt;
 use menagerie_core::observed::Inspection;
 use menagerie_kubernetes::{Cluster, LogRequest, READ_LOG};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Member, MemberState, ServerFault, Timestamp, actions::restore::EXEC, ensemble::member::PodFacts,
+    EnsembleName, EnsembleStatus, Member, MemberState, ServerFault, Timestamp, Uid, actions::restore::EXEC, ensemble::member::PodFacts,
     timestamp::MINUTE,
 };
 use menagerie_service::Services;
@@ -47,8 +47,8 @@ const LOG_TIMEOUT: Duration = Duration::from_secs(15);
 /// Inspects members until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     // Both are keyed by pod UID.
-    let mut inspected_at: HashMap<String, Instant> = HashMap::new();
-    let mut running: HashMap<String, AbortOnDropHandle<()>> = HashMap::new();
+    let mut inspected_at: HashMap<Uid, Instant> = HashMap::new();
+    let mut running: HashMap<Uid, AbortOnDropHandle<()>> = HashMap::new();
     while stop.run_until_cancelled(sleep(POLL_INTERVAL)).await.is_some() {
         running.retain(|_, task| !task.is_finished());
         let statuses = services.state.statuses.statuses();
@@ -145,8 +145,8 @@ fn record(services: &Services, name: &EnsembleName, member: &Member, facts: &Pod
     }
 }
 
-fn has_uid(member: &Member, uid: &str) -> bool {
-    member.facts.as_ref().is_some_and(|facts| facts.uid == uid)
+fn has_uid(member: &Member, uid: &Uid) -> bool {
+    member.facts.as_ref().is_some_and(|facts| facts.uid == *uid)
 }
 
 /// Adds the new lines of the container's log. If it has restarted, they follow those of its predecessor, which has the cause of a crash.

@@ -10,10 +10,10 @@ use std::{
 use futures::{StreamExt, stream};
 use menagerie_core::error::LogError;
 use menagerie_kubernetes::PodPort;
-use menagerie_model::{EnsembleName, Member, Timestamp, ensemble::diagnostics::ConnectionUsage};
+use menagerie_model::{EnsembleName, Member, Timestamp, Uid, ensemble::diagnostics::ConnectionUsage};
 use menagerie_service::Services;
 use menagerie_zookeeper::{admin_server, clients::Connection, validity};
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
 use super::probe::meter::Meter;
@@ -35,7 +35,7 @@ struct LastPoll {
 /// Collects diagnostics until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let interval = Duration::from_secs(services.config.probe.survey_interval_s);
-    let mut last_polls: HashMap<String, LastPoll> = HashMap::new();
+    let mut last_polls: HashMap<Uid, LastPoll> = HashMap::new();
     while !interval.is_zero() && stop.run_until_cancelled(sleep(POLL_INTERVAL.min(interval))).await.is_some() {
         let previous = std::mem::take(&mut last_polls);
         let mut due = Vec::new();
@@ -68,9 +68,9 @@ fn may_be_near_limit(member: &Member) -> bool {
     member.diagnostics.connections.zip(member.clients()).is_some_and(is_near)
 }
 
-async fn poll_member(services: &Services, name: &EnsembleName, uid: &str, last_poll: Option<LastPoll>) -> Option<(String, LastPoll)> {
+async fn poll_member(services: &Services, name: &EnsembleName, uid: &Uid, last_poll: Option<LastPoll>) -> Option<(Uid, LastPoll)> {
     let status = services.state.statuses.find(name)?.status;
-    let member = status.members.iter().find(|member| member.facts.as_ref().is_some_and(|facts| facts.uid == uid))?;
+    let member = status.members.iter().find(|member| member.facts.as_ref().is_some_and(|facts| facts.uid == *uid))?;
     let cluster = services.clusters.find(&name.cluster)?;
     let observed = services.state.observed(name)?;
     let facts = member.facts.as_deref()?;

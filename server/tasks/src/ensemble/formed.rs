@@ -10,7 +10,7 @@ use std::{
 };
 
 use menagerie_core::observed::ObservedEnsemble;
-use menagerie_model::{Permission, ensemble::driver::ScalingMethod};
+use menagerie_model::{Permission, Uid, ensemble::driver::ScalingMethod};
 use menagerie_service::Services;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -30,7 +30,7 @@ const REQUIRED_PERMISSIONS: [Permission; 4] = [
 
 /// Marks ensembles until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
-    let mut attempted: HashMap<String, Instant> = HashMap::new();
+    let mut attempted: HashMap<Uid, Instant> = HashMap::new();
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

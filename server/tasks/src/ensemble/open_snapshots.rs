@@ -10,7 +10,7 @@ use std::{
 
 use menagerie_core::error::LogError;
 use menagerie_model::{
-    EnsembleStatus, Permission,
+    EnsembleStatus, Permission, Uid,
     actions::settings::{SettingsObject, SettingsSource},
     ensemble::release,
 };
@@ -28,7 +28,7 @@ const REQUIRED_PERMISSIONS: [Permission; 1] = [Permission::new("get", "", "confi
 /// Checks ensembles until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     // The time of the last check, by UID. `None` means that no further check is needed.
-    let mut checked: HashMap<String, Option<Instant>> = HashMap::new();
+    let mut checked: HashMap<Uid, Option<Instant>> = HashMap::new();
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

@@ -179,9 +179,9 @@ async fn mark_formed_refuses_different_uid() {
     let uid = env.cluster.apply_bundle(&name, &spec(1), Clock.now(), false).await.unwrap();
     let observed = env.wait_for("the ensemble to be discovered", async || env.observe("zk-anew")).await;
     assert_eq!((observed.uid.as_str(), observed.formed), (uid.as_str(), Some(false)));
-    let error = env.cluster.mark_formed(&name, "another").await.unwrap_err();
+    let error = env.cluster.mark_formed(&name, &"another".into()).await.unwrap_err();
     assert!(matches!(error, WriteError::NotFound { .. }), "{error:?}");
-    env.cluster.mark_formed(&name, &uid).await.unwrap();
+    env.cluster.mark_formed(&name, &uid.as_str().into()).await.unwrap();
     env.wait_for("the annotation", async || (env.observe("zk-anew")?.formed == Some(true)).then_some(())).await;
     env.remove().await;
 }

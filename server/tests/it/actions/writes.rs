@@ -68,8 +68,8 @@ async fn stale_writes_and_takeovers_are_conflicts() {
     let pod = observed.members[0].pod.clone();
     let uid = observed.members[0].facts.as_ref().unwrap().uid.clone();
     let other_uid = "00000000-0000-0000-0000-000000000000";
-    assert_eq!(cluster.delete_pod(&env.namespace, &pod, other_uid, false).await.unwrap(), DeleteOutcome::Replaced);
-    assert_eq!(cluster.delete_pod(&env.namespace, "zk-one-7", other_uid, false).await.unwrap(), DeleteOutcome::Absent);
+    assert_eq!(cluster.delete_pod(&env.namespace, &pod, &other_uid.into(), false).await.unwrap(), DeleteOutcome::Replaced);
+    assert_eq!(cluster.delete_pod(&env.namespace, "zk-one-7", &other_uid.into(), false).await.unwrap(), DeleteOutcome::Absent);
     assert_eq!(cluster.delete_pod(&env.namespace, &pod, &uid, true).await.unwrap(), DeleteOutcome::Marked);
     assert_eq!(env.observe("zk-one").unwrap().members[0].facts.as_ref().unwrap().uid, uid, "a dry run deleted the pod");
     env.remove().await;
@@ -87,7 +87,7 @@ async fn eviction_spares_a_pod_with_another_uid() {
     let uid = ensemble.pods().create(&PostParams::default(), &serde_json::from_value(pod).unwrap()).await.unwrap().metadata.uid.unwrap();
     wait_until("the ensemble is discovered", 60, async || !cluster.observe(&ensemble.namespace, "zk", Clock.now()).is_empty()).await;
 
-    let evict = async |uid| cluster.evict_pod(&ensemble.namespace, "zk", "waiting", uid).await.unwrap();
+    let evict = async |uid: &str| cluster.evict_pod(&ensemble.namespace, "zk", "waiting", &uid.into()).await.unwrap();
     assert_eq!(evict("00000000-0000-0000-0000-000000000000").await, EvictOutcome::Removed(DeleteOutcome::Replaced));
     assert!(ensemble.pods().get("waiting").await.unwrap().metadata.deletion_timestamp.is_none());
     assert_eq!(evict(&uid).await, EvictOutcome::Removed(DeleteOutcome::Marked));

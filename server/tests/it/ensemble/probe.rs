@@ -126,7 +126,7 @@ fn tcp_connector() -> Connector {
 fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
     let member = |(ordinal, proxy): (usize, &MemberProxy)| {
         let ip = Some(proxy.address.ip().to_string());
-        let facts = PodFacts { uid: format!("uid-{ordinal}"), phase: "Running".into(), ready: true, ip, ..PodFacts::default() };
+        let facts = PodFacts { uid: format!("uid-{ordinal}").into(), phase: "Running".into(), ready: true, ip, ..PodFacts::default() };
         ObservedMember {
             myid: ordinal as u8 + 1,
             ordinal: ordinal as u16,

@@ -6,7 +6,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use flate2::read::GzDecoder;
 use menagerie_core::{clock::Clock, config::BackupConfig};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, Uid,
     backups::{Backup, BackupState},
 };
 use menagerie_store::BackupClaim;
@@ -76,7 +76,7 @@ async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &
     let file = folder.join(name.to_string()).join(Backup::file_name(at));
     fs::create_dir_all(file.parent().unwrap()).unwrap();
     let bytes = fs::copy(repository(FILE), file).unwrap();
-    let claim = BackupClaim { name: name.clone(), uid: String::new(), slot_ms: 0, at };
+    let claim = BackupClaim { name: name.clone(), uid: Uid::default(), slot_ms: 0, at };
     assert!(database.store.begin_backup(&claim, at).await.unwrap());
     let backup = Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::started(at) };
     assert!(database.store.update_backup(&claim, at, &backup).await.unwrap());

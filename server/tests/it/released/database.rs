@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, fs::File};
 use flate2::read::GzDecoder;
 use menagerie_core::{clock::Clock, config::BackupConfig};
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Uid,
     timeline::series::Series,
     timestamp::HOUR,
     znodes::{ZnodePath, usage::Usage},
@@ -195,7 +195,7 @@ async fn store_reads_all_of_released_database() {
     let last_hour = store.read_series(&name, Series::new(recording.at.plus_ms(-HOUR).floor(10_000), HOUR, 10_000)).await.unwrap();
     assert!(!last_hour.lines.is_empty());
     store.unsettled_alerts().await.unwrap();
-    let any_incarnation = Incarnation { uid: String::new(), since: Timestamp::from_ms(0) };
+    let any_incarnation = Incarnation { uid: Uid::default(), since: Timestamp::from_ms(0) };
     let changes = store.znode_changes(&name, &any_incarnation, &ZnodePath::root(), 100).await.unwrap();
     assert_eq!(changes.len(), 2);
     for change in changes {

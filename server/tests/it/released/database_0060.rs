@@ -72,7 +72,7 @@ async fn released_database_and_store_give_recorded_responses() {
     }
     assert!(mismatches.is_empty(), "{mismatches:#?}");
     let store = &server.app.services.store;
-    let rehearsals = store.rehearsals(&uid(&database).await).await.unwrap();
+    let rehearsals = store.rehearsals(&uid(&database).await.into()).await.unwrap();
     assert!(rehearsals[0].rehearsal.proof.is_some());
     assert_eq!(store.unreadable.counts(), []);
 }

@@ -16,7 +16,7 @@ use menagerie_model::{
 };
 use menagerie_store::{AuditIntent, AuditOutcome, Subscription};
 use serde_json::{Value, json};
-use tokio::{io::AsyncBufReadExt, net::TcpListener, process::Command, time::timeout};
+use tokio::{net::TcpListener, process::Command, time::timeout};
 
 use crate::{
     operations::begin,

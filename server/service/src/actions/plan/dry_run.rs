@@ -4,6 +4,7 @@ use futures::future::try_join_all;
 use menagerie_core::error::Result;
 use menagerie_kubernetes::{PatchTarget, RestartRequest, StopCommand, WriteError, metrics_switch};
 use menagerie_model::{
+    Uid,
     actions::{
         expand_volumes::GrowingClaim,
         intent::Intent,
@@ -134,7 +135,7 @@ impl ActionService {
 
 enum FirstWrite {
     Hold,
-    Pod(String, String),
+    Pod(String, Uid),
     Replicas(u16),
     OwnerSize(u16),
     Delete(ObjectRef),

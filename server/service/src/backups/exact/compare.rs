@@ -25,7 +25,7 @@ use crate::{
     znodes::{
         ZnodeAccessError, cmp_walk_order,
         compare::{MAX_ROWS, is_selected},
-        is_client_znode, parse_path,
+        parse_path,
     },
 };
 

@@ -166,7 +166,7 @@ impl BackupService {
         let mut started = ExactBackup::started(self.clock.now().floor_to_second(), cause, self.status_of(name)?.uid.clone());
         if cause == BackupCause::Upload {
             // Its zxids have nothing to do with the ensemble's, so no recovery must take it for more recent data.
-            started.assigned_uid = Some(mem::replace(&mut started.ensemble_uid, Uuid::now_v7().to_string()));
+            started.assigned_uid = Some(mem::replace(&mut started.ensemble_uid, Uuid::now_v7().to_string().into()));
             started.ownership = Ownership::Assigned;
         }
         let backup = ExactBackup { is_encrypted: self.config.backup.exact.has_key(), ..started };

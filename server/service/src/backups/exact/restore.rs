@@ -261,7 +261,7 @@ mod tests {
     #[test]
     fn unencrypted_backups_count_only_until_there_is_an_encrypted_one() {
         let backup =
-            |is_encrypted| ExactBackup { is_encrypted, ..ExactBackup::started(Timestamp::from_ms(0), BackupCause::Found, String::new()) };
+            |is_encrypted| ExactBackup { is_encrypted, ..ExactBackup::started(Timestamp::from_ms(0), BackupCause::Found, "".into()) };
         for (are_encrypted, expected) in [([false, false], vec![false, false]), ([false, true], vec![true])] {
             let mut backups = are_encrypted.map(backup).to_vec();
             keep_encrypted(&mut backups);

@@ -4,7 +4,7 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
     backups::{
-        Backup, BackupState,
+        BackupState,
         exact::{BackupCause, ExactBackup},
     },
 };
@@ -142,7 +142,7 @@ mod tests {
     fn removed(causes: &[Option<BackupCause>]) -> Vec<i64> {
         let backup = |(position, cause): (i64, &Option<BackupCause>)| ExactBackup {
             state: if cause.is_some() { BackupState::Done } else { BackupState::Failed { reason: String::new() } },
-            ..ExactBackup::started(Timestamp::from_ms(-position), cause.unwrap_or(Schedule), String::new())
+            ..ExactBackup::started(Timestamp::from_ms(-position), cause.unwrap_or(Schedule), "".into())
         };
         let all: Vec<ExactBackup> = (0..).zip(causes).map(backup).collect();
         expired(&all, 2).into_iter().map(|backup| -backup.at.ms()).collect()
@@ -165,7 +165,7 @@ mod tests {
         let backup = |(position, (cause, znodes)): (i64, _)| ExactBackup {
             state: BackupState::Done,
             znodes,
-            ..ExactBackup::started(Timestamp::from_ms(-position), cause, String::new())
+            ..ExactBackup::started(Timestamp::from_ms(-position), cause, "".into())
         };
         let mut all: Vec<ExactBackup> = (0..).zip(newest_first).map(backup).collect();
         let marked = before_drops(&all, 2);

@@ -2,8 +2,6 @@
 //!
 //! A chain ends only if every voter's logs prove that it can't be continued. A new backup then begins the next one.
 
-use std::time::Duration;
-
 use menagerie_backup::{Error as FileError, LogPosition, Manifest, write_segment};
 use menagerie_core::error::Result;
 use menagerie_datadir::has_reached;
@@ -187,7 +185,7 @@ mod tests {
         let chain = LogChain {
             id: 1,
             ensemble: EnsembleName::new("alpha", "orders", "zk"),
-            ensemble_uid: String::new(),
+            ensemble_uid: "".into(),
             began_at: at(0),
             covered_until: at(10),
             last_zxid: Zxid(0x1_0000_0007),

@@ -14,7 +14,7 @@ fn name(name: &str) -> EnsembleName {
 fn stateful_set(name: &str, members: u16) -> ObservedEnsemble {
     let mut observed = ensemble(name).voters(members).observed();
     observed.stateful_set = Some(name.to_owned());
-    observed.uid = format!("uid-{name}");
+    observed.uid = format!("uid-{name}").into();
     for member in &mut observed.members {
         member.names = HostNames { host: member.pod.clone(), services: vec![] };
     }

@@ -61,7 +61,7 @@ impl Replay {
         let log = if is_inspected { self.logs.get(uid) } else { None };
         self.state.record_probe(&status.name, pod, at, |probe| {
             if entry["kind"] == "srvr" {
-                probe.record_srvr(uid, POLL_VALIDITY_MS, at, parse_outcome(text), Source::Srvr);
+                probe.record_srvr(&uid.into(), POLL_VALIDITY_MS, at, parse_outcome(text), Source::Srvr);
             }
             if let (Some("mntr"), Some(Ok(mntr::Reply::Mntr(mntr)))) = (entry["kind"].as_str(), text.map(mntr::parse)) {
                 probe.record_mntr(Observation { value: *mntr, at, from: Source::Mntr });

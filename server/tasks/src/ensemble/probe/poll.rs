@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use menagerie_core::observed::Mode;
 use menagerie_kubernetes::{ConnectError, PodPort};
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, Uid};
 use menagerie_zookeeper::tls;
 use tokio::time::{Instant, timeout};
 
@@ -32,7 +32,7 @@ const POLLS_PER_CLIENT_PORT_POLL: u32 = 15;
 pub struct Poll {
     pub name: EnsembleName,
     /// The pod's UID, under which the response is stored.
-    pub uid: String,
+    pub uid: Uid,
     /// The container's restart count.
     pub restarts: u32,
     /// Whether the member led at its last poll. The voting view is requested from the leader, or from any member while no leader is known.

@@ -6,6 +6,7 @@ use kube::{
     api::{DeleteParams, Patch, PatchParams, PostParams},
 };
 use menagerie_model::{
+    Uid,
     actions::expand_volumes::ExpansionFact,
     operations::{ControlRequest, FailureReason},
     plan::{GuardFact, Step},
@@ -111,7 +112,7 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     ensemble.stateful_sets().delete("zk", &DeleteParams::background()).await.unwrap();
     let copy = ensemble.stateful_sets().create(&PostParams::default(), &copy).await.unwrap();
     let listed_uid = || services.status_of(&name).ok().map(|status| status.uid.clone());
-    wait_until("the copy is another ensemble", 30, async || listed_uid() == copy.uid()).await;
+    wait_until("the copy is another ensemble", 30, async || listed_uid() == copy.uid().map(Uid::from)).await;
     assert_eq!(services.ensembles().list_status_links(&admin(), &name).await.unwrap(), []);
 }
 
@@ -171,7 +172,7 @@ async fn recreation_survives_a_refusal_a_kill_and_an_abort_while_the_stateful_se
     assert_succeeded(&wait_for_end(services, &id, 60).await);
     assert_only_template_changed(&ensemble, &before, "1Gi").await;
     assert_eq!(ensemble.pod_uids().await, pods);
-    assert_eq!(Some(services.status_of(&name).unwrap().uid.clone()), before.uid());
+    assert_eq!(Some(services.status_of(&name).unwrap().uid.clone()), before.uid().map(Uid::from));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -76,7 +76,7 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
 
     let uid = recreate(&ensemble).await;
     wait_until("the new ensemble is discovered", 120, async || {
-        services.state.statuses.find(&name).is_some_and(|row| row.status.uid == uid)
+        services.state.statuses.find(&name).is_some_and(|row| row.status.uid == uid.as_str())
     })
     .await;
     wait_until_healthy(services, &name).await;

@@ -23,7 +23,7 @@ use menagerie_store::StoredRehearsal;
 use tokio::time::timeout;
 use tracing::{Instrument, info, warn};
 
-use super::{super::backup_key, REMOVAL};
+use super::REMOVAL;
 use crate::{backups::BackupService, requests::to_cause};
 
 const CLAIM_MS: i64 = MINUTE;

@@ -4,7 +4,10 @@ use std::{sync::Arc, time::Duration};
 
 use menagerie_core::observed::{Mode, ObservedEnsemble, ObservedMember};
 use menagerie_kubernetes::PodPort;
-use menagerie_model::ensemble::{driver::ScalingMethod, member::PodFacts};
+use menagerie_model::{
+    Uid,
+    ensemble::{driver::ScalingMethod, member::PodFacts},
+};
 use tokio::time::Instant;
 
 use super::slack::Slack;
@@ -80,8 +83,8 @@ impl MemberSchedule {
         self.observed.members.get(self.index)?.facts.as_deref()
     }
 
-    fn is_same_container(&self, pod_uid: &str, restarts: u32) -> bool {
-        self.facts().is_some_and(|facts| facts.uid == pod_uid && facts.restarts == restarts)
+    fn is_same_container(&self, pod_uid: &Uid, restarts: u32) -> bool {
+        self.facts().is_some_and(|facts| facts.uid == *pod_uid && facts.restarts == restarts)
     }
 
     /// Makes the next commands due at their usual times, or now if those have passed.
