@@ -21,7 +21,7 @@ use super::{
 
 /// Writes the image, unless it is already set.
 pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let target = patch_target(run).await?;
+    let target = patch_target(run, Condition::ImageWritten).await?;
     run.apply(&mut RestoreImage { target, image }).await?;
     run.save_checks(vec![check(Condition::ImageWritten, true, image, run.engine.clock.now())]).await
 }
@@ -57,7 +57,7 @@ impl Write for RestoreImage<'_> {
 
 /// Resets the operator's status as often as necessary, and waits until the StatefulSet names the image.
 pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let target = patch_target(run).await?;
+    let target = patch_target(run, Condition::ImageWritten).await?;
     let PatchTarget::Owner(OwnerSize { name, .. }) = &target else {
         return Err(Halt::Failed(FailureReason::EnsembleGone));
     };

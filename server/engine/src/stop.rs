@@ -62,7 +62,7 @@ pub(super) async fn write(
     is_done: impl Fn(&LiveStopState) -> bool + Send + Sync,
     is_as_planned: impl Fn(&LiveStopState) -> bool + Send + Sync,
 ) -> Result<(), Halt> {
-    let target = patch_target(run).await?;
+    let target = patch_target(run, Condition::RunStateWritten).await?;
     run.apply(&mut SetStopState { target, command, is_done, is_as_planned }).await
 }
 

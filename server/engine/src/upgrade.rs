@@ -31,7 +31,7 @@ pub(super) const PULL_FAILURES: [&str; 3] = ["ImagePullBackOff", "InvalidImageNa
 ///
 /// Then waits until the controller has seen it, because a pod deleted earlier would come back with the old image.
 pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
-    let target = patch_target(run).await?;
+    let target = patch_target(run, Condition::ImageWritten).await?;
     last_known_good::record(run).await?;
     write(run, &target, image).await?;
     let is_operator_managed = !matches!(target, PatchTarget::StatefulSet(_));
@@ -109,12 +109,13 @@ pub(super) fn is_same_version(reported: &str, version: &str) -> bool {
     base(reported) == base(version)
 }
 
-pub(super) async fn patch_target(run: &mut Run<'_>) -> Result<PatchTarget, Halt> {
+/// Waits for the ensemble's objects. A timeout names `awaited`.
+pub(super) async fn patch_target(run: &mut Run<'_>, awaited: Condition) -> Result<PatchTarget, Halt> {
     loop {
         if let Some(snapshot) = run.snapshot().await? {
             return PatchTarget::from_ensemble(&snapshot.observed).ok_or(Halt::Failed(FailureReason::EnsembleGone));
         }
-        run.check_deadline(Condition::ImageWritten)?;
+        run.check_deadline(awaited)?;
         run.tick().await?;
     }
 }

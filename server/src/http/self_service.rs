@@ -54,10 +54,10 @@ pub(crate) async fn edit(State(app): State<AppState>, Extension(cx): Extension<R
 async fn submit_policy(services: &Services, cx: &RequestContext, page: &mut PolicyEditorPage) -> Result<Option<Scope>> {
     let state = &mut page.state;
     let step = state.form.step();
+    let Some(policy) = services.self_service().validate_policy_form(cx, state) else { return Ok(None) };
     if step == FormStep::Edit {
         return Ok(None);
     }
-    let Some(policy) = services.self_service().validate_policy_form(cx, state) else { return Ok(None) };
     if step == FormStep::Save {
         match services.self_service().save_policy(cx, policy.clone(), Some(state.form.revision()), state.form.reason()).await {
             Err(error) if error.kind == AppError::Changed => {}

@@ -85,8 +85,7 @@ pub enum Role {
 }
 
 impl Role {
-    /// All roles, in the order of the role table's rows.
-    /// All roles, in display order. It isn't the order of the variants, by which responses sort grants.
+    /// All roles, in the order of the role table's rows. It can't be derived, because the variants' order is that of `Ord`.
     pub const ALL: [Role; 6] = [Role::Viewer, Role::Editor, Role::Operator, Role::Approver, Role::Admin, Role::Auditor];
 
     /// Returns whether the role grants `verb`.

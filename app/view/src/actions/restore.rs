@@ -1,6 +1,6 @@
 //! The forms and the page of a restore or a recovery.
 
-use crate::checkbox;
+use crate::{backups::page::RestoreRange, checkbox};
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Zxid,
     form_field::InvalidField,
@@ -9,7 +9,6 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 
 use super::input::parse_member;
-use crate::backups::page::RestoreRange;
 
 /// The form of a restore, as typed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -22,7 +21,7 @@ pub struct RestorePointForm {
     /// For a zxid that several ensembles of that name have had: the time of any backup of the one that is meant.
     pub backup: String,
     /// Whether the plan is asked for.
-    #[serde(with = "checkbox")]
+    #[serde(with = "checkbox::any_value")]
     pub review: bool,
 }
 

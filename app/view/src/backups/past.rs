@@ -1,10 +1,8 @@
 //! The page of a znode's past, which is read from backups and shipped logs.
 
-use crate::checkbox;
+use crate::{checkbox, znodes::compare::Difference};
 use menagerie_model::{EnsembleName, Timestamp, Zxid, backups::past::ChangeSeries, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
-
-use crate::znodes::compare::Difference;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -14,7 +12,7 @@ pub struct PastQuery {
     /// A backup's time, or one that the logs cover. Empty for the latest.
     pub at: String,
     /// Whether to compare it with the live subtree.
-    #[serde(with = "checkbox")]
+    #[serde(with = "checkbox::any_value")]
     pub compare: bool,
 }
 

@@ -9,8 +9,10 @@ use axum::{
 use menagerie_api::caller::{Caller, EnsemblePath};
 use menagerie_model::{EnsembleName, access::Scope};
 use menagerie_routes as routes;
-use menagerie_view::checkbox;
-use menagerie_view::fleet::{FleetQuery, findings::AcceptForm};
+use menagerie_view::{
+    checkbox,
+    fleet::{FleetQuery, findings::AcceptForm},
+};
 use serde::Deserialize;
 
 use crate::http::{
@@ -52,7 +54,7 @@ pub struct ViewForm {
     view: String,
     #[serde(default)]
     query: String,
-    #[serde(default, with = "checkbox")]
+    #[serde(default, with = "checkbox::any_value")]
     shared: bool,
 }
 

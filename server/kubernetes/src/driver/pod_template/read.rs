@@ -43,7 +43,7 @@ pub(crate) fn values(object: &PodObject, template: &Value) -> PodValues {
     let fields = [
         (PodKey::Cpu, text(&requests["cpu"]).or_else(|| text(&limits["cpu"]))),
         (PodKey::Memory, memory(text(&requests["memory"]), text(&limits["memory"]))),
-        (PodKey::HeapMb, variable(container, heap_var_name(source))),
+        (PodKey::HeapMb, if source == PodTemplateSource::Stackable { None } else { variable(container, heap_var_name(source)) }),
         (PodKey::NodeSelector, map_to_lines(&spec["nodeSelector"], |_| true)),
         (PodKey::Tolerations, tolerations(&spec["tolerations"])),
         (PodKey::AntiAffinity, anti_affinity(object, &spec["affinity"])),
