@@ -92,10 +92,11 @@ async fn serve_from(
     configure: impl FnOnce(SecretString, Vec<ClusterConfig>) -> Config,
     open_browser: bool,
 ) -> Result<ExitCode, String> {
+    let key_file = data_dir.key_file()?;
     let postgres = postgres::Postgres::start(&data_dir, purpose).await?;
     println!("{} stored in {}. Press Ctrl-C to stop.", startup_summary(clusters.len()), data_dir.path().display());
     let mut config = configure(postgres.url(), clusters);
-    config.encryption_key_file = Some(data_dir.key_file()?);
+    config.encryption_key_file = Some(key_file);
     let address_file = data_dir.address_file();
     let code =
         serve::run_with(config, async move |services, address| announce(&services, &address_file, address, open_browser).await).await;

@@ -2,7 +2,7 @@
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
-    io::{ErrorKind, Write},
+    io::{self, Write},
     os::unix::fs::OpenOptionsExt,
     path::{Path, PathBuf},
 };
@@ -28,10 +28,18 @@ impl DataDir {
         fs::create_dir_all(&path).map_err(map_error)?;
         let lock = File::create(path.join("lock")).map_err(map_error)?;
         match lock.try_lock() {
-            Ok(()) => Ok(Self { path, _lock: lock }),
+            Ok(()) => {
+                // The address of an earlier run would mislead a second instance.
+                fs::write(path.join(ADDRESS_FILE), "").map_err(map_error)?;
+                Ok(Self { path, _lock: lock })
+            }
             Err(TryLockError::WouldBlock) => {
                 let address = fs::read_to_string(path.join(ADDRESS_FILE)).unwrap_or_default();
-                Err(format!("already running: {address}"))
+                Err(if address.is_empty() {
+                    "already running, but not listening yet".into()
+                } else {
+                    format!("already running: {address}")
+                })
             }
             Err(TryLockError::Error(error)) => Err(map_error(error)),
         }
@@ -44,17 +52,23 @@ impl DataDir {
     /// Returns the file with the key that encrypts passwords in the database, creating it on first use.
     pub(super) fn key_file(&self) -> Result<PathBuf, String> {
         let path = self.path.join("key");
-        let created = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&path);
-        let written = match created {
-            Ok(mut file) => file.write_all(hex::encode(rand::random::<[u8; 32]>()).as_bytes()),
-            Err(error) if error.kind() == ErrorKind::AlreadyExists => Ok(()),
-            Err(error) => Err(error),
-        };
-        written.map(|()| path.clone()).map_err(|error| format!("could not write {}: {error}", path.display()))
+        if !path.exists() {
+            write_key(&path).map_err(|error| format!("could not write {}: {error}", path.display()))?;
+        }
+        Ok(path)
     }
 
     /// Returns the file with the running server's URL, which a second instance reports.
     pub(super) fn address_file(&self) -> PathBuf {
         self.path.join(ADDRESS_FILE)
     }
+}
+
+/// Writes a new key under another name first, so that a full disk or a crash never leaves an empty one.
+fn write_key(path: &Path) -> io::Result<()> {
+    let unfinished = path.with_extension("new");
+    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&unfinished)?;
+    file.write_all(hex::encode(rand::random::<[u8; 32]>()).as_bytes())?;
+    file.sync_all()?;
+    fs::rename(unfinished, path)
 }
