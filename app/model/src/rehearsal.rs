@@ -1,4 +1,6 @@
 //! Rehearsals, which prove that an ensemble can be restored: they restore it into a temporary ensemble, and remove that again.
+//!
+//! The module stands outside of `backups` because it imports `requests`, which imports that.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};

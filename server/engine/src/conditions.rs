@@ -2,7 +2,7 @@
 //! evaluated is not met.
 
 use menagerie_model::{
-    Member, MyId, Timestamp, Uid, Zxid,
+    Member, MyId, Quorum, Timestamp, Uid, Zxid,
     ensemble::member::{MemberState, Mntr, PodFacts},
     operations::{Check, Condition},
 };
@@ -99,7 +99,7 @@ pub(super) fn synced(snapshot: &Snapshot) -> Check {
 
 /// Works like [`synced`], but allows `down` voters to be missing.
 fn synced_except(snapshot: &Snapshot, down: u16) -> Check {
-    let (voters, serving) = snapshot.voters();
+    let Quorum { voters, serving } = snapshot.status.quorum;
     let all_serving = serving > 0 && serving + down >= voters;
     let (met, evidence) = match snapshot.leader_counts() {
         LeaderCounts::Current(Mntr { synced_voters: Some(others), .. }) => {
@@ -138,7 +138,7 @@ fn compare_zxids(zxid: Zxid, target_zxid: Zxid, leader: Zxid) -> (bool, String) 
 /// Checks that there is exactly one leader and the expected number of voters.
 pub(super) fn one_leader(snapshot: &Snapshot, voters: u16) -> Check {
     let leader = snapshot.leader();
-    let (current_voters, _) = snapshot.voters();
+    let current_voters = snapshot.status.quorum.voters;
     let leader_label = leader.map_or_else(|| "none".to_owned(), |leader| format!("member {}", leader.myid));
     check(
         Condition::OneLeader,
@@ -173,7 +173,7 @@ pub(super) fn ensemble_checks(snapshot: &Snapshot, expected: ExpectedVoters) -> 
 }
 
 fn voters_serving(snapshot: &Snapshot, expected: ExpectedVoters) -> Check {
-    let (voters, serving) = snapshot.voters();
+    let Quorum { voters, serving } = snapshot.status.quorum;
     let met = voters == expected.voters && serving + expected.down >= voters;
     check(Condition::VotersServe, met, format!("{serving} of {}", expected.voters), snapshot.at)
 }

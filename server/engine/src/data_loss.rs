@@ -91,7 +91,7 @@ pub(super) fn data_preserved(snapshot: &Snapshot, member: &Member, before: DataW
 fn current_watermark(snapshot: &Snapshot, myid: Option<MyId>) -> Option<DataWatermark> {
     let leader = snapshot.leader().and_then(serving_srvr);
     let member = myid.and_then(|myid| snapshot.member(myid)).and_then(serving_srvr);
-    let is_single_voter = snapshot.voters().0 == 1;
+    let is_single_voter = snapshot.status.quorum.voters == 1;
     let is_comparable = |srvr: &&Srvr| is_single_voter || srvr.zxid.counter() > 0;
     // Prefer the leader's zxid. Another member's response may be newer, and the leader would then appear to have lost writes.
     let zxid = [leader, member].into_iter().flatten().find(is_comparable).map(|srvr| srvr.zxid);
@@ -111,7 +111,7 @@ fn detect_loss(snapshot: &Snapshot, before: DataWatermark) -> Option<FailureReas
     let leader = snapshot.leader()?;
     let current = serving_srvr(leader)?;
     let has_just_restarted = leader.since.is_some_and(|since| since.plus_ms(JUST_RESTARTED_MS) >= snapshot.at);
-    let has_fewer_znodes = snapshot.voters().0 == 1 && has_just_restarted && is_clearly_fewer(current.znodes, before.znodes);
+    let has_fewer_znodes = snapshot.status.quorum.voters == 1 && has_just_restarted && is_clearly_fewer(current.znodes, before.znodes);
     let after = DataWatermark { zxid: current.zxid, znodes: current.znodes };
     (current.zxid < before.zxid || has_fewer_znodes).then(|| FailureReason::DataLost { pod: leader.pod.clone(), before, after })
 }

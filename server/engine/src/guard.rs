@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use menagerie_model::{
-    MemberState, MyId, Uid,
+    MemberState, MyId, Quorum, Uid,
     actions::restart::RestartFact,
     operations::{Condition, FailureReason},
     plan::GuardFact,
@@ -148,13 +148,13 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
         return Some(GuardFact::Restart(RestartFact::QuorumStops { pods: vec![member.pod.clone()] }));
     }
     let is_target_down = member.is_some_and(|member| !member.state.is_serving());
-    let (voters, serving) = snapshot.voters();
+    let Quorum { voters, serving } = snapshot.status.quorum;
     let synced = is_target_down || conditions::synced(snapshot).met;
     (!synced).then_some(GuardFact::AllVotersServe { serving, voters })
 }
 
 fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {
-    let (voters, serving) = snapshot.voters();
+    let Quorum { voters, serving } = snapshot.status.quorum;
     let leader = snapshot.leader().map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", leader.myid));
     let silence = if silent_pods.is_empty() { String::new() } else { format!(", no session with {}", silent_pods.join(", ")) };
     format!("{serving} of {voters}, {leader}{silence}")

@@ -48,7 +48,7 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
         target_zxid = target_zxid.or_else(|| restart::catch_up_target(snapshot, lost.myid, uid));
         let has_vote = snapshot.member(lost.myid).is_some_and(Member::votes);
         let voters = if snapshot.status.driver.members_promote_themselves() {
-            final_voter_count(planned, snapshot.voters().0, has_vote)
+            final_voter_count(planned, snapshot.status.quorum.voters, has_vote)
         } else {
             planned
         };

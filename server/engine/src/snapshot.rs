@@ -54,11 +54,6 @@ impl Snapshot {
             Some(None) | None => LeaderCounts::Unavailable,
         }
     }
-
-    /// Returns the number of voters, and how many of them are serving.
-    pub fn voters(&self) -> (u16, u16) {
-        (self.status.quorum.voters, self.status.quorum.serving)
-    }
 }
 
 /// The leader's report on its followers.

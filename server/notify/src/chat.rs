@@ -54,14 +54,7 @@ async fn send(message: &Message<'_>, url: Url, body: Value) -> Result<(), Delive
     if response.starts_with(b"Webhook message delivery failed") {
         return Err(DeliveryError::InvalidResponse);
     }
-    check_code(&response, &["errcode", "code"])
-}
-
-/// Fails if the body has one of these keys, with a number other than 0 and 200.
-pub(super) fn check_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryError> {
-    let response: Value = serde_json::from_slice(body).unwrap_or_default();
-    let code = keys.iter().find_map(|key| response[key].as_i64().filter(|code| ![0, 200].contains(code)));
-    code.map_or(Ok(()), |code| Err(DeliveryError::Rejected(code)))
+    http::check_error_code(&response, &["errcode", "code"])
 }
 
 /// Lists as many alerts as fit, and counts the others.

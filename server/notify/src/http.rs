@@ -18,6 +18,7 @@ use reqwest::{
     header::CONTENT_TYPE,
     redirect::Policy,
 };
+use serde_json::Value;
 use tokio::{net::lookup_host, time::timeout};
 
 const MAX_BODY_BYTES: usize = 16 << 10;
@@ -112,6 +113,13 @@ fn classify(error: &reqwest::Error) -> DeliveryError {
         error if error.is_connect() => DeliveryError::Unreachable,
         _ => DeliveryError::InvalidResponse,
     }
+}
+
+/// Fails if the body has one of these keys, with a number other than 0 and 200. A body that isn't JSON has none.
+pub(super) fn check_error_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryError> {
+    let response: Value = serde_json::from_slice(body).unwrap_or_default();
+    let code = keys.iter().find_map(|key| response[key].as_i64().filter(|code| ![0, 200].contains(code)));
+    code.map_or(Ok(()), |code| Err(DeliveryError::Rejected(code)))
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use menagerie_model::alerts::DeliveryError;
 use reqwest::Url;
 use serde_json::json;
 
-use super::{Message, chat, http};
+use super::{Message, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
     let text = message.format_list(|item| {
@@ -13,7 +13,7 @@ pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), Delivery
     });
     let response = http::send(http::post(message.receiver, url, json!({ "text": text, "unfurl_links": false }).to_string())?).await?;
     // Users also configure other chat services' URLs as Slack receivers.
-    chat::check_code(&response, &["errcode", "code"])
+    http::check_error_code(&response, &["errcode", "code"])
 }
 
 /// Escapes text from Kubernetes or a log, so that it can't create links or mentions.

@@ -10,7 +10,7 @@ use ring::hmac;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 
-use super::{Message, chat, event, http};
+use super::{Message, event, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString) -> Result<(), DeliveryError> {
     let to_json = |alert: &Alert| {
@@ -39,7 +39,7 @@ pub(super) async fn send(message: &Message<'_>, url: Url, secret: &SecretString)
     let error_keys: &[&str] = if url.path().starts_with("/open-apis/bot/") { &["code"] } else { &["errcode"] };
     let request = http::post(message.receiver, url, body)?;
     let request = request.header("webhook-id", id).header("webhook-timestamp", seconds).header("webhook-signature", signature);
-    chat::check_code(&http::send(request).await?, error_keys)
+    http::check_error_code(&http::send(request).await?, error_keys)
 }
 
 /// Returns the secret's bytes, or its Base64 content after a `whsec_` prefix. `None` if that content is invalid.

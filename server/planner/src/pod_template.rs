@@ -75,7 +75,10 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 fn check_heap(cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<Guard> {
     let parse = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
-    let heap_mb = parse(&change.after).filter(|after| parse(&change.before).is_none_or(|before| *after < before))?;
+    let heap_mb = parse(&change.after)?;
+    if parse(&change.before).is_some_and(|before| heap_mb >= before) {
+        return None;
+    }
     let data_mb = heap::pressure(heap::tree_size(cx.status.data_size?, cx.status.znodes.unwrap_or_default()), heap_mb)?;
     let fact = GuardFact::PodTemplate(PodTemplateFact::HeapPressure { data_mb, heap_mb });
     Some(if data_mb >= heap_mb { Guard::blocks(fact) } else { Guard::warns(fact) })
@@ -103,8 +106,8 @@ fn tolerated_voters(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Vec<MyI
     let are_tolerated = match object.map(|object| object.source) {
         // Kubernetes doesn't wait for a member that was scaled away, and no template brings it back.
         Some(PodTemplateSource::Pravega | PodTemplateSource::OpenSaola) if cx.leader().is_some() => {
-            let is_awaited = down.iter().filter(|voter| is_within_replicas(voter)).any(has_pod);
-            is_awaited || !down.iter().any(is_within_replicas) && survives_one_loss(cx, |voter| voter.state.is_serving())
+            let desired: Vec<&Member> = down.iter().copied().filter(is_within_replicas).collect();
+            if desired.is_empty() { survives_one_loss(cx, |voter| voter.state.is_serving()) } else { desired.iter().any(has_pod) }
         }
         Some(PodTemplateSource::Stackable) if cx.leader().is_some() => down.iter().all(has_pod) && survives_parallel_rollout(cx),
         _ => rollback::sole_down_voter(cx).is_some(),

@@ -125,6 +125,7 @@ async fn plan_policy(cx: &Context<'_>, policy: &Policy) -> Result<Vec<Difference
 }
 
 async fn apply_policy(cx: &Context<'_>, policy: &Policy) -> Result<Outcome> {
+    // The file is the source of truth, so it replaces whatever revision is stored.
     let body = SavePolicy { policy: policy.clone(), revision: None, reason: cx.reason.to_owned() };
     cx.client.put::<StoredPolicy>(&["policy"], &[("scope", &policy.scope)], &body).await?;
     Ok(Outcome::Applied)

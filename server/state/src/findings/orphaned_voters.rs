@@ -46,14 +46,7 @@ pub fn add_finding(
         findings.insert(index, finding);
         return;
     }
-    let is_symptom = |finding: &mut Finding| match finding {
-        Finding::Faulty { fault, .. } => fault.may_be_transient(),
-        finding => matches!(
-            finding,
-            Finding::MemberDown { .. } | Finding::MemberNotServing { .. } | Finding::NoLeader | Finding::ServerListTooLong { .. }
-        ),
-    };
-    let consequences: Vec<Finding> = findings.extract_if(.., is_symptom).collect();
+    let consequences: Vec<Finding> = findings.extract_if(.., |finding| is_symptom(finding)).collect();
     explanations.retain(|(explained, _)| !consequences.contains(explained));
     explanations.push((finding.clone(), Explanation { clues, consequences, unknown: None }));
     findings.insert(0, finding);
@@ -73,4 +66,15 @@ fn find_clues(views: &[MemberView<'_>], reported: &ReportedConfig, orphans: &[My
     }
     let names_peers = |sighting: &&Sighting| matches!(sighting.sign, Sign::Voters(_) | Sign::PeerUnreachable(..));
     Vec::from_iter(views.iter().find_map(|view| Some(view.sightings().find(names_peers)?.to_clue(view.member.myid))))
+}
+
+/// Returns whether the lost quorum explains the finding.
+fn is_symptom(finding: &Finding) -> bool {
+    match finding {
+        Finding::Faulty { fault, .. } => fault.may_be_transient(),
+        finding => matches!(
+            finding,
+            Finding::MemberDown { .. } | Finding::MemberNotServing { .. } | Finding::NoLeader | Finding::ServerListTooLong { .. }
+        ),
+    }
 }

@@ -41,7 +41,7 @@ pub enum ReadOnlyReason {
     CustomAffinity,
     /// The JVM options were set by hand, and may hold secrets.
     CustomJvmOptions,
-    /// The field is a parameter of OpenSaola's package.
+    /// Only OpenSaola's package has a parameter for the field.
     NotOpenSaola,
 }
 

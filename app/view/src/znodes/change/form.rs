@@ -225,18 +225,8 @@ impl ZnodeForm {
     }
 
     fn limits(&self) -> Result<QuotaLimits, InvalidInput> {
-        let input = QuotaLimit::ALL.into_iter().map(|limit| (limit, self.limit(limit).trim())).filter(|(_, input)| !input.is_empty());
-        let parse = |(limit, input): (QuotaLimit, &str)| {
-            let field = Field::Quota(limit);
-            if !limit.is_bytes() {
-                // Servers before 3.7 fail on a count that doesn't fit into an `i32`.
-                let znodes = u64::try_from(parse_number::<i32>(field, input)?);
-                return znodes.map(|znodes| (limit, znodes)).map_err(|_| (field, FieldError::NotANumber { value: input.to_owned() }));
-            }
-            let bytes = Quantity::parse(input).map(Quantity::units).filter(|bytes| i64::try_from(*bytes).is_ok());
-            bytes.map(|bytes| (limit, bytes)).ok_or_else(|| (field, FieldError::NotAQuantity { value: input.chars().take(200).collect() }))
-        };
-        input.map(parse).collect()
+        let given = QuotaLimit::ALL.into_iter().filter(|limit| !self.limit(*limit).trim().is_empty());
+        given.map(|limit| Ok((limit, parse_limit(limit, self.limit(limit).trim())?))).collect()
     }
 
     fn version(&self) -> Result<Option<i32>, InvalidInput> {
@@ -250,6 +240,17 @@ impl ZnodeForm {
 
 fn parse_path(field: Field, text: &str) -> Result<ZnodePath, InvalidInput> {
     ZnodePath::parse_input(or_default(text, "/")).map_err(|error| (field, FieldError::Znode(ZnodeInputError::Path(error))))
+}
+
+fn parse_limit(limit: QuotaLimit, input: &str) -> Result<u64, InvalidInput> {
+    let field = Field::Quota(limit);
+    if limit.is_bytes() {
+        let bytes = Quantity::parse(input).map(Quantity::units).filter(|bytes| i64::try_from(*bytes).is_ok());
+        return bytes.ok_or_else(|| (field, FieldError::NotAQuantity { value: input.chars().take(200).collect() }));
+    }
+    // Servers before 3.7 fail on a count that doesn't fit into an `i32`.
+    let znodes = parse_number::<i32>(field, input)?;
+    u64::try_from(znodes).map_err(|_| (field, FieldError::NotANumber { value: input.to_owned() }))
 }
 
 fn parse_number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, InvalidInput> {
