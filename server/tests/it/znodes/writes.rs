@@ -43,3 +43,18 @@ async fn write_with_lost_response_is_detected_as_applied() {
     assert_eq!((direct.is_applied(&batch[0]).await, direct.is_applied(&batch[2]).await), (Some(true), Some(true)));
     assert_eq!(direct.is_applied(&set(1)).await, Some(false));
 }
+
+#[tokio::test]
+async fn acl_of_another_client_is_not_taken_for_the_lost_write() {
+    let session = connect_session(Members::shared().await.addresses[0]).await;
+    let path = ZnodePath::parse(&format!("/writes-{:08x}", rand::random::<u32>())).unwrap();
+    let acl = vec!["world:anyone:cdrwa".parse().unwrap()];
+    let create = Write::Create { path: path.clone(), data: None, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None };
+    let set_acl = |entry: &str| Write::Acl { path: path.clone(), acl: [entry.parse().unwrap()].into(), version: 0, czxid: None };
+    session.write(&[create], &mut Vec::new()).await.unwrap();
+    assert_eq!(session.is_applied(&set_acl("world:anyone:r")).await, Some(false));
+
+    session.write(&[set_acl("world:anyone:rwa")], &mut Vec::new()).await.unwrap();
+    assert_eq!(session.is_applied(&set_acl("world:anyone:rwa")).await, Some(true));
+    assert_eq!(session.is_applied(&set_acl("world:anyone:r")).await, None);
+}

@@ -1,7 +1,7 @@
 //! Determines the outcome of a write whose response was lost.
 
 use menagerie_core::error::LogError;
-use menagerie_model::znodes::change::ZnodeMode;
+use menagerie_model::znodes::{Acl, ZnodePath, change::ZnodeMode};
 
 use super::Write;
 use crate::{session::Session, znodes::ReadError};
@@ -16,8 +16,11 @@ impl Session {
         self.sync().await.ok_or_debug("could not sync before verifying a write")?;
         let current = self.data_and_stat(write.path()).await;
         match (write, current) {
-            (Write::Create { mode: ZnodeMode::Sequential, .. }, _)
-            | (_, Err(ReadError::NoAuth | ReadError::NoResponse(_) | ReadError::Other(_))) => None,
+            (Write::Create { mode: ZnodeMode::Sequential, .. }, _) => None,
+            (_, unread @ Err(ReadError::NoAuth | ReadError::NoResponse(_) | ReadError::Other(_))) => {
+                unread.ok_or_debug("could not read the znode of a write");
+                None
+            }
             (_, Ok((_, stat))) if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => None,
             (Write::Delete { .. }, Err(ReadError::NoNode)) => Some(true),
             (Write::Create { .. }, Err(ReadError::NoNode)) => Some(false),
@@ -27,13 +30,20 @@ impl Session {
                 1 if current == *data => Some(true),
                 _ => None,
             },
-            (Write::Acl { version, .. }, Ok((_, stat))) => match stat.aversion - version {
+            (Write::Acl { path, acl, version, .. }, Ok((_, stat))) => match stat.aversion - version {
                 0 => Some(false),
-                1 => Some(true),
+                // Another client may have set it.
+                1 if self.has_acl(path, acl).await => Some(true),
                 _ => None,
             },
             (Write::Delete { version, .. }, Ok((_, stat))) => (stat.version == *version).then_some(false),
             _ => None,
         }
+    }
+
+    /// An ACL with masked digests, or one that the server has expanded from `auth`, is not known to be the same.
+    async fn has_acl(&self, path: &ZnodePath, expected: &[Acl]) -> bool {
+        let Some(current) = self.acl(path).await.ok_or_debug("could not read the ACL of a write") else { return false };
+        current.iter().all(|entry| expected.contains(entry)) && expected.iter().all(|entry| current.contains(entry))
     }
 }
