@@ -32,7 +32,7 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
     let name = run.name.clone();
     let clock = run.engine.clock;
     let uid = run.with_retry(|| cluster.apply_bundle(&name, &spec, clock.now(), false)).await?;
-    run.record_created_uid(uid.into());
+    run.record_created_uid(uid);
     let now = run.engine.clock.now();
     run.save_checks(vec![check(Condition::ObjectsWritten, true, format!("{count} of {count}"), now)]).await
 }

@@ -12,6 +12,7 @@ use std::time::Duration;
 use menagerie_core::recreation::{self, Recreation};
 use menagerie_kubernetes::{FullStatefulSet, WriteError};
 use menagerie_model::{
+    Uid,
     actions::adoption::PodManagement,
     operations::{Condition, FailureReason},
 };
@@ -53,7 +54,7 @@ pub(super) async fn recreate(run: &mut Run<'_>, change: Change<'_>) -> Result<()
     };
     let uid = match record.new_uid.clone() {
         Some(uid) => uid,
-        None => replace(run, &mut record, change).await?.into(),
+        None => replace(run, &mut record, change).await?,
     };
     record.new_uid = Some(uid.clone());
     save(run, &record).await?;
@@ -94,13 +95,13 @@ async fn begin(run: &mut Run<'_>, change: Change<'_>) -> Result<Recreation, Halt
 }
 
 /// Drives the StatefulSet from any state to its successor, and returns the successor's UID.
-async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>) -> Result<String, Halt> {
+async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>) -> Result<Uid, Halt> {
     let cluster = run.cluster()?;
     let mut saved = record.manifest.as_ref().and_then(FullStatefulSet::from_json).ok_or(GONE)?;
     let token = saved.token().cloned().ok_or(GONE)?;
     loop {
         let result = match cluster.fetch_stateful_set(&run.name.namespace, &run.name.name).await {
-            Ok(Some(live)) if live.token() == Some(&token) => return Ok(live.uid().into()),
+            Ok(Some(live)) if live.token() == Some(&token) => return Ok(live.uid()),
             Ok(Some(live)) if live.uid() != saved.uid() => return Err(GONE),
             // Someone else has deleted it.
             Ok(live) if !record.is_deleting && live.as_ref().is_none_or(FullStatefulSet::is_terminating) => return Err(GONE),

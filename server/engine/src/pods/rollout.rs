@@ -77,7 +77,7 @@ const MAX_DELETED_PODS: usize = 3;
 struct PodTracker {
     has_new_values: BTreeMap<Uid, bool>,
     /// The time since which each old pod has blocked the rollout. Includes deleted pods.
-    stuck: BTreeMap<String, Timestamp>,
+    stuck: BTreeMap<Uid, Timestamp>,
     deleted: BTreeSet<Uid>,
 }
 
@@ -124,7 +124,7 @@ impl PodTracker {
             let is_blocking = unschedulable_message(facts).is_some() || is_failing_on_old_revision(snapshot, member);
             (is_old && is_blocking).then(|| (member.pod.clone(), facts.uid.clone()))
         })?;
-        let since = *self.stuck.entry(stuck.1.to_string()).or_insert(snapshot.at);
+        let since = *self.stuck.entry(stuck.1.clone()).or_insert(snapshot.at);
         (since.seconds_until(snapshot.at) >= STUCK_TIMEOUT_S && self.deleted.len() < MAX_DELETED_PODS).then_some(stuck)
     }
 }

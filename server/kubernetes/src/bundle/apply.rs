@@ -9,7 +9,7 @@ use kube::{
     api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
 };
 use menagerie_core::{config::Route, error::LogError};
-use menagerie_model::{EnsembleName, Timestamp, actions::create::CreateSpec, plan::Write};
+use menagerie_model::{EnsembleName, Timestamp, Uid, actions::create::CreateSpec, plan::Write};
 use secrecy::SecretString;
 
 use super::{Bundle, BundleObject, PollSource, Target, build_objects, needs_secret, opensaola, secret, writes};
@@ -65,7 +65,7 @@ impl Cluster {
     }
 
     /// Writes the bundle and returns the UID of the object that identifies the ensemble. With `dry_run`, the API server only validates it.
-    pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, now: Timestamp, dry_run: bool) -> Result<String, WriteError> {
+    pub async fn apply_bundle(&self, name: &EnsembleName, spec: &CreateSpec, now: Timestamp, dry_run: bool) -> Result<Uid, WriteError> {
         let mut objects = build_objects(name, spec, &self.bundle_target(name).await);
         objects.iter_mut().for_each(opensaola::set_random_password);
         let (namespaces, rest) = objects.split_at(objects.iter().take_while(|object| object.namespace.is_empty()).count());
@@ -84,7 +84,7 @@ impl Cluster {
                 self.create_optional_objects(&Bundle { ensemble: name, spec }.as_parent(self, uid.clone(), now), spec, dry_run).await?;
             }
         }
-        Ok(uid)
+        Ok(uid.into())
     }
 
     /// Builds the StatefulSet of a new ensemble. Returns `None` if an operator would.

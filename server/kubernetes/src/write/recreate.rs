@@ -145,12 +145,12 @@ impl Cluster {
     }
 
     /// Creates a StatefulSet like `set`, and returns its UID.
-    pub async fn create_successor(&self, set: &FullStatefulSet, dry_run: bool) -> Result<String, WriteError> {
+    pub async fn create_successor(&self, set: &FullStatefulSet, dry_run: bool) -> Result<Uid, WriteError> {
         let ObjectMeta { name, labels, annotations, owner_references, .. } = set.0.metadata.clone();
         let metadata = ObjectMeta { name, labels, annotations, owner_references, ..ObjectMeta::default() };
         let successor = StatefulSet { metadata, spec: set.0.spec.clone(), status: None };
         let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
-        Ok(with_timeout(set.title(), self.api_of(set).create(&params, &successor)).await?.uid().unwrap_or_default())
+        Ok(with_timeout(set.title(), self.api_of(set).create(&params, &successor)).await?.uid().unwrap_or_default().into())
     }
 
     /// Returns whether the caches show the StatefulSet with this UID as the owner of all its pods.

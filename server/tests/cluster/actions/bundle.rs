@@ -181,7 +181,7 @@ async fn mark_formed_refuses_different_uid() {
     assert_eq!((observed.uid.as_str(), observed.formed), (uid.as_str(), Some(false)));
     let error = env.cluster.mark_formed(&name, &"another".into()).await.unwrap_err();
     assert!(matches!(error, WriteError::NotFound { .. }), "{error:?}");
-    env.cluster.mark_formed(&name, &uid.as_str().into()).await.unwrap();
+    env.cluster.mark_formed(&name, &uid).await.unwrap();
     env.wait_for("the annotation", async || (env.observe("zk-anew")?.formed == Some(true)).then_some(())).await;
     env.remove().await;
 }
