@@ -1,6 +1,7 @@
 //! The forms and plan pages of the actions on an ensemble.
 
 pub mod create;
+mod errors;
 pub mod expand_volumes;
 pub mod input;
 pub mod pages;

@@ -24,6 +24,7 @@ use menagerie_model::{
 };
 
 use super::{CreateForm, CreateOffer, features};
+use crate::actions::errors::Errors;
 
 /// A StatefulSet's name plus `-NN` and the controller's revision hash must fit into a label of 63 characters.
 const MAX_NAME_LEN: u8 = 52;
@@ -71,7 +72,7 @@ pub fn check(
         input => parse_yes_no(input).map(|is_wanted| is_wanted && driver == Some(DriverKind::StatefulSet)),
     };
     let network_policy = errors.record(Field::NetworkPolicy, network_policy);
-    let pods = errors.check_pods(form, driver);
+    let pods = check_pods(form, driver, &mut errors);
     let settings = driver.and_then(|driver| errors.record_all(features::check_settings(form, driver)));
     let security = driver.and_then(|driver| errors.record_all(features::check_security(form, driver)));
     if form.log_format.trim() == "json" && version.is_some_and(|offer| !release::has_logback(&offer.version)) {
@@ -108,29 +109,11 @@ pub fn check(
     }
 }
 
-/// The errors found so far, in form order.
-#[derive(Default)]
-struct Errors(Vec<InvalidField>);
-
-impl Errors {
-    fn add(&mut self, field: Field, error: FieldError) {
-        self.0.push(InvalidField { field, error });
-    }
-
-    /// Validates the pod template fields by the rules of the object that would store them.
-    fn check_pods(&mut self, form: &CreateForm, driver: Option<DriverKind>) -> Option<Vec<PodChange>> {
-        let source = PodTemplateSource::for_driver(driver?, ScalingMethod::Menagerie)?;
-        let request = PodValues::from([(PodKey::Cpu, form.cpu.trim().to_owned())]);
-        self.record_all(form.pod_form().changes(source, &request, &[]))
-    }
-
-    fn record_all<T>(&mut self, result: Result<T, Vec<InvalidField>>) -> Option<T> {
-        result.map_err(|errors| self.0.extend(errors)).ok()
-    }
-
-    fn record<T>(&mut self, field: Field, result: Result<T, FieldError>) -> Option<T> {
-        result.map_err(|error| self.add(field, error)).ok()
-    }
+/// Validates the pod template fields by the rules of the object that would store them.
+fn check_pods(form: &CreateForm, driver: Option<DriverKind>, errors: &mut Errors) -> Option<Vec<PodChange>> {
+    let source = PodTemplateSource::for_driver(driver?, ScalingMethod::Menagerie)?;
+    let request = PodValues::from([(PodKey::Cpu, form.cpu.trim().to_owned())]);
+    errors.record_all(form.pod_form().changes(source, &request, &[]))
 }
 
 /// Trims the input. Fails if nothing remains.

@@ -1,6 +1,6 @@
 //! The security form, which the page, REST and the create form share.
 
-use crate::checkbox;
+use crate::{actions::errors::Errors, checkbox};
 use menagerie_model::{
     actions::security::{MAX_USERS, SecurityChange, SecurityField, TlsChoice},
     ensemble::security::{CertificateSource, MENAGERIE_USER, SUPER_USER},
@@ -85,18 +85,22 @@ impl SecurityForm {
     pub fn to_change(&self) -> Result<SecurityChange, Vec<InvalidField>> {
         let mut errors = Errors::default();
         let change = SecurityChange {
-            tls: self.parse_tls().unwrap_or_else(|(field, error)| errors.record(field, Err(error))),
-            allows_plaintext: errors.record(SecurityField::Plaintext, parse_flag(&self.plaintext)),
-            member_sasl: errors.record(SecurityField::MemberSasl, parse_flag(&self.member_sasl)),
-            requires_sasl: errors.record(SecurityField::RequireSasl, parse_flag(&self.require_sasl)),
-            add_users: errors.record(SecurityField::AddUsers, parse_users(&self.add_users, &[SUPER_USER, MENAGERIE_USER])),
-            remove_users: errors.record(SecurityField::RemoveUsers, parse_users(&self.remove_users, &[SUPER_USER, MENAGERIE_USER])),
-            rotate: errors.record(SecurityField::Rotate, parse_users(&self.rotate, &[])),
-            retire: errors.record(SecurityField::Retire, parse_users(&self.retire, &[])),
+            tls: self.parse_tls().unwrap_or_else(|(field, error)| errors.record(Field::Security(field), Err(error))),
+            allows_plaintext: errors.record(Field::Security(SecurityField::Plaintext), parse_flag(&self.plaintext)).unwrap_or_default(),
+            member_sasl: errors.record(Field::Security(SecurityField::MemberSasl), parse_flag(&self.member_sasl)).unwrap_or_default(),
+            requires_sasl: errors.record(Field::Security(SecurityField::RequireSasl), parse_flag(&self.require_sasl)).unwrap_or_default(),
+            add_users: errors
+                .record(Field::Security(SecurityField::AddUsers), parse_users(&self.add_users, &[SUPER_USER, MENAGERIE_USER]))
+                .unwrap_or_default(),
+            remove_users: errors
+                .record(Field::Security(SecurityField::RemoveUsers), parse_users(&self.remove_users, &[SUPER_USER, MENAGERIE_USER]))
+                .unwrap_or_default(),
+            rotate: errors.record(Field::Security(SecurityField::Rotate), parse_users(&self.rotate, &[])).unwrap_or_default(),
+            retire: errors.record(Field::Security(SecurityField::Retire), parse_users(&self.retire, &[])).unwrap_or_default(),
         };
         // Removing and adding a user at once would look like a reset of the password, and be none.
         if let Some(user) = change.add_users.iter().find(|user| change.remove_users.contains(user)) {
-            errors.record::<()>(SecurityField::AddUsers, Err(FieldError::AlsoRemoved { value: user.clone() }));
+            errors.add(Field::Security(SecurityField::AddUsers), FieldError::AlsoRemoved { value: user.clone() });
         }
         if errors.0.is_empty() { Ok(change) } else { Err(errors.0) }
     }
@@ -117,15 +121,6 @@ impl SecurityForm {
             _ => return Err((SecurityField::Tls, FieldError::NotOffered { value: self.tls.trim().to_owned() })),
         };
         Ok(Some(TlsChoice::On(source)))
-    }
-}
-
-#[derive(Default)]
-struct Errors(Vec<InvalidField>);
-
-impl Errors {
-    fn record<T: Default>(&mut self, field: SecurityField, result: Result<T, FieldError>) -> T {
-        result.map_err(|error| self.0.push(InvalidField { field: Field::Security(field), error })).unwrap_or_default()
     }
 }
 
