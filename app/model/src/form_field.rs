@@ -97,6 +97,8 @@ pub enum Field {
     Czxid,
     /// The number of children deleted at once.
     Batch,
+    /// The number of znodes that were seen in a subtree.
+    Count,
     /// An alert rule.
     Rule,
     /// A label selector for ensembles.
@@ -183,6 +185,7 @@ impl Field {
             Field::Mode => "mode",
             Field::Ttl => "ttl",
             Field::Batch => "batch",
+            Field::Count => "count",
             Field::Czxid => "czxid",
             Field::Rule => "rule",
             Field::Labels => "labels",

@@ -85,6 +85,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Mode => text!("Mode", "类型"),
         Field::Czxid => text!("Creating transaction", "创建事务"),
         Field::Batch => text!("Batch size", "每批数量"),
+        Field::Count => text!("Number of znodes", "znode 数量"),
         Field::Ttl => text!("Time to live", "存活时间"),
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),

@@ -198,6 +198,9 @@ impl ZnodeForm {
         let bytes = match file {
             Some(bytes) => bytes,
             None if self.needs_file() => return Err((Field::Data, FieldError::Missing)),
+            None if !self.format.is_empty() && self.format != self.format().key() => {
+                return Err((Field::Data, FieldError::NotOffered { value: self.format.chars().take(200).collect() }));
+            }
             None if self.format() == InputFormat::Null && self.data.is_empty() => return Ok(None),
             None => self.format().decode(&self.restore_line_endings(&self.data)).map_err(invalid)?,
         };
@@ -234,7 +237,7 @@ impl ZnodeForm {
     }
 
     fn subtree_count(&self) -> Result<Option<u64>, InvalidInput> {
-        if self.recursive { parse_number(Field::Members, &self.count).map(Some) } else { Ok(None) }
+        if self.recursive { parse_number(Field::Count, &self.count).map(Some) } else { Ok(None) }
     }
 }
 

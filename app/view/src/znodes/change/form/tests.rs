@@ -18,11 +18,12 @@ fn errors_name_their_field() {
     assert_eq!(invalid_field(ZnodeAction::Write, |form| form.version = "new".into()), Field::Version);
     assert_eq!(invalid_field(ZnodeAction::Write, |form| (form.format, form.data) = ("json".into(), "{".into())), Field::Data);
     assert_eq!(invalid_field(ZnodeAction::Write, |form| (form.format, form.data) = ("hex".into(), "0a 1".into())), Field::Data);
+    assert_eq!(invalid_field(ZnodeAction::Write, |form| form.format = "base64".into()), Field::Data);
     assert_eq!(invalid_field(ZnodeAction::Write, |form| form.data = "x".repeat(MAX_DATA_BYTES + 1)), Field::Data);
     assert_eq!(invalid_field(ZnodeAction::Acl, |form| form.acl = "world:anyone:xyz".into()), Field::Acl);
     assert_eq!(invalid_field(ZnodeAction::Quota, |form| form.hard_bytes = "many".into()), Field::Quota(QuotaLimit::HardBytes));
     assert_eq!(invalid_field(ZnodeAction::Quota, |form| form.znodes = "-1".into()), Field::Quota(QuotaLimit::Znodes));
-    assert_eq!(invalid_field(ZnodeAction::Delete, |form| form.recursive = true), Field::Members);
+    assert_eq!(invalid_field(ZnodeAction::Delete, |form| form.recursive = true), Field::Count);
 }
 
 #[test]
