@@ -82,6 +82,11 @@ impl Acl {
         };
         self.scheme == "digest" && !self.is_masked() && !self.id.split_once(':').is_some_and(|(_, hash)| is_hash(hash))
     }
+
+    /// Returns whether an entry has a password in place of a digest, and no valid entry has the right to repair that.
+    pub fn is_administered_by_password(acl: &[Self]) -> bool {
+        acl.iter().any(Self::has_invalid_digest) && acl.iter().all(|entry| !entry.admin || entry.has_invalid_digest())
+    }
 }
 
 impl fmt::Display for Acl {

@@ -83,7 +83,7 @@ fn check(path: &str, znode: &Znode) -> Result<(), Failure> {
         "is too long or too deep, or has a character that can't be imported".to_owned()
     } else if acl.is_empty() {
         "has an ACL that the snapshot doesn't list. Name the folder with the snapshots and the transaction logs".to_owned()
-    } else if acl.iter().any(Acl::has_invalid_digest) && acl.iter().all(|entry| !entry.admin || entry.has_invalid_digest()) {
+    } else if Acl::is_administered_by_password(&acl) {
         "has a password in place of a digest in its ACL, and no other administrator".to_owned()
     } else if znode.data.as_ref().is_some_and(|data| data.len() > MAX_DATA_BYTES) {
         format!("has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one znode")

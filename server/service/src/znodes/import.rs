@@ -196,8 +196,7 @@ impl ZnodeService {
     ///
     /// An export may contain such entries without needing them, left over from a mistake.
     fn relies_on_password(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
-        let has_other_admin = acl.iter().any(|entry| entry.admin && !entry.has_invalid_digest());
-        acl.iter().any(Acl::has_invalid_digest) && (!has_other_admin || self.locks_out(name, session, acl))
+        Acl::is_administered_by_password(acl) || (acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, session, acl))
     }
 
     /// Advances the counters of znodes that earlier imports created. Their children must already exist, or the counters end up too high.
