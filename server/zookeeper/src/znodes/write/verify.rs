@@ -1,7 +1,7 @@
 //! Determines the outcome of a write whose response was lost.
 
 use menagerie_core::error::LogError;
-use menagerie_model::znodes::{Acl, ZnodePath, change::ZnodeMode};
+use menagerie_model::znodes::{Acl, Stat, ZnodePath, change::ZnodeMode};
 
 use super::Write;
 use crate::{session::Session, znodes::ReadError};
@@ -33,7 +33,7 @@ impl Session {
             (Write::Acl { path, acl, version, .. }, Ok((_, stat))) => match stat.aversion - version {
                 0 => Some(false),
                 // Another client may have set it.
-                1 if self.has_acl(path, acl).await => Some(true),
+                1 if self.has_acl(path, acl, &stat).await => Some(true),
                 _ => None,
             },
             (Write::Delete { version, .. }, Ok((_, stat))) => (stat.version == *version).then_some(false),
@@ -41,9 +41,14 @@ impl Session {
         }
     }
 
+    /// Returns whether the znode had this ACL when `seen` was read.
+    ///
     /// An ACL with masked digests, or one that the server has expanded from `auth`, is not known to be the same.
-    async fn has_acl(&self, path: &ZnodePath, expected: &[Acl]) -> bool {
-        let Some(current) = self.acl(path).await.ok_or_debug("could not read the ACL of a write") else { return false };
+    async fn has_acl(&self, path: &ZnodePath, expected: &[Acl], seen: &Stat) -> bool {
+        let Some((current, stat)) = self.acl_and_stat(path).await.ok_or_debug("could not read the ACL of a write") else { return false };
+        if stat.czxid != seen.czxid || stat.aversion != seen.aversion {
+            return false;
+        }
         current.iter().all(|entry| expected.contains(entry)) && expected.iter().all(|entry| current.contains(entry))
     }
 }
