@@ -82,10 +82,7 @@ impl Cluster {
 
     async fn load_set_context<'a>(&self, request: &'a PreflightRequest<'a>, name: &str) -> Option<SetContext<'a>> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), &request.observed.name.namespace);
-        let stateful_set = with_timeout(format!("StatefulSet {name}"), sets.get_opt(name))
-            .await
-            .ok_or_debug("could not read what a new pod needs")
-            .flatten()?;
+        let stateful_set = try_request(format!("StatefulSet {name}"), sets.get_opt(name)).await.flatten()?;
         let pod_spec = stateful_set.spec.as_ref()?.template.spec.clone()?;
         Some(SetContext { stateful_set, pod_spec, request, nodes: self.nodes() })
     }
@@ -114,4 +111,9 @@ impl Cluster {
 /// Strips the ordinal from a pod name.
 fn stateful_set_name(pod: &str) -> &str {
     pod.rsplit_once('-').map_or(pod, |(set, _)| set)
+}
+
+/// Awaits a request whose failure only leaves a check undecided.
+async fn try_request<T>(object: String, request: impl Future<Output = kube::Result<T>>) -> Option<T> {
+    with_timeout(object, request).await.ok_or_debug("could not read what a new pod needs")
 }

@@ -20,7 +20,7 @@ pub mod validate;
 pub use credential::{Credentials, Secrets};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{Error, Result},
 };
 use menagerie_model::{
     access::{Scope, Verb},
@@ -86,8 +86,7 @@ impl AccessService {
         let intent = AuditIntent::new(cx, action, now).with_change(before, after);
         let error = match self.store.change_access(change, &intent, now).await? {
             ChangeOutcome::Done => {
-                // The change is committed. If this refresh fails, the background task catches up shortly.
-                self.accounts.refresh().await.ok_or_warn("could not reload the access cache");
+                self.accounts.refresh_after_commit().await;
                 return Ok(());
             }
             ChangeOutcome::NotFound => not_found_error(change),

@@ -4,10 +4,10 @@
 
 use k8s_openapi::api::core::v1::{Node as KubeNode, PodSpec};
 use kube::{Api, api::ListParams};
-use menagerie_core::error::LogError;
 use menagerie_model::kubernetes::{image::canonical, node::Node};
 
-use crate::{Cluster, pod::Pod, write::with_timeout};
+use super::try_request;
+use crate::{Cluster, pod::Pod};
 
 /// The kubelet's limit on images in a node's status.
 const MAX_REPORTED_IMAGES: usize = 50;
@@ -50,11 +50,7 @@ impl Cluster {
     async fn images_on(&self, node: &str) -> Option<(Vec<String>, bool)> {
         let nodes: Api<KubeNode> = Api::all(self.client.clone());
         let params = ListParams::default().fields(&format!("metadata.name={node}"));
-        let object = with_timeout(format!("Node {node}"), nodes.list(&params))
-            .await
-            .ok_or_debug("could not read what a new pod needs")?
-            .items
-            .pop()?;
+        let object = try_request(format!("Node {node}"), nodes.list(&params)).await?.items.pop()?;
         let images = object.status?.images?;
         let is_complete = images.len() < MAX_REPORTED_IMAGES;
         Some((images.into_iter().flat_map(|image| image.names.unwrap_or_default()).collect(), is_complete))

@@ -2,11 +2,10 @@
 
 use k8s_openapi::api::core::v1::ResourceQuota;
 use kube::{Api, api::ListParams};
-use menagerie_core::error::LogError;
 use menagerie_model::plan::preflight::QuotaUsage;
 
-use super::LIST_QUOTAS;
-use crate::{Cluster, write::with_timeout};
+use super::{LIST_QUOTAS, try_request};
+use crate::Cluster;
 
 impl Cluster {
     pub(super) async fn quotas(&self, namespace: &str) -> Vec<QuotaUsage> {
@@ -35,10 +34,7 @@ impl Cluster {
             return None;
         }
         let quotas: Api<ResourceQuota> = Api::namespaced(self.client.clone(), namespace);
-        with_timeout("the quotas".into(), quotas.list(&ListParams::default()))
-            .await
-            .ok_or_debug("could not read what a new pod needs")
-            .map(|list| list.items)
+        try_request("the quotas".into(), quotas.list(&ListParams::default())).await.map(|list| list.items)
     }
 }
 

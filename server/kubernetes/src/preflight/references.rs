@@ -9,10 +9,10 @@ use kube::{
     Api, Resource,
     api::{ApiResource, DynamicObject},
 };
-use menagerie_core::error::LogError;
 use menagerie_model::Permission;
 
-use crate::{Cluster, write::with_timeout};
+use super::try_request;
+use crate::Cluster;
 
 const GET_SECRETS: Permission = Permission::new("get", "", "secrets");
 const GET_CONFIG_MAPS: Permission = Permission::new("get", "", "configmaps");
@@ -44,9 +44,7 @@ impl Cluster {
         let mut absent = Vec::new();
         for name in names {
             let object = format!("{} {name}", K::kind(&()));
-            if let Some(None) =
-                with_timeout(object.clone(), api.get_metadata_opt(name)).await.ok_or_debug("could not read what a new pod needs")
-            {
+            if let Some(None) = try_request(object.clone(), api.get_metadata_opt(name)).await {
                 absent.push(object);
             }
         }

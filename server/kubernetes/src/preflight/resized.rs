@@ -5,14 +5,14 @@ use k8s_openapi::api::{
     core::v1::{Container, PersistentVolumeClaim, Pod, PodSpec},
 };
 use kube::Api;
-use menagerie_core::{error::LogError, observed::ObservedEnsemble};
+use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     kubernetes::quantity::Quantity,
     plan::{GuardFact, preflight::PreflightFact},
 };
 
-use super::stateful_set_name;
-use crate::{Cluster, write::with_timeout};
+use super::{stateful_set_name, try_request};
+use crate::Cluster;
 
 impl Cluster {
     /// Returns, for each claim template, the largest of the members' claims if that was expanded.
@@ -37,8 +37,7 @@ impl Cluster {
         let api: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let mut resized = Vec::new();
         for name in pods {
-            let pod =
-                with_timeout(format!("Pod {name}"), api.get_opt(name)).await.ok_or_debug("could not read what a new pod needs").flatten();
+            let pod = try_request(format!("Pod {name}"), api.get_opt(name)).await.flatten();
             let Some(pod) = pod.filter(was_resized) else { continue };
             let template = self.read_set(namespace, stateful_set_name(name)).await.and_then(|set| set.spec?.template.spec);
             if template.zip(pod.spec).is_some_and(|(template, pod)| resources_differ(&template, &pod)) {
@@ -50,7 +49,7 @@ impl Cluster {
 
     async fn read_set(&self, namespace: &str, name: &str) -> Option<StatefulSet> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await.ok_or_debug("could not read what a new pod needs").flatten()
+        try_request(format!("StatefulSet {name}"), sets.get_opt(name)).await.flatten()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::Api;
-use menagerie_core::{error::LogError, observed::ObservedEnsemble};
+use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
     ensemble::member::PodFacts,
     kubernetes::image::may_stand_for,
@@ -10,8 +10,8 @@ use menagerie_model::{
 };
 use serde_json::Value;
 
-use super::GET_REVISIONS;
-use crate::{Cluster, template_diff::diff_lines, write::with_timeout};
+use super::{GET_REVISIONS, try_request};
+use crate::{Cluster, template_diff::diff_lines};
 
 const DATALESS_VOLUME_KINDS: [&str; 4] = ["configMap", "secret", "projected", "downwardAPI"];
 
@@ -41,10 +41,7 @@ impl Cluster {
         }
         let revisions: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
         let read = async |name: &str| {
-            let revision = with_timeout(format!("ControllerRevision {name}"), revisions.get_opt(name))
-                .await
-                .ok_or_debug("could not read what a new pod needs")
-                .flatten()?;
+            let revision = try_request(format!("ControllerRevision {name}"), revisions.get_opt(name)).await.flatten()?;
             revision.data.and_then(|data| data.0.pointer("/spec/template").cloned())
         };
         match (read(current).await, read(&next).await) {

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::{NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume};
 use kube::Api;
-use menagerie_core::{error::LogError, observed::ObservedMember};
+use menagerie_core::observed::ObservedMember;
 use menagerie_model::{
     actions::pod_template::AntiAffinity,
     kubernetes::node::{Node, NodeTerms, PodRequirements, Requirement},
 };
 
-use super::{GET_VOLUMES, SetContext};
-use crate::{Cluster, write::with_timeout};
+use super::{GET_VOLUMES, SetContext, try_request};
+use crate::Cluster;
 
 impl Cluster {
     /// Returns the node affinity of each of the pod's volumes.
@@ -26,10 +26,7 @@ impl Cluster {
         for claim in set.claims(pod) {
             let bound = self.objects.claims.find(namespace, &claim).and_then(|claim| claim.spec.as_ref()?.volume_name.clone());
             let Some(volume) = bound else { continue };
-            let object = with_timeout(format!("PersistentVolume {volume}"), volumes.get_opt(&volume))
-                .await
-                .ok_or_debug("could not read what a new pod needs")
-                .flatten();
+            let object = try_request(format!("PersistentVolume {volume}"), volumes.get_opt(&volume)).await.flatten();
             let required = object.and_then(|volume| volume.spec?.node_affinity?.required);
             affinities.extend(required.map(|required| to_node_terms(&required.node_selector_terms)));
         }

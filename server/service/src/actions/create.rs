@@ -78,13 +78,12 @@ impl ActionService {
     pub async fn needs_create_form(&self, cx: &RequestContext) -> bool {
         let Ok(form) = self.first_ensemble_form(cx) else { return false };
         let name = requested_name(&form);
-        !cx.rights().may(Verb::Create, &name)
-            || self
-                .self_service()
-                .covering_policies(&name)
-                .await
-                .ok_or_warn("could not read the policies for the create form")
-                .is_some_and(|policies| !policies.is_empty())
+        !cx.rights().may(Verb::Create, &name) || !self.policies_for_form(&name).await.is_empty()
+    }
+
+    /// Returns none if they can't be read. The plan then says so, and can't start.
+    async fn policies_for_form(&self, name: &EnsembleName) -> Vec<Policy> {
+        self.self_service().covering_policies(name).await.ok_or_warn("could not read the policies of a new ensemble").unwrap_or_default()
     }
 
     /// Plans the creation from a complete form. Fails with the first validation error.
@@ -145,13 +144,7 @@ impl ActionService {
             let cluster = self.clusters.find(&name.cluster)?;
             if form.reuse_volumes { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
         };
-        // If the policies can't be read, the plan says so and can't start.
-        let policies = self
-            .self_service()
-            .covering_policies(&requested_name(form))
-            .await
-            .ok_or_warn("could not read the policies for the create form")
-            .unwrap_or_default();
+        let policies = self.policies_for_form(&requested_name(form)).await;
         let result = check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
         let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
         self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))

@@ -2,7 +2,7 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{Error, Result},
 };
 use menagerie_model::{
     alerts::notice::NoticeKind,
@@ -86,8 +86,7 @@ impl RequestService {
             Err(error) => return Err(self.request_error(error).await),
         }
         if matches!(effect, Some(RequestEffect::Grant(..))) {
-            // The role is committed. If this refresh fails, the background task catches up shortly.
-            self.accounts.refresh().await.ok_or_warn("could not reload the access cache");
+            self.accounts.refresh_after_commit().await;
         }
         self.notify_operations_changed();
         Ok(())

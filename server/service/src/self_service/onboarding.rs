@@ -4,7 +4,7 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{Error, Result},
 };
 use menagerie_model::{
     access::{ANY_GROUP, AccountKind, Binding, GroupRule, Role, Scope},
@@ -88,8 +88,7 @@ impl PolicyService {
 
         let stored = self.store.onboard_team(&batch.changes, &policy, &intent).await?;
         let policy = stored.ok_or_else(|| Error::new(AppError::Changed, "could not onboard a team: a concurrent change conflicts"))?;
-        // The team is committed. If this refresh fails, the background task catches up shortly.
-        self.accounts.refresh().await.ok_or_warn("could not reload the access cache");
+        self.accounts.refresh_after_commit().await;
         Ok(OnboardedTeam { policy, passwords })
     }
 

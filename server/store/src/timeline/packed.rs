@@ -6,6 +6,7 @@ use flate2::{
     Compression,
     bufread::{DeflateDecoder, DeflateEncoder},
 };
+use menagerie_core::error::LogError;
 use menagerie_model::{
     MyId, Timestamp,
     timeline::series::{Line, Metric, Series},
@@ -34,7 +35,8 @@ impl PackedSeries {
         };
         let stored: Stored = (series.step_ms, series.lines.iter().map(line).collect());
         let mut bytes = Vec::new();
-        DeflateEncoder::new(&rmp_serde::to_vec(&stored).ok()?[..], Compression::default()).read_to_end(&mut bytes).ok()?;
+        let encoded = rmp_serde::to_vec(&stored).ok_or_warn("could not encode a series")?;
+        DeflateEncoder::new(&encoded[..], Compression::default()).read_to_end(&mut bytes).ok_or_warn("could not compress a series")?;
         Some(Self { span: series.span(), bytes })
     }
 

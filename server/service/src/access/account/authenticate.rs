@@ -28,6 +28,11 @@ impl Accounts {
         Ok(())
     }
 
+    /// Reloads the access cache after a change, so that it applies at once. If that fails, the background task catches up shortly.
+    pub(crate) async fn refresh_after_commit(&self) {
+        self.refresh().await.ok_or_warn("could not reload the access cache");
+    }
+
     /// Drops expired bindings from the cache, which makes open streams check their permissions again.
     pub fn evict_expired_bindings(&self) {
         let now = self.clock.now();

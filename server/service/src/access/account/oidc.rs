@@ -63,7 +63,7 @@ impl Accounts {
             return Err(Error::new(AppError::AccountDisabled, "could not sign in: the account is disabled"));
         }
         // Apply a new user's group roles immediately.
-        self.refresh().await.ok_or_warn("could not reload the access cache");
+        self.refresh_after_commit().await;
         let user = User { account: stored.account, name: stored.name, origin: visitor.origin.clone() };
         Ok(OidcSignIn { user, next, identity, tokens, is_renewable })
     }
