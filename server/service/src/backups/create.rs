@@ -205,14 +205,8 @@ impl BackupWriter<'_> {
     async fn report_progress(&mut self) -> io::Result<()> {
         if self.reported_at.elapsed() > PROGRESS_INTERVAL {
             // A brief database outage doesn't abort the backup.
-            if !self
-                .services
-                .store
-                .update_backup(self.claim, self.services.clock.now(), &self.backup)
-                .await
-                .ok_or_warn("could not record the progress of a backup")
-                .unwrap_or(true)
-            {
+            let is_running = self.services.store.update_backup(self.claim, self.services.clock.now(), &self.backup).await;
+            if is_running.ok_or_warn("could not record the progress of a backup") == Some(false) {
                 return Err(io::Error::other("it was marked as interrupted"));
             }
             self.reported_at = Instant::now();

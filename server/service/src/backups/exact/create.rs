@@ -231,13 +231,8 @@ impl BackupService {
         loop {
             sleep(PROGRESS_INTERVAL).await;
             let progress = ExactBackup { bytes: size.bytes(), ..started.clone() };
-            if !self
-                .store
-                .update_exact_backup(name, &progress, self.clock.now())
-                .await
-                .ok_or_warn("could not record the progress of a backup")
-                .unwrap_or(true)
-            {
+            let is_running = self.store.update_exact_backup(name, &progress, self.clock.now()).await;
+            if is_running.ok_or_warn("could not record the progress of a backup") == Some(false) {
                 return;
             }
         }

@@ -96,13 +96,13 @@ impl BackupService {
 
     /// Begins one scheduled rehearsal, if any is due.
     pub async fn begin_due_rehearsal(&self) -> Result<()> {
-        let scheduled = self.backups.cache.exact.proven.borrow().clone();
-        if scheduled.is_empty() {
+        let scheduled = &self.backups.cache.exact.proven;
+        if scheduled.borrow().is_empty() {
             return Ok(());
         }
         // The schedule of a deleted ensemble never runs, and another replica may know a cluster that this one doesn't.
         let statuses = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
-        let uids: Vec<Uid> = statuses.map(|status| status.uid.clone()).filter(|uid| scheduled.contains_key(uid)).collect();
+        let uids: Vec<Uid> = statuses.map(|status| status.uid.clone()).filter(|uid| scheduled.borrow().contains_key(uid)).collect();
         let now = self.clock.now();
         let Some(due) = self.store.claim_rehearsal_schedule(now, now.plus_ms(MINUTE), &uids).await? else { return Ok(()) };
         let StoredRehearsalSchedule { owner, schedule } = due;
