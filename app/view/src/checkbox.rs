@@ -20,7 +20,7 @@ pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D
     Ok(is_checked(&String::deserialize(deserializer)?))
 }
 
-/// A box that any value but the empty one checks. Released URLs such as `?review=1` rely on that.
+/// A box that any value but the empty one checks. The pages send `yes`, but earlier releases accepted `?review=1` too.
 pub mod any_value {
     use serde::{Deserialize, Deserializer};
 

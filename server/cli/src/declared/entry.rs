@@ -111,7 +111,8 @@ impl fmt::Display for Entry<'_> {
 }
 
 async fn plan_policy(cx: &Context<'_>, policy: &Policy) -> Result<Vec<Difference>> {
-    // A team can keep a copy of its policy in its files, although it lacks permission to preview a change.
+    // A team can keep a copy of its policy in its files, although it lacks permission to preview a change. If the read fails, the
+    // policy is new or the preview reports the cause.
     let stored = cx.client.get::<StoredPolicy>(&["policy"], &[("scope", &policy.scope)]).await;
     if stored.is_ok_and(|stored| stored.policy == *policy) {
         return Ok(Vec::new());
