@@ -8,3 +8,4 @@ pub mod permission;
 pub mod pod;
 pub mod quantity;
 pub mod selector;
+pub mod update_strategy;

@@ -24,7 +24,7 @@ use menagerie_model::{
         status::{Evidence, KubeEvent},
         stopped::Stopped,
     },
-    kubernetes::{node::PodRequirements, selector::Labels},
+    kubernetes::{node::PodRequirements, selector::Labels, update_strategy::UpdateStrategy},
     timestamp::MINUTE,
 };
 use tokio::time::Instant;
@@ -90,8 +90,7 @@ pub struct ObservedEnsemble {
     pub settings_written: Option<Timestamp>,
     /// The template and settings that members have served with, and any newer ones.
     pub last_known_good: LastKnownGood,
-    /// `RollingUpdate` or `OnDelete`.
-    pub update_strategy: String,
+    pub update_strategy: UpdateStrategy,
     /// The reason, if any, why Kubernetes wouldn't roll the pods one by one.
     pub rollout_blocker: Option<RolloutBlocker>,
     /// The StatefulSet settings that determine how members join and leave.

@@ -165,7 +165,7 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState,
         if state.is_unreadable {
             return Err(run.conflict());
         }
-        let is_observed = live.is_effective || snapshot.observed.update_strategy != "OnDelete";
+        let is_observed = live.is_effective || !snapshot.observed.update_strategy.is_on_delete();
         if live.security.as_ref() == Some(&state.template) && is_observed && run.engine.state.is_listed(&name.cluster) {
             return Ok((live, state, snapshot));
         }

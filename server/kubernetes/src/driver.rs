@@ -141,6 +141,12 @@ pub struct StatefulSetObjects {
     pub events: Vec<Arc<KubeEvent>>,
 }
 
+impl OwnerObject {
+    fn driver(&self) -> &'static dyn Driver {
+        driver(self.driver)
+    }
+}
+
 /// Returns the driver for a kind of custom resource.
 pub(crate) fn driver(kind: DriverKind) -> &'static dyn Driver {
     match kind {
@@ -159,7 +165,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
     let meta = top.or(objects.sets.first().map(|set| &set.stateful_set.metadata))?;
     let kind = objects.owners.first().map_or("StatefulSet", |owner| owner.kind);
     let sets = stateful_set::summarise(objects)?;
-    let size = objects.owners.first().map(|owner| driver(owner.driver).size(owner));
+    let size = objects.owners.first().map(|owner| owner.driver().size(owner));
     let has_unknown_owner = objects.sets.iter().any(|set| evidence::unknown_owner(objects, set).is_some());
     Some(ObservedEnsemble {
         name: EnsembleName::new(cluster, meta.namespace.clone()?, &objects.name),
@@ -183,14 +189,14 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         size,
         volumes_deleted_by: volumes_deleted_by(objects).or(sets.volumes_deleted_by),
         volumes_deleted_on_scale_by: sets.volumes_deleted_on_scale_by,
-        stale_finalizer: objects.owners.first().and_then(|owner| driver(owner.driver).stale_finalizer(owner)),
+        stale_finalizer: objects.owners.first().and_then(|owner| owner.driver().stale_finalizer(owner)),
         stopped: stopped_state(objects, sets.stopped),
-        is_reconciled: objects.owners.iter().all(|owner| driver(owner.driver).is_reconciled(owner)),
+        is_reconciled: objects.owners.iter().all(|owner| owner.driver().is_reconciled(owner)),
         default_password_works: None,
         operator_problems: objects
             .owners
             .iter()
-            .flat_map(|owner| driver(owner.driver).problems(owner, objects))
+            .flat_map(|owner| owner.driver().problems(owner, objects))
             .map(|problem| (problem, seen_at))
             .collect(),
         updated_replicas: sets.updated_replicas,
@@ -229,15 +235,15 @@ pub(crate) fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
 /// resource declares it.
 fn stopped_state(objects: &EnsembleObjects, from_sets: Option<Stopped>) -> Option<Stopped> {
     let Some(owner) = objects.owners.first() else { return from_sets };
-    let declared = driver(owner.driver).size(owner).declared.filter(|members| *members > 0);
+    let declared = owner.driver().size(owner).declared.filter(|members| *members > 0);
     let counted = from_sets.map_or(0, |stopped| stopped.members);
     let members = declared.unwrap_or(counted);
-    driver(owner.driver).is_stopped(owner).then_some(Stopped { members, is_recorded: declared.is_some(), since: None, by: None })
+    owner.driver().is_stopped(owner).then_some(Stopped { members, is_recorded: declared.is_some(), since: None, by: None })
 }
 
 /// Returns the topmost custom resource whose deletion also deletes the volumes.
 fn volumes_deleted_by(objects: &EnsembleObjects) -> Option<String> {
-    objects.owners.iter().find(|owner| driver(owner.driver).deletes_volumes(owner)).map(facts::title)
+    objects.owners.iter().find(|owner| owner.driver().deletes_volumes(owner)).map(facts::title)
 }
 
 /// Reads the annotations of `top`, the user's topmost resource. With several StatefulSets there is no single newest revision.
@@ -252,7 +258,7 @@ fn last_known_good(objects: &EnsembleObjects, top: &ObjectMeta) -> LastKnownGood
         recorded: if objects.owners.is_empty() { recorded.cloned() } else { None },
         settings: mark::settings_before(top),
         settings_at: mark::settings_written_at(top),
-        image: objects.owners.iter().find_map(|owner| driver(owner.driver).previous_image(owner)),
+        image: objects.owners.iter().find_map(|owner| owner.driver().previous_image(owner)),
     }
 }
 

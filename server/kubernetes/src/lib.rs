@@ -26,6 +26,7 @@ mod flags;
 mod gather;
 mod image_config;
 mod index;
+mod json_patch;
 mod leftovers;
 mod log;
 pub mod manifest;

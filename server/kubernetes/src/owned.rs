@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::ConfigMap};
 use kube::{
     Api,
-    api::{ApiResource, DynamicObject, PostParams},
+    api::{ApiResource, DynamicObject},
 };
 use menagerie_core::config::{ClusterConfig, IssuersConfig};
 use menagerie_model::{EnsembleName, Timestamp, actions::settings::start_config_map};
@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::{
     Cluster, WriteError, mark,
-    write::{delete_by_uid, is_part_of, with_timeout},
+    write::{delete_by_uid, is_part_of, post_params, with_timeout},
 };
 
 /// The ensemble that such objects belong to.
@@ -106,7 +106,7 @@ impl Cluster {
             "ownerReferences": Vec::from_iter((!outlives_ensemble).then_some(owner)),
         });
         let body: DynamicObject = serde_json::from_value(body).map_err(|error| refused(error.to_string()))?;
-        let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
+        let params = post_params(dry_run);
         with_timeout(object, api.create(&params, &body)).await.map(drop)
     }
 

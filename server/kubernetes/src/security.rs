@@ -29,7 +29,10 @@ use self::dependency::Dependency;
 use crate::{
     Cluster, WriteError,
     bundle::config_map::{SCRIPT_KEY, add_launcher},
-    driver::pod_template::read::is_effective,
+    driver::{
+        pod_template::read::{CONTAINER, is_effective},
+        stateful_set::patch::on_delete_strategy,
+    },
     mark,
     owned::Parent,
     write::{patch_params, with_timeout},
@@ -75,7 +78,7 @@ impl LiveSecurity {
     pub fn obstacles(&self, target: &Security) -> Vec<SecurityFact> {
         let settings = self.file("zoo.cfg").lines().filter(|line| !line.trim_start().starts_with('#'));
         let containers = self.set.spec.iter().flat_map(|spec| &spec.template.spec).flat_map(|pod| &pod.containers);
-        let variables = containers.filter(|container| container.name == template::CONTAINER).flat_map(|server| server.env.iter().flatten());
+        let variables = containers.filter(|container| container.name == CONTAINER).flat_map(|server| server.env.iter().flatten());
         let variables = variables.filter(|variable| !template::VARIABLES.contains(&variable.name.as_str()));
         let texts: Vec<&str> =
             settings.chain(variables.flat_map(|variable| [&variable.name, variable.value.as_deref().unwrap_or_default()])).collect();
@@ -187,7 +190,7 @@ impl Cluster {
         template::apply(&mut pod_template, &name.name, next);
         let patch = json!({
             "metadata": {"resourceVersion": live.set.metadata.resource_version},
-            "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}, "template": pod_template},
+            "spec": {"updateStrategy": on_delete_strategy(), "template": pod_template},
         });
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), &name.namespace);
         with_timeout(live.title(), sets.patch_metadata(&name.name, &patch_params(dry_run), &Patch::Merge(&patch))).await.map(drop)

@@ -37,7 +37,7 @@ use k8s_openapi::api::{
 };
 use kube::{
     Api, Resource,
-    api::{DeleteParams, Patch, PatchParams, Preconditions, PropagationPolicy},
+    api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions, PropagationPolicy},
 };
 pub use lease::{LeaseHolder, LeaseState, lease_name};
 pub use operator::LiveOperator;
@@ -123,10 +123,8 @@ impl Cluster {
         resource_version: &str,
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        let patch = json!({"metadata": {"resourceVersion": resource_version}, "spec": {"replicas": replicas}});
-        let params = patch_params(dry_run);
-        with_timeout(format!("StatefulSet {name}"), sets.patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+        let patch = json!({"spec": {"replicas": replicas}});
+        self.patch_target(namespace, &PatchTarget::StatefulSet(name.into()), patch, resource_version, dry_run).await
     }
 
     /// Records the observers on the StatefulSet with this UID, and how many there are meant to be.
@@ -184,6 +182,10 @@ where
 
 pub(crate) fn patch_params(dry_run: bool) -> PatchParams {
     PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() }
+}
+
+pub(crate) fn post_params(dry_run: bool) -> PostParams {
+    PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) }
 }
 
 /// Awaits a request for up to `REQUEST_TIMEOUT`. `object` names its target in errors.

@@ -96,7 +96,7 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
         return vec![guard(AdoptionFact::NotAdoptable)];
     }
     // The way forward also helps a member that can't start from the original template, whose image may be gone.
-    let is_reverted = stage(cx) == Some(AdoptionStage::Undoing) || cx.update_strategy != "OnDelete";
+    let is_reverted = stage(cx) == Some(AdoptionStage::Undoing) || !cx.update_strategy.is_on_delete();
     let unconverted = rollback::sole_down_voter(cx).filter(|voter| cx.adoption.is_some() && (is_reverted || is_outdated(cx, voter)));
     let tolerated = Vec::from_iter(unconverted.map(|voter| voter.myid));
     let mut guards = rollback::common_guards(cx, &tolerated);

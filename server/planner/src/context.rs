@@ -11,7 +11,7 @@ use menagerie_model::{
         stopped::Stopped,
         storage::claim_ordinal,
     },
-    kubernetes::node::PodRequirements,
+    kubernetes::{node::PodRequirements, update_strategy::UpdateStrategy},
 };
 
 /// The state from which a plan is built.
@@ -45,8 +45,7 @@ pub struct PlanContext<'a> {
     pub observers: &'a [MyId],
     /// The number of observers that an unfinished scaling was leading to.
     pub observer_target: Option<u16>,
-    /// `RollingUpdate` or `OnDelete`.
-    pub update_strategy: &'a str,
+    pub update_strategy: &'a UpdateStrategy,
     /// The reason why Kubernetes wouldn't replace the pods one at a time by itself, if any.
     pub rollout_blocker: Option<&'a RolloutBlocker>,
     /// The StatefulSet properties that determine how members join and leave.

@@ -13,5 +13,5 @@ pub fn is_deployed(status: &EnsembleStatus) -> bool {
 }
 
 pub(crate) fn check_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
-    (cx.update_strategy != "OnDelete").then(|| Guard::blocks(DeploymentFact::NeedsOnDelete))
+    (!cx.update_strategy.is_on_delete()).then(|| Guard::blocks(DeploymentFact::NeedsOnDelete))
 }

@@ -22,7 +22,10 @@ use menagerie_model::{
         stopped::Stopped,
         storage::{Storage, StorageLocation},
     },
-    kubernetes::node::{Node, PodRequirements},
+    kubernetes::{
+        node::{Node, PodRequirements},
+        update_strategy::UpdateStrategy,
+    },
 };
 
 use super::context::{Pace, PlanContext};
@@ -79,7 +82,7 @@ pub fn ensemble(voters: MyId) -> Example {
         last_good: LastKnownGood::default(),
         adoption: None,
         observers: Vec::new(),
-        update_strategy: "RollingUpdate",
+        update_strategy: UpdateStrategy::RollingUpdate,
         rollout_blocker: None,
         membership: Membership { grace_s: Some(90), restarts_on_list_change: true, starts_in_order: false },
         can_reconfig: true,
@@ -131,7 +134,7 @@ pub struct Example {
     last_good: LastKnownGood,
     adoption: Option<Adoption>,
     observers: Vec<MyId>,
-    update_strategy: &'static str,
+    update_strategy: UpdateStrategy,
     rollout_blocker: Option<RolloutBlocker>,
     membership: Membership,
     can_reconfig: bool,
@@ -207,7 +210,7 @@ impl Example {
             orphaned_finalizer: self.orphaned_finalizer,
             stopped: self.stopped.as_ref(),
             last_good: &self.last_good,
-            update_strategy: self.update_strategy,
+            update_strategy: &self.update_strategy,
             rollout_blocker: self.rollout_blocker.as_ref(),
             membership: self.membership,
             can_reconfig: self.can_reconfig,

@@ -58,7 +58,7 @@ pub fn claims_of(member: &Member) -> impl Iterator<Item = (VolumePurpose, &Strin
 /// refuses. Only `OnDelete` rules out that the new object restarts pods.
 pub fn manages_template(cx: &PlanContext<'_>, volume: VolumePurpose) -> bool {
     let is_own = cx.status.scaling == ScalingMethod::Menagerie && cx.status.deployer.is_none() && cx.status.unwatched_owner().is_none();
-    is_own && volume == VolumePurpose::Data && cx.update_strategy == "OnDelete"
+    is_own && volume == VolumePurpose::Data && cx.update_strategy.is_on_delete()
 }
 
 /// Plans the expansion of those `claims` that hold `volume` and are smaller than `storage`.

@@ -158,7 +158,7 @@ pub(crate) fn simulate_write(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, c
 
 fn diff_lines(cx: &PlanContext<'_>, object: &PodObject, changes: &[PodChange]) -> Vec<DiffLine> {
     let mut lines = Vec::new();
-    if !object.source.rolls_automatically() && cx.update_strategy != "OnDelete" {
+    if !object.source.rolls_automatically() && !cx.update_strategy.is_on_delete() {
         lines.push(DiffLine::Removed(format!("updateStrategy.type: {}", cx.update_strategy)));
         lines.push(DiffLine::Added("updateStrategy.type: OnDelete".into()));
     }

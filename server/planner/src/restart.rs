@@ -20,6 +20,7 @@ use menagerie_model::{
         operator_problem::OperatorProblem,
         storage::Termination,
     },
+    kubernetes::update_strategy::UpdateStrategy,
     plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, Step},
 };
 
@@ -160,7 +161,7 @@ fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
     match down[..] {
         [only] if may_recover(&only) => vec![only.myid],
         // Menagerie can't repair a deployed template. The user reverts it, and the restart replaces the pod that it broke.
-        _ if deployment::is_deployed(cx.status) && cx.update_strategy == "OnDelete" => rollback::tolerated_voters(cx),
+        _ if deployment::is_deployed(cx.status) && cx.update_strategy.is_on_delete() => rollback::tolerated_voters(cx),
         _ => Vec::new(),
     }
 }
@@ -194,9 +195,9 @@ pub(crate) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
 ///
 /// `OnDelete` is expected on Menagerie's own StatefulSets and isn't reported.
 fn update_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
-    let is_expected = cx.status.scaling == ScalingMethod::Menagerie && cx.update_strategy == "OnDelete";
-    let differs = cx.update_strategy != "RollingUpdate" && !is_expected;
-    differs.then(|| Guard::passes(RestartFact::UpdateStrategy { strategy: cx.update_strategy.to_owned() }))
+    let is_expected = cx.status.scaling == ScalingMethod::Menagerie && cx.update_strategy.is_on_delete();
+    let differs = *cx.update_strategy != UpdateStrategy::RollingUpdate && !is_expected;
+    differs.then(|| Guard::passes(RestartFact::UpdateStrategy { strategy: cx.update_strategy.to_string() }))
 }
 
 fn simulate(cx: &PlanContext<'_>) -> QuorumSimulation {

@@ -196,7 +196,7 @@ fn stateful_set_diff(cx: &PlanContext<'_>, version: &str, image: &str) -> Vec<Di
     let text = |line: &str| DiffLine::Same(line.to_owned());
     let mut lines =
         vec![text("metadata:"), text("  labels:"), DiffLine::Added(format!("    app.kubernetes.io/version: {version}")), text("spec:")];
-    if cx.update_strategy != "OnDelete" {
+    if !cx.update_strategy.is_on_delete() {
         lines.push(text("  updateStrategy:"));
         lines.push(DiffLine::Removed(format!("    type: {}", cx.update_strategy)));
         lines.push(DiffLine::Added("    type: OnDelete".into()));

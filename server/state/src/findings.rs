@@ -173,7 +173,7 @@ fn check_template(observed: &ObservedEnsemble) -> Option<Finding> {
         return Some(Finding::RestartNeeded { waiting: observed.outdated });
     }
     // With `OnDelete` this only means that the controller hasn't observed the latest change yet. It replaces no pods.
-    let is_rolling = observed.rolling_out && observed.update_strategy != "OnDelete";
+    let is_rolling = observed.rolling_out && !observed.update_strategy.is_on_delete();
     is_rolling.then_some(Finding::RolloutRunning { updated: observed.updated_replicas, replicas: observed.replicas })
 }
 

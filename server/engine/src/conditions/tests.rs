@@ -7,6 +7,7 @@ use menagerie_model::{
         driver::{DriverKind, ScalingMethod},
         member::{Mntr, Observation, PeerType, Source, Srvr},
     },
+    kubernetes::update_strategy::UpdateStrategy,
 };
 
 use super::*;
@@ -103,7 +104,7 @@ fn observed(status: &EnsembleStatus) -> ObservedEnsemble {
         outdated: 0,
         settings_written: None,
         last_known_good: Default::default(),
-        update_strategy: "RollingUpdate".into(),
+        update_strategy: UpdateStrategy::RollingUpdate,
         rollout_blocker: None,
         membership: Default::default(),
         stale_finalizer: None,

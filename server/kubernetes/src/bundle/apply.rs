@@ -6,7 +6,7 @@ use k8s_openapi::{
 };
 use kube::{
     Api,
-    api::{DynamicObject, Patch, PatchParams, PostParams, ValidationDirective},
+    api::{DynamicObject, Patch, PatchParams, ValidationDirective},
 };
 use menagerie_core::{config::Route, error::LogError};
 use menagerie_model::{EnsembleName, Timestamp, Uid, actions::create::CreateSpec, plan::Write};
@@ -18,7 +18,7 @@ use crate::{
     metrics::{self, METRICS_PORT, metrics_switch},
     owned::Parent,
     security::dependency::Dependency,
-    write::with_timeout,
+    write::{post_params, with_timeout},
 };
 
 impl Cluster {
@@ -163,7 +163,7 @@ impl Cluster {
     async fn create(&self, object: &BundleObject, dry_run: bool) -> Result<(), WriteError> {
         let invalid = |error: serde_json::Error| WriteError::Refused { object: object.display_name(), message: error.to_string() };
         let body: DynamicObject = serde_json::from_value(object.value.clone()).map_err(invalid)?;
-        let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
+        let params = post_params(dry_run);
         with_timeout(object.display_name(), self.api(object).create(&params, &body)).await.map(drop)
     }
 

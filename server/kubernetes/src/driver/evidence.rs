@@ -12,7 +12,7 @@ use menagerie_model::{
     },
 };
 
-use super::{EnsembleObjects, StatefulSetObjects, candidate_evidence, driver, recognise, stateful_set};
+use super::{EnsembleObjects, StatefulSetObjects, candidate_evidence, recognise, stateful_set};
 use crate::owners::controller;
 
 /// Collects the evidence. An operator's ZooKeeper resource is enough; without one, the StatefulSet is scored.
@@ -40,7 +40,7 @@ pub(super) fn with_probe(evidence: Vec<Evidence>) -> Vec<Evidence> {
 pub(super) fn chain(objects: &EnsembleObjects) -> Vec<Layer> {
     let parent = objects.owners.first().and_then(|top| owner(&top.metadata));
     let mut layers: Vec<Layer> = parent.map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)).into_iter().collect();
-    layers.extend(objects.owners.iter().map(|owner| driver(owner.driver).layer(owner)));
+    layers.extend(objects.owners.iter().map(|owner| owner.driver().layer(owner)));
     for set in &objects.sets {
         layers.extend(unknown_owner(objects, set).map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)));
         layers.extend(stateful_set_layer(&set.stateful_set));

@@ -11,7 +11,7 @@ use menagerie_model::{
         driver::{DriverKind, Layer, Membership, ScalingMethod},
         member::PeerType,
     },
-    kubernetes::node::PodRequirements,
+    kubernetes::{node::PodRequirements, update_strategy::UpdateStrategy},
 };
 
 use super::{
@@ -123,7 +123,7 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
         outdated: 0,
         settings_written: None,
         last_known_good: Default::default(),
-        update_strategy: String::new(),
+        update_strategy: UpdateStrategy::Other(String::new()),
         rollout_blocker: None,
         membership: Membership::default(),
         image: container.and_then(|container| container.image.clone()),

@@ -7,6 +7,7 @@ use menagerie_model::actions::pod_template::{PodChange, PodKey, PodObject, PodTe
 use serde_json::Value;
 
 use super::{opensaola::OpenSaola, pravega::Pravega, stackable::Stackable, stateful_set::pod_template::OwnTemplate};
+use crate::json_patch::merge;
 
 /// The way in which one kind of object declares its members' pods.
 pub(crate) trait PodFormat {
@@ -72,10 +73,10 @@ pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[
             append(&mut pod["containers"][0][list], take_field(Some(&mut server), list));
         }
         if server.is_object() {
-            patch::merge(&mut pod["containers"][0], server);
+            merge(&mut pod["containers"][0], server);
         }
     }
-    patch::merge(&mut body, patch);
+    merge(&mut body, patch);
     body
 }
 

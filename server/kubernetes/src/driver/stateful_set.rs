@@ -32,7 +32,7 @@ use menagerie_model::{
         status::KubeEvent,
         stopped::Stopped,
     },
-    kubernetes::node::PodRequirements,
+    kubernetes::{node::PodRequirements, update_strategy::UpdateStrategy},
 };
 pub use startup::startup;
 pub use storage::pod_mounts;
@@ -59,7 +59,7 @@ pub(super) struct Summary {
     pub updated_replicas: u16,
     pub rolling_out: bool,
     pub outdated: u16,
-    pub update_strategy: String,
+    pub update_strategy: UpdateStrategy,
     pub rollout_blocker: Option<RolloutBlocker>,
     pub membership: Membership,
     pub image: Option<String>,
@@ -94,7 +94,7 @@ fn empty_summary() -> Summary {
         updated_replicas: 0,
         rolling_out: false,
         outdated: 0,
-        update_strategy: "RollingUpdate".into(),
+        update_strategy: UpdateStrategy::RollingUpdate,
         rollout_blocker: None,
         membership: Membership::default(),
         image: None,
@@ -148,7 +148,7 @@ fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Sum
         updated_replicas: count(set.status.as_ref().and_then(|s| s.updated_replicas)),
         rolling_out: is_rolling_out(set),
         outdated: if is_on_delete(set) { count_outdated(set, &members) } else { 0 },
-        update_strategy: strategy(set).to_owned(),
+        update_strategy: strategy(set),
         rollout_blocker: rollout_blocker(set, container),
         membership: membership(set),
         image: image(set),
@@ -213,9 +213,9 @@ fn count_outdated(set: &StatefulSet, members: &[ObservedMember]) -> u16 {
     members.iter().filter(is_older).count() as u16
 }
 
-fn strategy(set: &StatefulSet) -> &str {
-    let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
-    strategy.and_then(|strategy| strategy.type_.as_deref()).unwrap_or("RollingUpdate")
+fn strategy(set: &StatefulSet) -> UpdateStrategy {
+    let name = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
+    name.map(UpdateStrategy::from_name).unwrap_or_default()
 }
 
 /// Returns the setting that stops Kubernetes from replacing all pods one at a time. `maxUnavailable` takes effect only if its feature gate
@@ -256,8 +256,8 @@ fn membership(set: &StatefulSet) -> Membership {
     }
 }
 
-fn is_on_delete(set: &StatefulSet) -> bool {
-    strategy(set) == "OnDelete"
+pub(crate) fn is_on_delete(set: &StatefulSet) -> bool {
+    strategy(set).is_on_delete()
 }
 
 pub(super) fn is_generation_unobserved(set: &StatefulSet) -> bool {

@@ -11,7 +11,7 @@ use k8s_openapi::{
 };
 use kube::{
     Api,
-    api::{ListParams, Patch, PostParams},
+    api::{ListParams, Patch},
     core::Selector,
 };
 use menagerie_core::error::LogError;
@@ -30,12 +30,11 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
-use super::LIST_LIMIT_RANGES;
+use super::{LIST_LIMIT_RANGES, try_request};
 use crate::{
     Cluster, WriteError,
     driver::{pod_template::pod_template_patch, stateful_set::patch::image_patch},
-    mark,
-    write::{patch_params, with_timeout},
+    write::{patch_params, post_params, with_timeout},
 };
 
 /// Optional, and not granted by default: Kubernetes can't limit it to dry runs.
@@ -62,17 +61,13 @@ impl Cluster {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let title = || format!("StatefulSet {name}");
         let patch = match change {
-            PodsChange::Template(object, changes) => pod_template_patch(
-                object,
-                &json!(with_timeout(title(), sets.get(name)).await.ok_or_debug("could not read what a new pod needs")?),
-                changes,
-            ),
+            PodsChange::Template(object, changes) => {
+                pod_template_patch(object, &json!(try_request(title(), sets.get(name)).await?), changes)
+            }
             PodsChange::Image(image) => image_patch(image),
             PodsChange::Replicas(replicas) => json!({"spec": {"replicas": replicas}}),
         };
-        let changed = with_timeout(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch)))
-            .await
-            .ok_or_debug("could not read what a new pod needs")?;
+        let changed = try_request(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch))).await?;
         self.check_admission(namespace, changed, Some(change)).await
     }
 
@@ -127,15 +122,12 @@ impl Cluster {
         }
         let pod: Pod = serde_json::from_value(member_pod(set)).map_err(|_| AdmissionFact::PodUnchecked)?;
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let params = PostParams { dry_run: true, field_manager: Some(mark::MANAGER.into()) };
+        let params = post_params(true);
         match with_timeout("a member's pod".into(), pods.create(&params, &pod)).await {
             Err(WriteError::Refused { message, .. }) if !INCONCLUSIVE.iter().any(|text| message.contains(text)) => {
                 Err(AdmissionFact::PodRefused { message })
             }
-            result => result
-                .ok_or_debug("could not read what a new pod needs")
-                .and_then(|admitted| admitted.spec)
-                .ok_or(AdmissionFact::PodUnchecked),
+            result => result.ok_or_debug("could not try a new pod").and_then(|admitted| admitted.spec).ok_or(AdmissionFact::PodUnchecked),
         }
     }
 
@@ -144,9 +136,7 @@ impl Cluster {
             return None;
         }
         let api: Api<LimitRange> = Api::namespaced(self.client.clone(), namespace);
-        let ranges = with_timeout("the LimitRanges".into(), api.list(&ListParams::default()))
-            .await
-            .ok_or_debug("could not read what a new pod needs")?;
+        let ranges = try_request("the LimitRanges".into(), api.list(&ListParams::default())).await?;
         Some(ranges.iter().flat_map(limits_of).collect())
     }
 
@@ -160,12 +150,7 @@ impl Cluster {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let params = ListParams::default().labels_from(&Selector::try_from(set.selector.clone()).ok()?);
         let mut amounts = Vec::new();
-        for pod in with_timeout("the members' pods".into(), pods.list(&params))
-            .await
-            .ok_or_debug("could not read what a new pod needs")?
-            .into_iter()
-            .filter_map(|pod| pod.spec)
-        {
+        for pod in try_request("the members' pods".into(), pods.list(&params)).await?.into_iter().filter_map(|pod| pod.spec) {
             amounts.push(Amounts::from([("pods".to_owned(), Quantity::from_units(1))]));
             let kept = running_containers(&pod).filter(|old| running_containers(new).any(|container| container.name == old.name));
             amounts.extend(kept.map(container_amounts));

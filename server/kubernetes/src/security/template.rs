@@ -11,9 +11,8 @@ use super::{
     authority::member_key_secret,
     dependency::{MEMBERS_KEY, PASSWORD_KEY, internal_secret},
 };
-use crate::{bundle::secret::DIGEST_KEY, mark};
+use crate::{bundle::secret::DIGEST_KEY, driver::pod_template::read::CONTAINER, mark};
 
-pub(super) const CONTAINER: &str = "zookeeper";
 /// The variables that exist only with TLS or SASL.
 pub(super) const VARIABLES: [&str; 5] = ["LAUNCHER", "SECURITY_DIR", "SECURITY_SETTINGS", "MEMBER_LOGIN", "OTHER_SUPER_DIGEST"];
 const VOLUME: &str = "menagerie-security";

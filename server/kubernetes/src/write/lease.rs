@@ -10,14 +10,11 @@ use k8s_openapi::{
     apimachinery::pkg::apis::meta::v1::{MicroTime, OwnerReference},
     jiff,
 };
-use kube::{
-    Api,
-    api::{ObjectMeta, PostParams},
-};
+use kube::{Api, api::ObjectMeta};
 use menagerie_model::Timestamp;
 
-use super::{WriteError, with_timeout};
-use crate::{Cluster, MANAGE_LEASE, mark};
+use super::{WriteError, post_params, with_timeout};
+use crate::{Cluster, MANAGE_LEASE};
 
 /// The state of an ensemble's Lease, from the caller's point of view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,12 +62,12 @@ impl Cluster {
         let name = lease_name(set);
         let object = || format!("Lease {name}");
         let result = match self.fetch_lease(namespace, set).await? {
-            None => with_timeout(object(), api.create(&params(), &self.new_lease(namespace, set, requester))).await,
+            None => with_timeout(object(), api.create(&post_params(false), &self.new_lease(namespace, set, requester))).await,
             Some(lease) => match state_for(&lease, requester.id) {
                 LeaseState::HeldByOther { holder, version } if stale_version != Some(&version) => {
                     return Ok(LeaseState::HeldByOther { holder, version });
                 }
-                _ => with_timeout(object(), api.replace(&name, &params(), &with_holder(lease, Some(requester)))).await,
+                _ => with_timeout(object(), api.replace(&name, &post_params(false), &with_holder(lease, Some(requester)))).await,
             },
         };
         match result {
@@ -102,7 +99,7 @@ impl Cluster {
         if state == LeaseState::Acquired {
             let api: Api<Lease> = Api::namespaced(self.client.clone(), namespace);
             let name = lease_name(set);
-            with_timeout(format!("Lease {name}"), api.replace(&name, &params(), &with_holder(lease, holder))).await?;
+            with_timeout(format!("Lease {name}"), api.replace(&name, &post_params(false), &with_holder(lease, holder))).await?;
         }
         Ok(state)
     }
@@ -140,10 +137,6 @@ impl Cluster {
 
 pub fn lease_name(set: &str) -> String {
     format!("menagerie-{set}")
-}
-
-fn params() -> PostParams {
-    PostParams { field_manager: Some(mark::MANAGER.into()), ..PostParams::default() }
 }
 
 /// Returns the Lease's state from the point of view of `id`.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use kube::{
     Api,
-    api::{ApiResource, DynamicObject, Patch, PostParams},
+    api::{ApiResource, DynamicObject, Patch},
 };
 use menagerie_model::{
     Uid,
@@ -13,7 +13,7 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
-use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
+use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, post_params, with_timeout};
 use crate::{
     Cluster,
     custom::{Custom, CustomKind, MiddlewareOperator, WATCH_NAMESPACE_VAR},
@@ -59,7 +59,7 @@ impl Cluster {
     pub async fn create_operator(&self, spec: &OperatorSpec, package: &EnabledPackage) -> Result<(), WriteError> {
         let object: DynamicObject = serde_json::from_value(build_manifest(spec, package))
             .map_err(|error| WriteError::from_kube(title(&spec.name), kube::Error::SerdeError(error)))?;
-        let params = PostParams { field_manager: Some(mark::MANAGER.into()), ..PostParams::default() };
+        let params = post_params(false);
         with_timeout(title(&spec.name), self.operators_api(&spec.namespace).create(&params, &object)).await.map(drop)
     }
 

@@ -1,17 +1,14 @@
 //! Sets the member count in an operator's custom resource, with the resource version as a precondition. No other field is changed.
 
-use kube::{
-    Api,
-    api::{DynamicObject, Patch},
-};
+use kube::{Api, api::DynamicObject};
 use menagerie_model::{
     Uid,
     ensemble::driver::{DriverKind, OwnerSize},
 };
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::{WriteError, patch_params, with_timeout};
-use crate::{Cluster, driver::driver};
+use super::{PatchTarget, WriteError, with_timeout};
+use crate::{Cluster, driver::driver, json_patch::nest};
 
 /// A custom resource's member count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,30 +43,11 @@ impl Cluster {
         resource_version: &str,
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        let mut patch = nest(&size.path, json!(members));
-        patch["metadata"] = json!({"resourceVersion": resource_version});
-        let params = patch_params(dry_run);
-        let api = self.owners_api(namespace, size.driver);
-        with_timeout(size.object.clone(), api.patch_metadata(&size.name, &params, &Patch::Merge(&patch))).await.map(|_| ())
+        let patch = nest(&size.path, json!(members));
+        self.patch_target(namespace, &PatchTarget::Owner(size.clone()), patch, resource_version, dry_run).await
     }
 
     pub(super) fn owners_api(&self, namespace: &str, kind: DriverKind) -> Api<DynamicObject> {
         Api::namespaced_with(self.client.clone(), namespace, &driver(kind).resource())
-    }
-}
-
-/// Wraps a value in one object per key, as in `{"spec": {"replicas": 5}}`.
-fn nest(path: &[String], value: Value) -> Value {
-    path.iter().rev().fold(value, |value, key| json!({key: value}))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn size_patch_contains_only_replicas() {
-        let path = ["spec", "necessary", "replicas"].map(str::to_owned);
-        assert_eq!(nest(&path, json!(5)), json!({"spec": {"necessary": {"replicas": 5}}}));
     }
 }

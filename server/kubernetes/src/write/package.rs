@@ -3,16 +3,13 @@
 use std::collections::BTreeMap;
 
 use k8s_openapi::{ByteString, api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
-use kube::{
-    Api,
-    api::{Patch, PostParams},
-};
+use kube::{Api, api::Patch};
 use menagerie_model::{EnsembleName, Uid, ensemble::driver::DriverKind, opensaola::PackageCheck};
 use serde_json::{Value, json};
 
-use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, with_timeout};
+use super::{DeleteOutcome, WriteError, delete_by_uid, patch_params, post_params, with_timeout};
 use crate::{
-    Cluster, mark,
+    Cluster,
     opensaola::{PROJECT, UPDATE, is_package},
 };
 
@@ -58,7 +55,7 @@ impl Cluster {
             data: Some(BTreeMap::from([("package".to_owned(), ByteString(archive))])),
             ..Secret::default()
         };
-        let params = PostParams { field_manager: Some(mark::MANAGER.into()), ..PostParams::default() };
+        let params = post_params(false);
         with_timeout(title(&check.name), self.package_secrets().create(&params, &secret)).await.map(drop)
     }
 

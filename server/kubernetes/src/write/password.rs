@@ -5,7 +5,7 @@
 use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::OwnerReference};
 use kube::{
     Api, Resource, ResourceExt,
-    api::{ApiResource, ObjectMeta, Patch, PostParams},
+    api::{ApiResource, ObjectMeta, Patch},
 };
 use menagerie_model::{
     Uid,
@@ -15,7 +15,7 @@ use menagerie_model::{
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
 
-use super::{WriteError, delete_by_uid, patch_params, with_timeout};
+use super::{WriteError, delete_by_uid, patch_params, post_params, with_timeout};
 use crate::{
     Cluster, DEFAULT_PASSWORD,
     bundle::secret::generate_password,
@@ -106,7 +106,7 @@ impl Cluster {
             string_data: Some(passwords.map(|(key, password)| (key.into(), password.expose_secret().into())).into()),
             ..Secret::default()
         };
-        let params = PostParams { dry_run: false, field_manager: Some(mark::MANAGER.into()) };
+        let params = post_params(false);
         with_timeout(login.secret_title(), self.secrets_beside(login).create(&params, &secret)).await.map(drop)
     }
 

@@ -6,13 +6,13 @@ use k8s_openapi::{
 };
 use kube::{
     Api, ResourceExt,
-    api::{DeleteParams, Patch, PostParams, Preconditions},
+    api::{DeleteParams, Patch, Preconditions},
 };
 use menagerie_model::{Uid, actions::adoption::PodManagement};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{WriteError, patch_params, with_timeout};
+use super::{WriteError, patch_params, post_params, with_timeout};
 use crate::{Cluster, adoption, claims, gather::MAX_ORDINALS, mark};
 
 /// A StatefulSet with all its fields.
@@ -149,7 +149,7 @@ impl Cluster {
         let ObjectMeta { name, labels, annotations, owner_references, .. } = set.0.metadata.clone();
         let metadata = ObjectMeta { name, labels, annotations, owner_references, ..ObjectMeta::default() };
         let successor = StatefulSet { metadata, spec: set.0.spec.clone(), status: None };
-        let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
+        let params = post_params(dry_run);
         Ok(with_timeout(set.title(), self.api_of(set).create(&params, &successor)).await?.uid().unwrap_or_default().into())
     }
 

@@ -19,7 +19,9 @@ use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,
     bundle::config_map::{SCRIPT_KEY, TRIAL_KEY_PREFIX, add_max_buffer, add_trials, passes_max_buffer, trial_key},
-    flags, mark,
+    flags,
+    json_patch::nest,
+    mark,
 };
 
 /// The ConfigMap key that holds the members' settings.
@@ -256,7 +258,7 @@ fn build_patch(source: SettingsSource, text: &str, changes: &[SettingChange]) ->
             Value::Object(changes.iter().filter_map(to_field).collect::<Map<_, _>>())
         }
     };
-    source.path().iter().rev().fold(leaf, |value, key| json!({*key: value}))
+    nest(source.path(), leaf)
 }
 
 #[cfg(test)]

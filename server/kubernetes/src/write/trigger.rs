@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::{
     Api,
-    api::{DynamicObject, Patch, PostParams},
+    api::{DynamicObject, Patch},
 };
 use menagerie_model::{
     Timestamp, Uid,
@@ -21,11 +21,10 @@ use menagerie_model::{
 };
 use serde_json::json;
 
-use super::{WriteError, patch_params, with_timeout};
+use super::{WriteError, patch_params, post_params, with_timeout};
 use crate::{
     Cluster,
     driver::{Withdrawal, opensaola::restart as opensaola, pravega::restart as pravega, stateful_set::patch as stateful_set},
-    mark,
 };
 
 /// The operation that requested a restart, and the time of the request.
@@ -161,7 +160,7 @@ impl Cluster {
             return Err(WriteError::Refused { object, message });
         }
         let action = opensaola::action(middleware, &live.labels, &request.id).within(namespace);
-        let params = PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) };
+        let params = post_params(dry_run);
         match with_timeout(object, self.actions_api(namespace).create(&params, &action)).await {
             // Only this operation creates an action with this name.
             Ok(_) | Err(WriteError::Conflict { .. }) => Ok(()),

@@ -8,6 +8,7 @@ use menagerie_model::{
         operator_problem::OperatorProblem,
         stopped::Stopped,
     },
+    kubernetes::update_strategy::UpdateStrategy,
 };
 
 use super::{Example, NOW};
@@ -118,7 +119,7 @@ impl Example {
     }
 
     pub fn on_delete(mut self) -> Self {
-        self.update_strategy = "OnDelete";
+        self.update_strategy = UpdateStrategy::OnDelete;
         self.with_rollout_blocker(RolloutBlocker::OnDelete)
     }
 

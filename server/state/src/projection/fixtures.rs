@@ -19,6 +19,7 @@ use menagerie_model::{
         member::{Mntr, Observation, PeerType, PodFacts, Source, Srvr, Volume},
         stopped::Stopped,
     },
+    kubernetes::update_strategy::UpdateStrategy,
     operations::{OperationRow, OperationState},
 };
 
@@ -56,7 +57,7 @@ pub fn ensemble(name: &str) -> EnsembleFixture {
             outdated: 0,
             settings_written: None,
             last_known_good: Default::default(),
-            update_strategy: "RollingUpdate".into(),
+            update_strategy: UpdateStrategy::RollingUpdate,
             rollout_blocker: None,
             membership: Default::default(),
             stale_finalizer: None,
@@ -351,7 +352,7 @@ impl EnsembleFixture {
 
     pub fn awaiting_restart(mut self, outdated: u16) -> Self {
         self.observed.outdated = outdated;
-        self.observed.update_strategy = "OnDelete".into();
+        self.observed.update_strategy = UpdateStrategy::OnDelete;
         self
     }
 

@@ -16,6 +16,7 @@ use menagerie_model::{
         finding::{DownCause, Finding},
         member::{PeerType, PodFacts},
     },
+    kubernetes::update_strategy::UpdateStrategy,
 };
 use menagerie_state::FleetState;
 use menagerie_tasks::ensemble::probe::{Prober, open::Connector};
@@ -162,7 +163,7 @@ fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
         outdated: 0,
         settings_written: None,
         last_known_good: Default::default(),
-        update_strategy: String::new(),
+        update_strategy: UpdateStrategy::default(),
         rollout_blocker: None,
         stale_finalizer: None,
         image: None,

@@ -9,13 +9,16 @@ use menagerie_model::actions::{
 use serde_json::{Value, json};
 
 use super::OpenSaola;
-use crate::driver::{
-    pod_template::{
-        PodFormat,
-        patch::{nest, node_affinity, set_path},
-        read::{self, REQUIRED_AFFINITY},
+use crate::{
+    driver::{
+        pod_template::{
+            PodFormat,
+            patch::node_affinity,
+            read::{self, REQUIRED_AFFINITY},
+        },
+        pravega::pod_template::{pod_patch, to_template},
     },
-    pravega::pod_template::{pod_patch, to_template},
+    json_patch::{nest, set_path},
 };
 
 /// Read by `zkServer.sh`. `JAVA_TOOL_OPTIONS` would also reach the JVMs that the image's probes and hooks start.

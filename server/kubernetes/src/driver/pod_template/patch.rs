@@ -5,6 +5,8 @@
 use menagerie_model::actions::pod_template::{AntiAffinity, NodeRule, PodChange, PodTemplateSource, Toleration};
 use serde_json::{Map, Value, json};
 
+use crate::json_patch::set_path;
+
 /// Writes the removed and added `key=value` lines of a change to the map at `path`.
 pub(crate) fn set_entries(patch: &mut Value, path: &[&str], change: &PodChange) {
     let (removed, added) = change.line_diff();
@@ -16,47 +18,6 @@ pub(crate) fn set_entries(patch: &mut Value, path: &[&str], change: &PodChange) 
     for line in added {
         let (key, value) = line.split_once('=').unwrap_or((line, ""));
         set_path(patch, &[path, &[key]].concat(), json!(value));
-    }
-}
-
-/// Returns a patch that has `part` at `path`, or an empty one if `part` changes nothing.
-pub(crate) fn nest(path: &[&str], part: Value) -> Value {
-    let mut patch = Value::Null;
-    if !part.is_null() {
-        set_path(&mut patch, path, part);
-    }
-    patch
-}
-
-/// Applies a JSON merge patch, in which `null` removes a field.
-pub(crate) fn merge(tree: &mut Value, patch: Value) {
-    let Value::Object(fields) = patch else {
-        *tree = patch;
-        return;
-    };
-    if !tree.is_object() {
-        *tree = json!({});
-    }
-    let Some(tree) = tree.as_object_mut() else { return };
-    for (key, value) in fields {
-        if value.is_null() {
-            tree.remove(&key);
-        } else {
-            merge(tree.entry(key).or_insert(Value::Null), value);
-        }
-    }
-}
-
-/// Sets the value at `path`, creating missing parents.
-pub(crate) fn set_path(tree: &mut Value, path: &[&str], value: Value) {
-    match path {
-        [] => *tree = value,
-        [key, rest @ ..] => {
-            if !tree.is_object() {
-                *tree = json!({});
-            }
-            set_path(&mut tree[*key], rest, value);
-        }
     }
 }
 

@@ -2,6 +2,7 @@ use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::json;
 
 use super::*;
+use crate::json_patch::merge;
 
 fn object(source: PodTemplateSource) -> PodObject {
     PodObject { source, name: "zk".into(), group: if source == PodTemplateSource::Stackable { "default".into() } else { String::new() } }
@@ -196,7 +197,7 @@ fn opensaola_fields_that_share_a_list_keep_each_other_and_its_entries() {
         (PodKey::LogCollection, "files"),
     ];
     let mut body = middleware();
-    patch::merge(&mut body, patch_for(PodTemplateSource::OpenSaola, &middleware(), &input));
+    merge(&mut body, patch_for(PodTemplateSource::OpenSaola, &middleware(), &input));
     let values = read_values(PodTemplateSource::OpenSaola, &body);
     assert!(input.iter().all(|(key, value)| values.contains(&(*key, (*value).into()))), "{values:?}");
     assert_eq!(body["spec"]["preActions"][0]["parameters"]["podAntiAffinity"], "hard");

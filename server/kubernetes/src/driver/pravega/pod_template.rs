@@ -8,9 +8,10 @@ use crate::{
     custom::HEAP_VAR,
     driver::pod_template::{
         PodFormat,
-        patch::{anti_affinity, nest, set_entries, set_path, tolerations},
+        patch::{anti_affinity, set_entries, tolerations},
         read::CONTAINER,
     },
+    json_patch::{nest, set_path},
 };
 
 impl PodFormat for Pravega {

@@ -7,10 +7,13 @@ use menagerie_model::actions::{
 use serde_json::{Value, json};
 
 use super::Stackable;
-use crate::driver::pod_template::{
-    PodFormat,
-    patch::{anti_affinity, nest, set_entries, set_path, tolerations},
-    read::CONTAINER,
+use crate::{
+    driver::pod_template::{
+        PodFormat,
+        patch::{anti_affinity, set_entries, tolerations},
+        read::CONTAINER,
+    },
+    json_patch::{nest, set_path},
 };
 
 impl PodFormat for Stackable {

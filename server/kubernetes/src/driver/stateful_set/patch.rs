@@ -4,13 +4,9 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::Timestamp;
 use serde_json::{Value, json};
 
-use crate::mark;
+use super::is_on_delete;
+use crate::{driver::pod_template::read::CONTAINER, mark};
 
-/// The name of the ZooKeeper container in Menagerie's bundle.
-const CONTAINER: &str = "zookeeper";
-/// The update strategy that leaves pod replacement to Menagerie, since Kubernetes can't restart followers first and the leader last. A
-/// `partition` wouldn't work: a deleted pod below it comes back with the old template.
-const ON_DELETE: &str = "OnDelete";
 /// The annotation that `kubectl rollout restart` writes.
 const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
@@ -25,6 +21,14 @@ pub enum StopCommand {
     Trial { members: u16, is_running: bool },
 }
 
+/// Returns the update strategy that leaves pod replacement to Menagerie, since Kubernetes can't restart followers first and the leader last.
+///
+/// A `partition` wouldn't work: a deleted pod below it comes back with the old template.
+pub(crate) fn on_delete_strategy() -> Value {
+    // The API server rejects `OnDelete` while `rollingUpdate` is set.
+    json!({"type": "OnDelete", "rollingUpdate": null})
+}
+
 /// Like [`image_patch`], and also labels the StatefulSet with the version.
 pub(crate) fn upgrade_patch(image: &str, version: &str) -> Value {
     let mut patch = image_patch(image);
@@ -35,8 +39,7 @@ pub(crate) fn upgrade_patch(image: &str, version: &str) -> Value {
 /// Builds the strategic merge patch that gives a StatefulSet an image.
 pub(crate) fn image_patch(image: &str) -> Value {
     json!({"spec": {
-        // The API server rejects `OnDelete` while `rollingUpdate` is set.
-        "updateStrategy": {"type": ON_DELETE, "rollingUpdate": null},
+        "updateStrategy": on_delete_strategy(),
         "template": {"spec": {"containers": [{"name": CONTAINER, "image": image}]}},
     }})
 }
@@ -46,8 +49,7 @@ pub(crate) fn template_image(set: &StatefulSet) -> Option<&str> {
 }
 
 pub(crate) fn has_image(set: &StatefulSet, image: &str) -> bool {
-    let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
-    template_image(set) == Some(image) && strategy == Some(ON_DELETE)
+    template_image(set) == Some(image) && is_on_delete(set)
 }
 
 /// Sets the replicas and annotations in one patch, so that a stopped ensemble always has the member count needed to start it.

@@ -6,13 +6,15 @@ use menagerie_model::{
 };
 use serde_json::{Value, json};
 
+use super::patch::on_delete_strategy;
 use crate::{
     driver::pod_template::{
         PodFormat,
-        patch::{anti_affinity, nest, node_affinity, set_entries, set_path, tolerations},
+        patch::{anti_affinity, node_affinity, set_entries, tolerations},
         read::{self, CONTAINER, JSON_LOG_OPTION, REQUIRED_AFFINITY},
     },
     flags::{HEAP_MB_VAR, TOOL_OPTIONS_VAR},
+    json_patch::{nest, set_path},
 };
 
 const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
@@ -35,8 +37,7 @@ impl PodFormat for OwnTemplate {
             set_path(&mut template, &["spec", "container", "env", TOOL_OPTIONS_VAR], json!(options));
         }
         let mut patch = nest(&["spec", "template"], template);
-        // The API server rejects `OnDelete` while `rollingUpdate` is set.
-        set_path(&mut patch, &["spec", "updateStrategy"], json!({"type": "OnDelete", "rollingUpdate": null}));
+        set_path(&mut patch, &["spec", "updateStrategy"], on_delete_strategy());
         expand_container(&mut patch);
         patch
     }

@@ -7,6 +7,7 @@ use menagerie_model::{
         driver::{DriverKind, ScalingMethod},
         member::{PeerType, PodFacts},
     },
+    kubernetes::update_strategy::UpdateStrategy,
 };
 
 use super::*;
@@ -48,7 +49,7 @@ fn ensemble(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         outdated: 0,
         settings_written: None,
         last_known_good: Default::default(),
-        update_strategy: String::new(),
+        update_strategy: UpdateStrategy::default(),
         rollout_blocker: None,
         membership: Default::default(),
         stale_finalizer: None,
