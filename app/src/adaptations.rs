@@ -24,6 +24,7 @@ mod hydration;
 pub mod json;
 pub(crate) mod on_demand;
 pub(crate) mod reactive;
+#[cfg(feature = "ssr")]
 mod render_cache;
 mod resource;
 pub mod route_matchers;
@@ -32,10 +33,11 @@ mod textarea;
 #[cfg(feature = "hydrate")]
 pub use self::hydration::HydrationGuard;
 pub(crate) use self::on_demand::on_demand;
+#[cfg(feature = "ssr")]
+pub use self::render_cache::{RenderCache, render_cached};
 pub use self::{
     erased::erased,
     reactive::{memo, reactive, suspended},
-    render_cache::{RenderCache, render_cached},
     resource::{PageResource, page_resource},
     textarea::textarea_text,
 };

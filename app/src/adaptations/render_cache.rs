@@ -2,116 +2,79 @@
 //!
 //! A table of 100 rows has thousands of elements, and each is built as a value before it is written. That is most of the cost of a page.
 
-#[cfg(not(feature = "ssr"))]
-pub use browser::{RenderCache, render_cached};
-#[cfg(feature = "ssr")]
-pub use server::{RenderCache, render_cached};
+use std::{collections::BTreeMap, sync::Arc};
 
-/// The browser caches nothing, because views track their signals.
-#[cfg(not(feature = "ssr"))]
-mod browser {
-    use std::marker::PhantomData;
+use leptos::{prelude::RenderHtml, tachys::html::InertElement};
+use parking_lot::Mutex;
 
-    /// A placeholder that stores nothing.
-    pub struct RenderCache<K, S>(PhantomData<fn() -> (K, S)>);
+/// HTML fragments by key, each with the data that it was rendered from.
+pub struct RenderCache<K, S> {
+    entries: Mutex<BTreeMap<K, (S, Arc<str>)>>,
+    capacity: usize,
+}
 
-    impl<K, S> RenderCache<K, S> {
-        /// Creates the placeholder.
-        pub const fn new() -> Self {
-            Self(PhantomData)
-        }
+impl<K: Ord, S: Eq> RenderCache<K, S> {
+    /// Creates a cache that is cleared when it would exceed `capacity` entries.
+    pub const fn with_capacity(capacity: usize) -> Self {
+        Self { entries: Mutex::new(BTreeMap::new()), capacity }
     }
 
-    /// Renders the view without caching it.
-    pub fn render_cached<K, S, V>(_cache: &'static RenderCache<K, S>, _key: K, data: S, view: impl FnOnce(&S) -> V) -> V {
-        view(&data)
+    /// Returns the cached HTML if its data is unchanged, and renders it otherwise. Concurrent callers may both render, so neither has
+    /// to wait.
+    fn get_or_render(&self, key: K, data: S, render: impl FnOnce(&S) -> String) -> Arc<str> {
+        if let Some(html) =
+            self.with_entries(|entries| entries.get(&key).filter(|(cached_data, _)| *cached_data == data).map(|(_, html)| html.clone()))
+        {
+            return html;
+        }
+        let html: Arc<str> = render(&data).into();
+        self.with_entries(|entries| {
+            if entries.len() >= self.capacity && !entries.contains_key(&key) {
+                entries.clear();
+            }
+            entries.insert(key, (data, html.clone()));
+        });
+        html
+    }
+
+    fn with_entries<T>(&self, f: impl FnOnce(&mut BTreeMap<K, (S, Arc<str>)>) -> T) -> T {
+        f(&mut self.entries.lock())
     }
 }
 
-#[cfg(feature = "ssr")]
-mod server {
-    use std::{collections::BTreeMap, sync::Arc};
+/// Renders the view to HTML, or takes it from the cache.
+///
+/// The view must await nothing, and be a single element if it is hydrated. Equal `key` and `data` must produce equal HTML, so
+/// together they have to cover every input, including the language.
+pub fn render_cached<K: Ord, S: Eq, V: RenderHtml>(
+    cache: &'static RenderCache<K, S>,
+    key: K,
+    data: S,
+    view: impl FnOnce(&S) -> V,
+) -> InertElement {
+    InertElement::new(cache.get_or_render(key, data, |data| view(data).to_html()).to_string())
+}
 
-    use leptos::{prelude::RenderHtml, tachys::html::InertElement};
-    use parking_lot::Mutex;
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-    /// The default capacity. A page of 100 rows is about 100 kB, and this many are rarely in use at once.
-    const MAX_ENTRIES: usize = 32;
-
-    /// HTML fragments by key, each with the data that it was rendered from.
-    pub struct RenderCache<K, S> {
-        entries: Mutex<BTreeMap<K, (S, Arc<str>)>>,
-        capacity: usize,
+    #[test]
+    fn cache_renders_again_only_when_data_changes() {
+        let cache = RenderCache::with_capacity(8);
+        let get = |data: u8, html: &str| cache.get_or_render("orders", data, |_| html.to_owned()).to_string();
+        assert_eq!(get(1, "first"), "first");
+        assert_eq!(get(1, "again"), "first");
+        assert_eq!(get(2, "changed"), "changed");
+        assert_eq!(get(1, "back"), "back");
     }
 
-    impl<K: Ord, S: Eq> RenderCache<K, S> {
-        /// Creates an empty cache.
-        pub const fn new() -> Self {
-            Self::with_capacity(MAX_ENTRIES)
+    #[test]
+    fn cache_size_is_bounded() {
+        let cache = RenderCache::with_capacity(8);
+        for key in 0..24 {
+            assert_eq!(&*cache.get_or_render(key, (), |()| key.to_string()), key.to_string());
         }
-
-        /// Creates a cache that is cleared when it would exceed `capacity` entries.
-        pub const fn with_capacity(capacity: usize) -> Self {
-            Self { entries: Mutex::new(BTreeMap::new()), capacity }
-        }
-
-        /// Returns the cached HTML if its data is unchanged, and renders it otherwise. Concurrent callers may both render, so neither has
-        /// to wait.
-        fn get_or_render(&self, key: K, data: S, render: impl FnOnce(&S) -> String) -> Arc<str> {
-            if let Some(html) =
-                self.with_entries(|entries| entries.get(&key).filter(|(cached_data, _)| *cached_data == data).map(|(_, html)| html.clone()))
-            {
-                return html;
-            }
-            let html: Arc<str> = render(&data).into();
-            self.with_entries(|entries| {
-                if entries.len() >= self.capacity && !entries.contains_key(&key) {
-                    entries.clear();
-                }
-                entries.insert(key, (data, html.clone()));
-            });
-            html
-        }
-
-        fn with_entries<T>(&self, f: impl FnOnce(&mut BTreeMap<K, (S, Arc<str>)>) -> T) -> T {
-            f(&mut self.entries.lock())
-        }
-    }
-
-    /// Renders the view to HTML, or takes it from the cache.
-    ///
-    /// The view must await nothing, and be a single element if it is hydrated. Equal `key` and `data` must produce equal HTML, so
-    /// together they have to cover every input, including the language.
-    pub fn render_cached<K: Ord, S: Eq, V: RenderHtml>(
-        cache: &'static RenderCache<K, S>,
-        key: K,
-        data: S,
-        view: impl FnOnce(&S) -> V,
-    ) -> InertElement {
-        InertElement::new(cache.get_or_render(key, data, |data| view(data).to_html()).to_string())
-    }
-
-    #[cfg(test)]
-    mod tests {
-        use super::*;
-
-        #[test]
-        fn cache_renders_again_only_when_data_changes() {
-            let cache = RenderCache::new();
-            let get = |data: u8, html: &str| cache.get_or_render("orders", data, |_| html.to_owned()).to_string();
-            assert_eq!(get(1, "first"), "first");
-            assert_eq!(get(1, "again"), "first");
-            assert_eq!(get(2, "changed"), "changed");
-            assert_eq!(get(1, "back"), "back");
-        }
-
-        #[test]
-        fn cache_size_is_bounded() {
-            let cache = RenderCache::new();
-            for key in 0..MAX_ENTRIES * 3 {
-                assert_eq!(&*cache.get_or_render(key, (), |()| key.to_string()), key.to_string());
-            }
-            assert!(cache.with_entries(|entries| entries.len()) <= MAX_ENTRIES);
-        }
+        assert!(cache.with_entries(|entries| entries.len()) <= 8);
     }
 }

@@ -8,7 +8,7 @@ mod table;
 mod tiles;
 
 use leptos::prelude::*;
-use menagerie_model::{Language, Timestamp};
+use menagerie_model::Timestamp;
 use menagerie_routes as routes;
 use menagerie_view::{
     actions::create::CreateForm,
@@ -24,26 +24,20 @@ use self::{
     tiles::Tiles,
 };
 use crate::{
-    adaptations::{RenderCache, reactive, render_cached},
+    adaptations::reactive,
     components::{Forbidden, PageTitle},
-    i18n::{language, messages, punctuation},
+    i18n::{messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_clock, use_live, use_query},
     ui::{Age, Badge, Icon, IconName, Loaded, Shape},
 };
-
-/// Server-rendered pages. Under load, many requests are for a page that was just rendered for another user.
-static CACHE: RenderCache<(FleetQuery, Language), Shared<FleetPage>> = RenderCache::new();
 
 #[component]
 pub fn Fleet() -> impl IntoView {
     let query = use_query::<FleetQuery>();
     let page = server_fns::page_resource(move || query.get(), server_fns::list_fleet);
     let refetch = Callback::new(move |()| page.refetch());
-    let view = move |page: Shared<FleetPage>| {
-        let query = query.get_untracked();
-        render_cached(&CACHE, (query.clone(), language()), page, move |page| view! { <Body page=page.clone() query refetch/> })
-    };
+    let view = move |page: Shared<FleetPage>| view! { <Body page query=query.get_untracked() refetch/> };
     view! {
         <PageTitle text=messages().fleet.title/>
         <Loaded resource=page now=page_time view/>

@@ -34,7 +34,7 @@ pub fn Table(state: PageState, query: FleetQuery, page: u32, is_selectable: bool
     }
 }
 
-/// The form that the rows' checkboxes belong to. Only the browser holds the selection, so the HTML is the same for every user.
+/// The form that the rows' checkboxes belong to. Only the browser holds the selection.
 fn selection_form(all: Vec<String>) -> impl IntoView {
     let text = &messages().fleet;
     view! {
