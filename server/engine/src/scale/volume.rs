@@ -68,14 +68,12 @@ async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let blocked = |fact| Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
     let leader_znodes = run.snapshot().await?.and_then(|snapshot| snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.znodes));
     let Some(leader_znodes) = leader_znodes else { return blocked(GuardFact::OneLeader { leader: None }) };
+    let conflict = || Err(Halt::conflict(format!("PersistentVolumeClaim {claim}")));
+    let Some(myid) = myid else { return conflict() };
     if znodes_at_stop(&run.progress.steps, claim).is_some_and(|watermark| conditions::is_clearly_fewer(leader_znodes, watermark)) {
-        return blocked(GuardFact::DataDiffers { myid: myid.unwrap_or_default() });
+        return blocked(GuardFact::DataDiffers { myid });
     }
-    let voters = votes::committed_voters(run).await?;
-    match myid {
-        Some(myid) if !voters.contains(&myid) => Ok(()),
-        _ => Err(Halt::conflict(format!("PersistentVolumeClaim {claim}"))),
-    }
+    if votes::committed_voters(run).await?.contains(&myid) { conflict() } else { Ok(()) }
 }
 
 /// Fails if the claim's ordinal is in use again, because the ensemble has been scaled or recreated externally. The claim then holds a
