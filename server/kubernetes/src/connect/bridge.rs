@@ -6,6 +6,7 @@ use std::{
     sync::Arc,
 };
 
+use menagerie_core::error::LogError;
 use parking_lot::Mutex;
 use rustls::{ClientConfig, Error, pki_types::ServerName};
 use tokio::{
@@ -47,7 +48,7 @@ async fn serve(listener: TcpListener, cluster: Arc<Cluster>, target: PodPort, tl
     let max = if tls.is_some() { MAX_TLS_CONNECTIONS } else { MAX_CONNECTIONS };
     // Dropped with this task, which ends the connections.
     let mut connections = JoinSet::new();
-    while let Ok((client, _)) = listener.accept().await {
+    while let Some((client, _)) = listener.accept().await.ok_or_warn("could not accept a connection to a member") {
         while connections.try_join_next().is_some() {}
         if connections.len() >= max {
             connections.join_next().await;

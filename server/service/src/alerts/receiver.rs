@@ -13,7 +13,10 @@ mod host;
 use super::AlertService;
 pub use cache::{ReceiverCache, ReceiverEntry, Receivers};
 pub use form::ReceiverSecrets;
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     Language, Verb,
     access::{Rights, Scope},
@@ -58,7 +61,8 @@ impl AlertService {
     /// Lists the receivers of the configuration file, then those of the console. Without Postgres, it lists the last known ones.
     pub async fn list_receivers(&self, cx: &RequestContext) -> Result<Vec<Receiver>> {
         cx.authorize_somewhere(Verb::Configure)?;
-        let receivers = self.refresh_receivers().await.unwrap_or_else(|_| self.alerts.receivers.current());
+        let receivers =
+            self.refresh_receivers().await.ok_or_warn("could not reload the receivers").unwrap_or_else(|| self.alerts.receivers.current());
         let rights = cx.rights();
         Ok(receivers.entries.iter().filter(|entry| is_visible(&rights, entry)).map(|entry| describe(&rights, entry)).collect())
     }

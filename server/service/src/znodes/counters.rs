@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use menagerie_core::error::LogError;
 use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_zookeeper::{
     session::Session,
@@ -64,15 +65,16 @@ impl ZnodeService {
         counters: &[Counter],
         budget: &mut u32,
     ) -> Vec<ZnodePath> {
-        let missing = session.missing_steps(counters).await.unwrap_or_else(|_| vec![u32::MAX; counters.len()]);
+        let missing = session.missing_steps(counters).await.ok_or_warn("could not read the sequence counters");
+        let missing = missing.unwrap_or_else(|| vec![u32::MAX; counters.len()]);
         let mut is_connected = true;
         let mut behind = Vec::new();
         for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
             if is_connected && spend(budget, steps) {
-                match self.advance(name, session, counter, steps).await {
-                    Ok(true) => continue,
-                    Ok(false) => {}
-                    Err(_) => is_connected = false,
+                match self.advance(name, session, counter, steps).await.ok_or_warn("could not advance a sequence counter") {
+                    Some(true) => continue,
+                    Some(false) => {}
+                    None => is_connected = false,
                 }
             }
             behind.push(counter.parent.clone());

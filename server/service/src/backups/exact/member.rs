@@ -3,7 +3,10 @@
 use std::{io, time::Duration};
 
 use menagerie_backup::{BLOCK_BYTES, RemoteFile, Volume};
-use menagerie_core::observed::{Directories, Mode, ProbeOutcome};
+use menagerie_core::{
+    error::LogError,
+    observed::{Directories, Mode, ProbeOutcome},
+};
 use menagerie_kubernetes::Container;
 use menagerie_model::{EnsembleName, Member, MemberState, Timestamp, Zxid};
 use tokio::{
@@ -144,9 +147,9 @@ impl MemberVolume {
         let container = self.files.container.clone();
         self.runtime.handle.spawn(async move {
             for _ in 1..READ_ATTEMPTS {
-                match container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await {
-                    Ok(bytes) => return Ok(bytes),
-                    Err(_) => sleep(RETRY_DELAY).await,
+                match container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await.ok_or_debug("will read a member's file again") {
+                    Some(bytes) => return Ok(bytes),
+                    None => sleep(RETRY_DELAY).await,
                 }
             }
             container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await

@@ -149,13 +149,14 @@ async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> 
         Cause::BadVersion => {
             let is_acl = writes.iter().any(|write| matches!(write, Write::Acl { .. }));
             let expected = writes.iter().find(|write| *write.path() == path).and_then(Write::czxid);
-            match session.stat(&path).await {
-                Ok(stat) if expected.is_some_and(|czxid| czxid != stat.czxid) => ZnodeBlocker::Recreated,
+            match session.stat(&path).await.ok_or_debug("could not read the version of a changed znode") {
+                Some(stat) if expected.is_some_and(|czxid| czxid != stat.czxid) => ZnodeBlocker::Recreated,
                 stat => ZnodeBlocker::Changed { version: stat.map_or(0, |stat| if is_acl { stat.aversion } else { stat.version }) },
             }
         }
         Cause::NotEmpty => {
-            let children = session.stat(&path).await.map_or(1, |stat| stat.num_children.unsigned_abs());
+            let stat = session.stat(&path).await.ok_or_debug("could not count the children of a znode");
+            let children = stat.map_or(1, |stat| stat.num_children.unsigned_abs());
             ZnodeBlocker::NotEmpty { children: children.into() }
         }
         Cause::NoChildrenForEphemerals => ZnodeBlocker::EphemeralParent,
