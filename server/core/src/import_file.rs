@@ -59,7 +59,7 @@ pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>
     }
     let lines = limit_bytes(lines, limits.in_memory);
     let tree = if is_json { json::read_document(lines, limits.in_memory)? } else { zkui::read(lines)? };
-    let (reserved, importable): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| format!("{path}/").starts_with("/zookeeper/"));
+    let (reserved, importable): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| ZnodePath::is_reserved(path.as_str()));
     if importable.is_empty() {
         return Err(ZnodeInputError::File(ImportFileError::Empty));
     }

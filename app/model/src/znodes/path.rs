@@ -85,6 +85,11 @@ impl ZnodePath {
         if path.is_empty() { "/" } else { path }
     }
 
+    /// Returns whether a path is `/zookeeper` or below it, where ZooKeeper keeps its own znodes.
+    pub fn is_reserved(path: &str) -> bool {
+        path.strip_prefix("/zookeeper").is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    }
+
     /// Returns the parent, or `None` for the root.
     pub fn parent(&self) -> Option<Self> {
         let (parent, name) = self.0.rsplit_once('/')?;

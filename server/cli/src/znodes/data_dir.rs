@@ -21,7 +21,7 @@ pub fn read(from: &Path, mut note: impl FnMut(&str)) -> Result<Option<impl Exact
     describe(&loaded, from.is_dir()).iter().for_each(|line| note(line));
     let mut znodes = loaded.tree.into_znodes();
     losses(&znodes).iter().for_each(|loss| note(&format!("warning: {loss}")));
-    znodes.retain(|path, znode| !is_reserved(path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)));
+    znodes.retain(|path, znode| !ZnodePath::is_reserved(path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)));
     znodes.iter().try_for_each(|(path, znode)| check(path, znode))?;
     Ok(Some(znodes.into_iter().map(|(path, znode)| to_record(path, znode))))
 }
@@ -54,7 +54,7 @@ fn describe(loaded: &Loaded, has_logs: bool) -> Vec<String> {
 /// Counts what the client API can't carry over.
 fn losses(znodes: &BTreeMap<String, Znode>) -> Vec<String> {
     let count = |has: fn(Lifetime) -> bool| znodes.values().filter(|znode| has(znode.stat.lifetime)).count();
-    let quotas = znodes.keys().filter(|path| is_reserved(path) && path.ends_with("/zookeeper_limits")).count();
+    let quotas = znodes.keys().filter(|path| ZnodePath::is_reserved(path) && path.ends_with("/zookeeper_limits")).count();
     let counts = [
         ("ephemeral znodes that are skipped", count(|lifetime| matches!(lifetime, Lifetime::Ephemeral(_)))),
         (
@@ -70,10 +70,6 @@ fn losses(znodes: &BTreeMap<String, Znode>) -> Vec<String> {
         losses.push("/ has an ACL of its own. Znodes that exist keep theirs, so set it afterwards".into());
     }
     losses
-}
-
-fn is_reserved(path: &str) -> bool {
-    path.strip_prefix("/zookeeper").is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// Refuses a znode before anything is written. A record without an ACL would open it to everyone.

@@ -19,8 +19,6 @@ use menagerie_model::{
 use super::{ReadError, Step, Walk, with_timeout};
 use crate::session::Session;
 
-/// Quota counts and the server list are maintained by each server, and may differ. ZooKeeper's digest leaves them out too.
-const OWN_SUBTREE: &str = "/zookeeper";
 /// Writes change a [`Reading`] a few times at most, unless they keep changing the ACL.
 const MAX_ROUNDS: usize = 6;
 
@@ -143,8 +141,9 @@ async fn sync(session: &Session) -> Result<(), ReadError> {
     with_timeout(session.client.sync("/")).await
 }
 
+/// Quota counts and the server list are maintained by each server, and may differ. ZooKeeper's digest leaves them out too.
 fn is_zookeepers_own(path: &ZnodePath) -> bool {
-    path.as_str().strip_prefix(OWN_SUBTREE).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    ZnodePath::is_reserved(path.as_str())
 }
 
 fn cmp_walk_order(a: &ZnodePath, b: &ZnodePath) -> Ordering {

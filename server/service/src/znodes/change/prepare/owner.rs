@@ -3,8 +3,6 @@
 use menagerie_model::znodes::{ZnodePath, change::ZnodeOwner};
 use menagerie_view::znodes::change::{ZnodeChange, action::ZnodeAction};
 
-/// ZooKeeper's internal subtree.
-const RESERVED_ROOT: &str = "/zookeeper";
 /// The subtree in which the pravega operator stores an ensemble's size.
 const OPERATOR_ROOT: &str = "/zookeeper-operator";
 
@@ -32,7 +30,7 @@ pub fn is_client_znode(path: &ZnodePath) -> bool {
 }
 
 fn is_internal(path: &ZnodePath) -> bool {
-    ZnodePath::parse(RESERVED_ROOT).is_ok_and(|reserved| reserved.contains(path))
+    ZnodePath::is_reserved(path.as_str())
 }
 
 #[cfg(test)]
