@@ -65,10 +65,9 @@ impl Parent {
 impl Cluster {
     /// Fetches an ensemble's StatefulSet and ConfigMap. Returns `None` if one is missing or isn't Menagerie's.
     pub(crate) async fn fetch_own_objects(&self, name: &EnsembleName) -> Result<Option<(StatefulSet, ConfigMap)>, WriteError> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), &name.namespace);
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
         let map_name = start_config_map(&name.name);
-        let set = with_timeout(format!("StatefulSet {}", name.name), sets.get_opt(&name.name)).await?;
+        let set = self.fetch_set(&name.namespace, &name.name).await?;
         let config_map = with_timeout(format!("ConfigMap {map_name}"), maps.get_opt(&map_name)).await?;
         Ok(set.zip(config_map).filter(|(set, map)| mark::is_managed(&set.metadata) && mark::is_managed(&map.metadata)))
     }

@@ -15,7 +15,6 @@ mod security;
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::PodSpec};
-use kube::Api;
 use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_model::{
     Permission,
@@ -80,9 +79,12 @@ impl Cluster {
         self.namespace_metadata(namespace).await.and_then(|metadata| metadata.labels).is_some_and(|labels| security::is_restricted(&labels))
     }
 
+    async fn read_set(&self, namespace: &str, name: &str) -> Option<StatefulSet> {
+        self.fetch_set(namespace, name).await.ok_or_debug("could not read the template of a new pod").flatten()
+    }
+
     async fn load_set_context<'a>(&self, request: &'a PreflightRequest<'a>, name: &str) -> Option<SetContext<'a>> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), &request.observed.name.namespace);
-        let stateful_set = try_request(format!("StatefulSet {name}"), sets.get_opt(name)).await.flatten()?;
+        let stateful_set = self.read_set(&request.observed.name.namespace, name).await?;
         let pod_spec = stateful_set.spec.as_ref()?.template.spec.clone()?;
         Some(SetContext { stateful_set, pod_spec, request, nodes: self.nodes() })
     }

@@ -103,11 +103,15 @@ impl Cluster {
         Ok(policy.as_deref() == Some("Retain") && live.metadata.deletion_timestamp.is_none())
     }
 
+    /// Fetches a whole StatefulSet. The cache has only parts of it, and may be behind.
+    pub(crate) async fn fetch_set(&self, namespace: &str, name: &str) -> Result<Option<StatefulSet>, WriteError> {
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
+        with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await
+    }
+
     /// Fetches a StatefulSet's resource version and `spec.replicas`, with its ensemble's UID.
     pub async fn fetch_replicas(&self, namespace: &str, name: &str) -> Result<Option<LiveReplicas>, WriteError> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        let set = with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await?;
-        Ok(set.map(|set| LiveReplicas {
+        Ok(self.fetch_set(namespace, name).await?.map(|set| LiveReplicas {
             uid: self.ensemble_uid(&set.metadata.uid.unwrap_or_default()),
             resource_version: set.metadata.resource_version.unwrap_or_default(),
             replicas: set.spec.and_then(|spec| spec.replicas).and_then(|replicas| u16::try_from(replicas).ok()).unwrap_or(1),

@@ -10,7 +10,7 @@ use menagerie_model::{
     Member, MemberState, MyId, ServerFault,
     actions::{
         ActionKind,
-        expand_volumes::{ClaimState, ExpansionFact, GrowingClaim, VolumePurpose},
+        expand_volumes::{ClaimState, DATA_TEMPLATE, ExpansionFact, GrowingClaim, VolumePurpose},
         intent::Intent,
         restart::PlannedPod,
     },
@@ -25,8 +25,6 @@ use crate::assemble;
 /// The kubelet grows a file system at its next sync of the pod, by default once a minute.
 const EXPANSION_S: u16 = 90;
 const RECREATION_S: u16 = 10;
-/// The claim template of Menagerie's own StatefulSets.
-pub const DATA_TEMPLATE: &str = "data";
 
 /// The facts that aren't cached, and are read at planning time.
 #[derive(Clone, Debug, Default)]
@@ -114,7 +112,7 @@ pub fn can_skip_back_off(cx: &PlanContext<'_>, member: &Member) -> bool {
 }
 
 /// Returns the bytes that it takes to bring each of `sizes` up to `storage`.
-pub fn growth_bytes<'a>(sizes: impl Iterator<Item = &'a str>, storage: &str) -> u64 {
+fn growth_bytes<'a>(sizes: impl Iterator<Item = &'a str>, storage: &str) -> u64 {
     sizes.map(|size| bytes(storage).saturating_sub(bytes(size))).fold(0, u64::saturating_add)
 }
 

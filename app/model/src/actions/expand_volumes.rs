@@ -5,6 +5,9 @@ use strum::VariantArray;
 
 use crate::{Uid, kubernetes::quantity::Quantity, variants::variants};
 
+/// The claim template of Menagerie's own StatefulSets.
+pub const DATA_TEMPLATE: &str = "data";
+
 /// One of a member's volumes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
 #[serde(rename_all = "snake_case")]

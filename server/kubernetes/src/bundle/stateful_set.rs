@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, actions::expand_volumes::DATA_TEMPLATE};
 use serde_json::{Value, json};
 
 use super::{Bundle, secret::DIGEST_KEY};
@@ -68,7 +68,7 @@ fn container(bundle: &Bundle) -> Value {
     container["resources"] = json!({"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}});
     container["securityContext"] = json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
     container["volumeMounts"] =
-        json!([{"name": "data", "mountPath": "/data"}, {"name": "config", "mountPath": "/config", "readOnly": true}]);
+        json!([{"name": DATA_TEMPLATE, "mountPath": "/data"}, {"name": "config", "mountPath": "/config", "readOnly": true}]);
     container
 }
 
@@ -126,6 +126,6 @@ fn claim_template(bundle: &Bundle) -> Value {
     if let Some(class) = &bundle.spec.storage_class {
         spec["storageClassName"] = json!(class);
     }
-    let metadata = json!({"name": "data", "annotations": BTreeMap::from(mark::IGNORED_BY_ARGO)});
+    let metadata = json!({"name": DATA_TEMPLATE, "annotations": BTreeMap::from(mark::IGNORED_BY_ARGO)});
     json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec})
 }

@@ -260,7 +260,7 @@ pub(crate) fn is_on_delete(set: &StatefulSet) -> bool {
     strategy(set).is_on_delete()
 }
 
-pub(super) fn is_generation_unobserved(set: &StatefulSet) -> bool {
+pub(crate) fn is_generation_unobserved(set: &StatefulSet) -> bool {
     let observed = set.status.as_ref().and_then(|status| status.observed_generation);
     set.metadata.generation.is_some_and(|generation| observed.is_none_or(|observed| observed < generation))
 }

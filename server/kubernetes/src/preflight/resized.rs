@@ -1,9 +1,6 @@
 //! Sizes that were changed on a claim or a pod but not in the StatefulSet's templates, so that new members lose them.
 
-use k8s_openapi::api::{
-    apps::v1::StatefulSet,
-    core::v1::{Container, PersistentVolumeClaim, Pod, PodSpec},
-};
+use k8s_openapi::api::core::v1::{Container, PersistentVolumeClaim, Pod, PodSpec};
 use kube::Api;
 use menagerie_core::observed::ObservedEnsemble;
 use menagerie_model::{
@@ -12,7 +9,7 @@ use menagerie_model::{
 };
 
 use super::{stateful_set_name, try_request};
-use crate::Cluster;
+use crate::{Cluster, claims::requested};
 
 impl Cluster {
     /// Returns, for each claim template, the largest of the members' claims if that was expanded.
@@ -46,18 +43,13 @@ impl Cluster {
         }
         resized
     }
-
-    async fn read_set(&self, namespace: &str, name: &str) -> Option<StatefulSet> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        try_request(format!("StatefulSet {name}"), sets.get_opt(name)).await.flatten()
-    }
 }
 
 /// Compares requests, not capacities, because provisioners round up.
 fn largest_expansion<'a>(template: &PersistentVolumeClaim, claims: impl Iterator<Item = &'a PersistentVolumeClaim>) -> Option<GuardFact> {
     let request = |claim: &PersistentVolumeClaim| {
-        let size = claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref()?.get("storage")?.0.clone();
-        Some((Quantity::parse(&size)?, size))
+        let size = requested(claim)?;
+        Some((Quantity::parse(size)?, size.to_owned()))
     };
     let (template_bytes, template) = request(template)?;
     let ((bytes, size), claim) = claims.filter_map(|claim| request(claim).zip(claim.metadata.name.clone())).max()?;

@@ -52,8 +52,7 @@ impl Cluster {
     /// Fetches the pod template. Returns `None` if the object doesn't exist.
     pub async fn pod_template(&self, namespace: &str, object: &PodObject) -> Result<Option<LivePodTemplate>, WriteError> {
         if object.source == PodTemplateSource::StatefulSet {
-            let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            let Some(set) = with_timeout(object.title(), sets.get_opt(&object.name)).await? else { return Ok(None) };
+            let Some(set) = self.fetch_set(namespace, &object.name).await? else { return Ok(None) };
             let unsupported = self.unsupported_pod_fields(namespace, &set).await?;
             let metadata = set.metadata.clone();
             let is_effective = is_effective(&set);

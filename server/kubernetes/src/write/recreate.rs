@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{WriteError, patch_params, post_params, with_timeout};
-use crate::{Cluster, adoption, claims, gather::MAX_ORDINALS, mark};
+use crate::{Cluster, adoption, claims, driver::stateful_set::is_generation_unobserved, gather::MAX_ORDINALS, mark};
 
 /// A StatefulSet with all its fields.
 #[derive(Clone, Debug)]
@@ -53,7 +53,7 @@ impl FullStatefulSet {
 
     /// Returns whether the controller has seen the latest spec.
     pub fn is_observed(&self) -> bool {
-        is_observed(&self.0)
+        !is_generation_unobserved(&self.0)
     }
 
     /// Returns whether the controller makes the StatefulSet the owner of its claims.
@@ -108,8 +108,7 @@ impl FullStatefulSet {
 
 impl Cluster {
     pub async fn fetch_stateful_set(&self, namespace: &str, name: &str) -> Result<Option<FullStatefulSet>, WriteError> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        Ok(with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await?.map(|set| FullStatefulSet(Box::new(set))))
+        Ok(self.fetch_set(namespace, name).await?.map(|set| FullStatefulSet(Box::new(set))))
     }
 
     /// Checks that the StatefulSet could be deleted, and then created as `set`.
@@ -156,15 +155,14 @@ impl Cluster {
     /// Returns whether the caches show the StatefulSet with this UID as the owner of all its pods.
     pub fn has_adopted_pods(&self, namespace: &str, name: &str, uid: &Uid) -> bool {
         let pods = self.objects.pods.numbered(namespace, name, MAX_ORDINALS);
-        self.objects.stateful_sets.find(namespace, name).is_some_and(|set| set.metadata.uid.as_deref() == Some(uid) && is_observed(&set))
+        self.objects
+            .stateful_sets
+            .find(namespace, name)
+            .is_some_and(|set| set.metadata.uid.as_deref() == Some(uid) && !is_generation_unobserved(&set))
             && pods.iter().all(|pod| pod.controller().is_some_and(|owner| owner.uid == uid.as_str()))
     }
 
     fn api_of(&self, set: &FullStatefulSet) -> Api<StatefulSet> {
         Api::namespaced(self.client.clone(), &set.0.namespace().unwrap_or_default())
     }
-}
-
-fn is_observed(set: &StatefulSet) -> bool {
-    set.status.as_ref().and_then(|status| status.observed_generation) >= set.metadata.generation
 }

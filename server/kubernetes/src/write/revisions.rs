@@ -93,8 +93,7 @@ impl Cluster {
     }
 
     async fn revisions(&self, namespace: &str, set: &str) -> Result<Option<Revisions>, WriteError> {
-        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-        let Some(stateful_set) = with_timeout(format!("StatefulSet {set}"), sets.get_opt(set)).await? else { return Ok(None) };
+        let Some(stateful_set) = self.fetch_set(namespace, set).await? else { return Ok(None) };
         let api: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
         let all = with_timeout(format!("ControllerRevisions of StatefulSet {set}"), api.list(&ListParams::default())).await?;
         let is_owned = |revision: &ControllerRevision| {

@@ -55,8 +55,7 @@ impl Cluster {
         let object = trigger.object();
         let name = target_name(trigger);
         if let RestartTrigger::Template { .. } = trigger {
-            let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            let set = with_timeout(object, sets.get_opt(name)).await?;
+            let set = self.fetch_set(namespace, name).await?;
             return Ok(set.map(|set| {
                 let is_written = stateful_set::is_restarted_at(&set, request.at);
                 live_trigger(set.metadata, is_written)

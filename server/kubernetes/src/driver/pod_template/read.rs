@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use crate::{
     custom::HEAP_VAR,
-    driver::stateful_set::is_on_delete,
+    driver::stateful_set::{is_generation_unobserved, is_on_delete},
     flags::{HEAP_MB_VAR, TOOL_OPTIONS_VAR},
 };
 
@@ -197,6 +197,5 @@ fn topologies<'a>(terms: &[&'a Value]) -> Vec<&'a str> {
 
 /// Returns whether the controller has observed the latest generation and the strategy is `OnDelete`, so that it replaces no pods by itself.
 pub(crate) fn is_effective(set: &StatefulSet) -> bool {
-    let observed = set.status.as_ref().and_then(|status| status.observed_generation);
-    set.metadata.generation.is_none_or(|generation| observed.is_some_and(|observed| observed >= generation)) && is_on_delete(set)
+    !is_generation_unobserved(set) && is_on_delete(set)
 }

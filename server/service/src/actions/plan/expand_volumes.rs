@@ -6,11 +6,11 @@ use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, Member,
     actions::{
         ActionKind,
-        expand_volumes::{ClaimState, VolumePurpose},
+        expand_volumes::{ClaimState, DATA_TEMPLATE, VolumePurpose},
     },
     kubernetes::quantity::Quantity,
 };
-use menagerie_planner::expand_volumes::{self, DATA_TEMPLATE, ExpansionInputs, TemplateState};
+use menagerie_planner::expand_volumes::{self, ExpansionInputs, TemplateState};
 use menagerie_view::actions::expand_volumes::{ExpandForm, ExpandPage};
 
 use crate::actions::ActionService;
