@@ -171,7 +171,7 @@ fn totals(page: &BackupsPage) -> Option<impl IntoView + use<>> {
     let all: Vec<_> = done.iter().map(|backup| (backup.at, backup.bytes)).chain(exact).collect();
     let newest = all.iter().map(|(at, _)| *at).max()?;
     let bytes: u64 = all.iter().map(|(_, bytes)| bytes).sum();
-    let proven_at = page.rehearsals.all.iter().find(|rehearsal| rehearsal.proof.is_some()).map(|rehearsal| rehearsal.began_at);
+    let proven_at = page.rehearsals.last_proven().map(|rehearsal| rehearsal.began_at);
     let read_at = page.read_at;
     let clock = use_clock();
     Some(reactive(move || {

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use menagerie_kubernetes::Expansion;
 use menagerie_model::{
-    Member,
     actions::{expand_volumes::GrowingClaim, restart::PlannedPod},
     operations::{Check, Condition, FailureReason},
 };
@@ -83,8 +82,7 @@ async fn skip_back_off(run: &mut Run<'_>, planned: &PlannedPod) -> Result<(), Ha
     let cluster = run.cluster()?;
     // The server may start at any time, so each attempt looks again.
     while let Some(snapshot) = run.snapshot().await?
-        && find_member(&snapshot, &planned.pod)
-            .is_some_and(|member| services.can_skip_back_off(&snapshot.status, &snapshot.observed, member))
+        && snapshot.member_in(&planned.pod).is_some_and(|member| services.can_skip_back_off(&snapshot.status, &snapshot.observed, member))
         && let Err(error) = cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await
     {
         run.wait_to_retry(error).await?;
@@ -93,11 +91,7 @@ async fn skip_back_off(run: &mut Run<'_>, planned: &PlannedPod) -> Result<(), Ha
 }
 
 fn recovery_checks(snapshot: &Snapshot, pod: &str) -> Vec<Check> {
-    let Some(member) = find_member(snapshot, pod) else { return vec![check(Condition::RespondsToSrvr, false, pod, snapshot.at)] };
+    let Some(member) = snapshot.member_in(pod) else { return vec![check(Condition::RespondsToSrvr, false, pod, snapshot.at)] };
     let checks = [conditions::member_serving(snapshot, member), conditions::znodes_equal(snapshot, member)];
     checks.map(|check| Check { evidence: format!("{pod}: {}", check.evidence), ..check }).into()
-}
-
-fn find_member<'a>(snapshot: &'a Snapshot, pod: &str) -> Option<&'a Member> {
-    snapshot.status.members.iter().find(|member| member.pod == pod)
 }

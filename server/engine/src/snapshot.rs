@@ -32,8 +32,13 @@ impl Snapshot {
         self.status.members.iter().find(|member| member.myid == myid)
     }
 
+    /// Returns the member that runs in this pod.
+    pub fn member_in(&self, pod: &str) -> Option<&Member> {
+        self.status.members.iter().find(|member| member.pod == pod)
+    }
+
     pub fn pod(&self, pod: &str) -> Option<&PodFacts> {
-        self.status.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_deref())
+        self.member_in(pod).and_then(|member| member.facts.as_deref())
     }
 
     /// Returns the leader, or `None` if there is none or two members claim to lead.

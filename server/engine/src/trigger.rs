@@ -77,7 +77,7 @@ fn restart_evidence(snapshot: &Snapshot, trigger: &RestartTrigger, pods: &[Plann
 
 fn pods_replaced(snapshot: &Snapshot, pods: &[PlannedPod], required: usize) -> Check {
     let is_new = |planned: &&PlannedPod| {
-        let member = snapshot.status.members.iter().find(|member| member.pod == planned.pod);
+        let member = snapshot.member_in(&planned.pod);
         let is_replacement =
             |member: &&Member| member.facts.as_ref().is_some_and(|facts| facts.uid != planned.uid && facts.ready && !facts.terminating);
         member.filter(is_replacement).is_some_and(|member| serving_srvr(member).is_some())

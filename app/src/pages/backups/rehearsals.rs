@@ -24,7 +24,7 @@ pub fn rehearsal_panel(page: &BackupsPage) -> AnyView {
     let all = &page.rehearsals.all;
     let shown = all.iter().position(|rehearsal| rehearsal.proof.is_some()).map_or(all.len(), |proven| proven + 1);
     let rows: Vec<AnyView> = all[..shown].iter().map(|rehearsal| row(page, rehearsal)).collect();
-    let none = all.iter().all(|rehearsal| rehearsal.proof.is_none()).then_some(text.none_yet);
+    let none = page.rehearsals.last_proven().is_none().then_some(text.none_yet);
     let schedule = page.rehearsals.schedule.as_ref().map_or_else(|| text.no_schedule.to_owned(), text.schedule);
     erased(view! {
         <Panel id="rehearsals" title=text.title note=text.hint>

@@ -30,6 +30,12 @@ pub struct Rehearsals {
     pub all: Vec<Rehearsal>,
 }
 
+impl Rehearsals {
+    pub fn last_proven(&self) -> Option<&Rehearsal> {
+        self.all.iter().find(|rehearsal| rehearsal.proof.is_some())
+    }
+}
+
 /// The form that starts a rehearsal or sets the schedule, as typed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]

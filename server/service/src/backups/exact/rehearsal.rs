@@ -82,8 +82,7 @@ impl BackupService {
         if !form.every_days.trim().is_empty() {
             let every_days = validate::number(Field::EveryDays, 1..=MAX_EVERY_DAYS, &form.every_days)?;
             let namespace = self.check_rehearsal(cx, name, &form.namespace).await?.namespace;
-            let proven = current.all.iter().find(|rehearsal| rehearsal.proof.is_some());
-            let due_at = proven.map_or(now, |proven| now.max(proven.began_at.plus_ms(i64::from(every_days) * DAY)));
+            let due_at = current.last_proven().map_or(now, |proven| now.max(proven.began_at.plus_ms(i64::from(every_days) * DAY)));
             schedule = Some(RehearsalSchedule { every_days, namespace, set_by: cx.actor.clone(), due_at });
         }
         let audit_state = |schedule: &RehearsalSchedule| json!({ "every_days": schedule.every_days, "namespace": schedule.namespace });
