@@ -4,6 +4,7 @@
 mod badge;
 mod copy;
 mod empty;
+mod facet;
 mod failure;
 mod field;
 mod icon;
@@ -19,6 +20,7 @@ mod time;
 pub use badge::Badge;
 pub use copy::CopyButton;
 pub use empty::Empty;
+pub use facet::facet_menu;
 #[cfg(feature = "hydrate")]
 pub use failure::load_error_renderer;
 pub use field::{Choice, Field};

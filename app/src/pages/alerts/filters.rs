@@ -10,7 +10,7 @@ use crate::{
     adaptations::erased,
     components::form_target,
     i18n::messages,
-    ui::{Icon, IconName},
+    ui::{Icon, IconName, facet_menu},
 };
 
 type QueryField = fn(&mut AlertQuery) -> &mut String;
@@ -69,11 +69,6 @@ fn facet(state: &ListState, name: &'static str, field: QueryField, choices: &[Fa
     let text = &messages().fleet.facet;
     let selected = field(&mut state.query.clone()).clone();
     let label = choices.iter().find(|choice| choice.0 == selected).map_or(selected.as_str(), |choice| choice.1);
-    let (class, icon, title) = if selected.is_empty() {
-        ("chip", IconName::Plus, name.to_owned())
-    } else {
-        ("chip on", IconName::Down, (text.selected)(name, label))
-    };
     let link = |(value, label, count): FacetChoice| {
         view! {
             <a href=url_with(state, field, value) aria-current=(value == selected).then_some("true")>
@@ -83,10 +78,5 @@ fn facet(state: &ListState, name: &'static str, field: QueryField, choices: &[Fa
         }
     };
     let links = std::iter::once(("", text.any, None)).chain(choices.iter().copied()).map(link).collect_view();
-    erased(view! {
-        <details class="facet" name="facet">
-            <summary class=class><Icon name=icon/>{title}</summary>
-            <div class="float menu">{links}</div>
-        </details>
-    })
+    erased(facet_menu(name, (!selected.is_empty()).then_some(label), links))
 }

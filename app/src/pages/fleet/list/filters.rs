@@ -10,7 +10,7 @@ use menagerie_view::fleet::{Choice, Facets, FleetQuery};
 use crate::{
     i18n::messages,
     state::{debounce, use_query},
-    ui::{Icon, IconName},
+    ui::{Icon, IconName, facet_menu},
 };
 
 type QueryField = fn(&mut FleetQuery) -> &mut String;
@@ -103,7 +103,6 @@ fn HiddenFilters(query: FleetQuery) -> impl IntoView {
 fn Facet(name: &'static str, choices: Vec<Choice>, field: QueryField, label: fn(&str) -> String, query: FleetQuery) -> impl IntoView {
     let text = &messages().fleet.facet;
     let selected = field(&mut query.clone()).clone();
-    let title = if selected.is_empty() { name.to_owned() } else { (text.selected)(name, &label(&selected)) };
     let url_with = move |value: &str| {
         let mut target = FleetQuery { page: String::new(), ..query.clone() };
         *field(&mut target) = value.to_owned();
@@ -117,11 +116,6 @@ fn Facet(name: &'static str, choices: Vec<Choice>, field: QueryField, label: fn(
             view! { <a href=url_with(&choice.value) aria-current=current><span>{label(&choice.value)}</span><span class="end dim">{thousands(choice.count.into())}</span></a> }
         })
         .collect_view();
-    let (class, icon) = if selected.is_empty() { ("chip", IconName::Plus) } else { ("chip on", IconName::Down) };
-    view! {
-        <details class="facet" name="facet">
-            <summary class=class><Icon name=icon/>{title}</summary>
-            <div class="float menu"><a href=any><span>{text.any}</span></a>{links}</div>
-        </details>
-    }
+    let selected_label = (!selected.is_empty()).then(|| label(&selected));
+    facet_menu(name, selected_label.as_deref(), view! { <a href=any><span>{text.any}</span></a>{links} })
 }
