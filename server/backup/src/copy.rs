@@ -37,7 +37,8 @@ pub fn write_backup(
     files: &Files,
     (start, snapshot): &(Zxid, RemoteFile),
     committed: Option<Zxid>,
-    (manifest, keys): (Manifest, &Keys),
+    manifest: Manifest,
+    keys: &Keys,
     target: impl Write,
 ) -> Result<Copied, Error> {
     if let Some(committed) = committed.filter(|committed| committed < start) {
@@ -57,7 +58,8 @@ pub fn write_segment(
     volume: &mut dyn Volume,
     from: LogPosition,
     committed: Zxid,
-    (manifest, keys): (Manifest, &Keys),
+    manifest: Manifest,
+    keys: &Keys,
     target: impl Write,
 ) -> Result<Copied, Error> {
     let files = volume.list()?.into();

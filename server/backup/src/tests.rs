@@ -47,7 +47,7 @@ impl FakeVolume {
     fn back_up_with(&mut self, snapshot: usize, committed: Option<Zxid>, keys: &Keys) -> Result<(Vec<u8>, Copied), Error> {
         let files = self.listing();
         let mut file = Vec::new();
-        let copied = write_backup(self, &files, &files.snapshots[snapshot], committed, (manifest(), keys), &mut file)?;
+        let copied = write_backup(self, &files, &files.snapshots[snapshot], committed, manifest(), keys, &mut file)?;
         Ok((file, copied))
     }
 
@@ -57,7 +57,7 @@ impl FakeVolume {
 
     fn ship(&mut self, from: &LogPosition, committed: u64) -> Result<(Vec<u8>, Copied), Error> {
         let mut file = Vec::new();
-        let copied = write_segment(self, from.clone(), Zxid(committed), (manifest(), &Keys::default()), &mut file)?;
+        let copied = write_segment(self, from.clone(), Zxid(committed), manifest(), &Keys::default(), &mut file)?;
         Ok((file, copied))
     }
 }

@@ -96,7 +96,7 @@ impl Fixture {
         let mut volume = LocalVolume(loopback::folder(&self.name.namespace).join("zk-0/data"));
         let files = Files::from(volume.list().unwrap());
         let manifest = Manifest::new(self.name.to_string(), uid, "zk-0".into(), started.at);
-        write_backup(&mut volume, &files, &files.snapshots[0], Some(zxid), (manifest, &Keys::default()), file).unwrap();
+        write_backup(&mut volume, &files, &files.snapshots[0], Some(zxid), manifest, &Keys::default(), file).unwrap();
         assert!(services.store.begin_exact_backup(&self.name, &started, None).await.unwrap());
         let done = ExactBackup { state: BackupState::Done, zxid, ..started };
         assert!(services.store.update_exact_backup(&self.name, &done, services.clock.now()).await.unwrap());

@@ -31,7 +31,7 @@ fn back_up(files: &Path, snapshot: usize, until: Option<Zxid>) -> Vec<u8> {
     let listed = Files::from(volume.list().unwrap());
     let manifest = Manifest::new("test/test/zk".into(), "uid".into(), "zk-0".into(), Timestamp::from_ms(0));
     let mut file = Vec::new();
-    write_backup(&mut volume, &listed, &listed.snapshots[snapshot], until, (manifest, &Keys::default()), &mut file).unwrap();
+    write_backup(&mut volume, &listed, &listed.snapshots[snapshot], until, manifest, &Keys::default(), &mut file).unwrap();
     file
 }
 

@@ -49,9 +49,9 @@ fn create_file(store: &TempDir, folder: &str, at: Timestamp) -> fs::File {
 /// Writes an unencrypted backup of a recording's first transactions.
 fn place_backup(store: &TempDir, name: &EnsembleName, uid: &str, at: Timestamp) -> Copied {
     let files = Files::from(recorded_files().list().unwrap());
-    let manifest = (Manifest::new(name.to_string(), uid.into(), "zk-0".into(), at), &Keys::default());
+    let manifest = Manifest::new(name.to_string(), uid.into(), "zk-0".into(), at);
     let file = create_file(store, &format!("{name}/exact"), at);
-    write_backup(&mut recorded_files(), &files, &files.snapshots[0], Some(Zxid(5)), manifest, file).unwrap()
+    write_backup(&mut recorded_files(), &files, &files.snapshots[0], Some(Zxid(5)), manifest, &Keys::default(), file).unwrap()
 }
 
 struct Fixture {
@@ -171,9 +171,9 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
     let now = services.clock.now().floor_to_second();
     let dumped_at = now.plus_ms(-HOUR);
     let last = place_backup(&store, &name, &uid, dumped_at).last;
-    let manifest = (Manifest::new(name.to_string(), uid.clone(), "zk-0".into(), now.plus_ms(-2 * MINUTE)), &Keys::default());
-    let file = create_file(&store, &format!("{name}/exact/logs"), manifest.0.taken_at);
-    write_segment(&mut recorded_files(), last.clone(), Zxid(9), manifest, file).unwrap();
+    let manifest = Manifest::new(name.to_string(), uid.clone(), "zk-0".into(), now.plus_ms(-2 * MINUTE));
+    let file = create_file(&store, &format!("{name}/exact/logs"), manifest.taken_at);
+    write_segment(&mut recorded_files(), last.clone(), Zxid(9), manifest, &Keys::default(), file).unwrap();
     // The dump has the backup as running, and a chain that is still open.
     services.store.begin_exact_backup(&name, &ExactBackup::started(dumped_at, BackupCause::Schedule, uid.clone()), None).await.unwrap();
     services.store.sweep_backups(now).await.unwrap();

@@ -386,7 +386,7 @@ impl BackupCopy<'_> {
         let keys = self.keys.clone();
         self.size.reset();
         let copied = blocking::put(&*self.archive, &key, self.size.clone(), move |runtime, target| {
-            write_backup(&mut *member.into_volume(runtime), &files, &snapshot, committed, (manifest, &keys), target)
+            write_backup(&mut *member.into_volume(runtime), &files, &snapshot, committed, manifest, &keys, target)
         });
         let copied = copied.await?;
 

@@ -152,7 +152,7 @@ impl BackupService {
         let manifest = Manifest::new(chain.ensemble.to_string(), chain.ensemble_uid.clone(), pod.clone(), shipped_at);
         let member = member.clone();
         let copied = blocking::put(&*archive, &key, Size::up_to(self.config.backup.max_mib), move |runtime, target| {
-            write_segment(&mut member.into_volume(runtime), from, committed, (manifest, &keys), target)
+            write_segment(&mut member.into_volume(runtime), from, committed, manifest, &keys, target)
         });
         let copied = copied.await?;
         chain.last_zxid = copied.last.zxid;
