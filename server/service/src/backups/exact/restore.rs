@@ -6,7 +6,7 @@ use futures::future::{join_all, try_join_all};
 use menagerie_backup::{Error as FileError, last_write};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_datadir::has_reached;
 use menagerie_engine::services::{RestoreMember, Saved};
@@ -41,6 +41,15 @@ const INSPECTION_TIMEOUT: Duration = Duration::from_secs(20);
 
 pub(super) fn own_files(member: &RestoreMember) -> MemberFiles {
     MemberFiles { container: member.files.container.clone(), directories: member.files.directories.clone() }
+}
+
+async fn inspect_volume(member: RestoreMember) -> (MyId, VolumeContent) {
+    let read = timeout(INSPECTION_TIMEOUT, read_last_write(&member)).await.ok_or_debug("could not read a member's volume in time");
+    let content = match read.and_then(|read| read.ok_or_debug("could not read a member's volume")) {
+        Some(last) => last.map_or(VolumeContent::Empty, VolumeContent::Data),
+        None => VolumeContent::Unread,
+    };
+    (member.myid, content)
 }
 
 async fn read_last_write(member: &RestoreMember) -> Result<Option<LastWrite>, FileError> {
@@ -100,14 +109,7 @@ impl BackupService {
 
     async fn inspect_volumes(&self, name: &EnsembleName) -> Vec<(MyId, VolumeContent)> {
         let members = if self.lacks_exec(name) { Vec::new() } else { self.restore_members(name, 0) };
-        let inspect = async |member: RestoreMember| {
-            let content = match timeout(INSPECTION_TIMEOUT, read_last_write(&member)).await {
-                Ok(Ok(last)) => last.map_or(VolumeContent::Empty, VolumeContent::Data),
-                _ => VolumeContent::Unread,
-            };
-            (member.myid, content)
-        };
-        join_all(members.into_iter().map(inspect)).await
+        join_all(members.into_iter().map(inspect_volume)).await
     }
 
     fn describe_point(&self, target: &EnsembleName, StoredPoint { name, backup, last, .. }: StoredPoint) -> BackupFacts {
