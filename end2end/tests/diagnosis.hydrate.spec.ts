@@ -42,11 +42,14 @@ test('a restart of one member never widens to the others', async ({ page }) => {
   await page.goto(`${inventory}/restart?member=3`);
   await expect(page.locator('.steps > li')).toHaveText([/checks/, /Member 3/, /Watch/]);
   await expect(page.getByRole('button', { name: 'Restart member 3' })).toBeVisible();
-  for (const [member, reason] of [['1', 'Voter 3 is down'], ['x', 'There is no member']] as const) {
+  for (const [member, reason] of [['1', 'Voter 3 is down'], ['9', 'There is no member']] as const) {
     await page.goto(`${inventory}/restart?member=${member}`);
     await expect(page.locator('#sum')).toContainText(reason);
     await expect(page.locator('#reason')).toHaveCount(0);
   }
+  await page.goto(`${inventory}/restart?member=x`);
+  await expect(page.locator('main').getByRole('alert')).toContainText('“x” is not a whole number');
+  await expect(page.locator('#reason')).toHaveCount(0);
 });
 
 test('a new ensemble has one member restarted, is scaled down and is deleted', { tag: '@long' }, async ({ page }) => {
