@@ -64,11 +64,20 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   await page.getByRole(hasScripts() ? 'button' : 'link', { name: 'Cancel' }).click();
 
   await choose(page, 'Delete children');
-  for (const [left, batch] of [['3 children left.', '2'], ['1 child left.', '1']]) {
+  for (const [left, batch] of hasScripts() ? [['3 children left.', '2']] : [['3 children left.', '2'], ['1 child left.', '1']]) {
     await expect(page.getByRole('main')).toContainText(left);
     await page.getByLabel('Batch size').fill(batch);
     await page.getByLabel('to confirm').fill(parent);
-    await submit(page, 'Delete this batch');
+    if (!hasScripts()) await submit(page, 'Delete this batch');
+  }
+  if (hasScripts()) {
+    await page.getByLabel('Name pattern').fill('*');
+    await expect(page.getByRole('button', { name: 'Delete 3 children' })).toBeDisabled();
+    await submit(page, 'Preview');
+    await page.getByLabel('to confirm').fill(parent);
+    await page.getByRole('button', { name: 'Delete 3 children' }).click();
+    await expect(page.getByRole('main')).toContainText('Deleted 3 children.');
+    await page.getByRole('link', { name: 'Back to the znode' }).click();
   }
   await choose(page, 'Delete');
   await submit(page, 'Delete');

@@ -131,6 +131,7 @@ pub struct PageMessages {
     pub security: actions::security::SecurityMessages,
     pub upgrade: actions::upgrade::UpgradeMessages,
     pub znode_change: znodes::change::ZnodeChangeMessages,
+    pub znode_clear: znodes::clear::ZnodeClearMessages,
     pub znode_compare: znodes::compare::ZnodeCompareMessages,
     pub znode_import: znodes::import::ZnodeImportMessages,
     pub znode_search: ZnodeSearchMessages,

@@ -1,6 +1,7 @@
 //! Messages of the znode browser.
 
 pub mod change;
+pub mod clear;
 pub mod compare;
 pub mod import;
 pub mod search;

@@ -97,6 +97,12 @@ pub enum Field {
     Czxid,
     /// The number of children deleted at once.
     Batch,
+    /// The age that children must have to be deleted.
+    OlderThan,
+    /// The pattern that the names of children must match to be deleted.
+    NamePattern,
+    /// The number of the newest children that stay.
+    KeepNewest,
     /// The number of znodes that were seen in a subtree.
     Count,
     /// An alert rule.
@@ -185,6 +191,9 @@ impl Field {
             Field::Mode => "mode",
             Field::Ttl => "ttl",
             Field::Batch => "batch",
+            Field::OlderThan => "olderThan",
+            Field::NamePattern => "namePattern",
+            Field::KeepNewest => "keepNewest",
             Field::Count => "count",
             Field::Czxid => "czxid",
             Field::Rule => "rule",

@@ -27,6 +27,11 @@ pub fn znode_change(name: &EnsembleName, action: ZnodeAction, path: &str) -> Hre
     Href(format!("{}{}", ensemble_path(name, &format!("/znodes/{}", action.key())), query::suffix(&form)))
 }
 
+/// Links to the preview of deleting the children that the form's filter selects.
+pub fn clear_znode(name: &EnsembleName, form: &ZnodeForm) -> Href {
+    Href(format!("{}{}", ensemble_path(name, "/znodes/clear"), query::suffix(&form.to_clear_query())))
+}
+
 /// Links to the search of a subtree.
 pub fn find_znodes(name: &EnsembleName, query: &FindQuery) -> Href {
     Href(format!("{}{}", ensemble_path(name, "/znodes/find"), query::suffix(query)))

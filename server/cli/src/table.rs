@@ -3,8 +3,8 @@
 use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::znodes::escape_invisible;
 use menagerie_wire::{
-    Backup, Child, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult, ZnodeChangeRow,
-    ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
+    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult,
+    ZnodeChangeRow, ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
 };
 
 use crate::words::{self, ago, label};
@@ -195,11 +195,23 @@ pub fn change_result(change: &ZnodeChangeResult) -> String {
 }
 
 pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
-    let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
-    let head = format!("{}  {undo}{}", escape_invisible(&plan.path), policy_checks(plan.policy.as_ref()));
+    let head = format!("{}{}", deletion_summary(plan), policy_checks(plan.policy.as_ref()));
+    let list = |paths: &[String]| paths.iter().map(|path| format!("\n  {}", escape_invisible(path))).collect::<String>();
+    if let Some(preview) = &plan.to_clear {
+        return format!("{head}{}", list(&preview.first));
+    }
     let Some(subtree) = &plan.below else { return head };
-    let paths: String = subtree.first.iter().map(|path| format!("\n  {}", escape_invisible(path))).collect();
+    let paths = list(&subtree.first);
     format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", subtree.count, or_dash(subtree.newest.as_ref()))
+}
+
+/// Says in one line whether a deletion can be undone, and how many children it selects.
+pub fn deletion_summary(plan: &ZnodeChangeResult) -> String {
+    let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
+    let path = escape_invisible(&plan.path);
+    let Some(ChildrenToClear { children, znodes, bytes, skipped, partial, .. }) = &plan.to_clear else { return format!("{path}  {undo}") };
+    let at_least = if *partial { "at least " } else { "" };
+    format!("{path}  {at_least}{children} children match ({znodes} znodes, {bytes} bytes), {at_least}{skipped} stay  {undo}")
 }
 
 /// Formats a warning that lists the parents whose sequence counters weren't carried over.

@@ -130,17 +130,8 @@ pub enum ZnodeCommand {
     },
     /// Delete the children of a znode in batches, however many there are. Give its name with --confirm.
     ///
-    /// Ephemeral znodes stay, and so do children that are created meanwhile.
-    Clear {
-        #[command(flatten)]
-        target: TargetArgs,
-        /// Delete only this many, the first by name.
-        #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
-        limit: Option<u64>,
-        /// Children per batch. Each batch is one change in the audit.
-        #[arg(long, default_value_t = 50_000)]
-        batch: u64,
-    },
+    /// Ephemeral znodes and their ancestors stay, and so do children that are created meanwhile. A child must meet all filters that are given.
+    Clear(clear::ClearArgs),
     /// List the changes made with Menagerie.
     Changes {
         /// `cluster/namespace/name`.

@@ -68,6 +68,9 @@ pub(crate) async fn change_znode(
         Ok(parsed) => parsed,
         Err(error) => return problem(&problem::log(error, &cx.request_id)),
     };
+    if action == ZnodeAction::Clear && form.needs_preview() {
+        return Redirect::to(&routes::clear_znode(&name, &form).to_string()).into_response();
+    }
     let changed = async {
         let change = form.to_change(action, file).map_err(invalid)?;
         let confirmation = Confirmation {
@@ -97,8 +100,8 @@ pub(crate) async fn change_znode(
             reply_rejected(&parts.headers, &error, cause, page)
         }
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
-        Ok(Submitted::Started(changed)) if changed.cleared.is_some_and(|cleared| cleared.remaining > 0) => {
-            Redirect::to(&routes::znode_change(&name, action, changed.path.as_str()).to_string()).into_response()
+        Ok(Submitted::Started(changed)) if changed.cleared.as_ref().is_some_and(|cleared| cleared.remaining > 0) => {
+            Redirect::to(&routes::clear_znode(&name, &form).to_string()).into_response()
         }
         Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
         Err(error) => {
@@ -157,8 +160,8 @@ fn wants_reply(headers: &HeaderMap) -> bool {
 fn reply_accepted(submitted: Submitted<AppliedChange>) -> Response {
     let reply = match submitted {
         Submitted::Requested(id) => ZnodeReply::Requested(id),
-        Submitted::Started(AppliedChange { number, path, next_path, no_undo, counters_behind, .. }) => {
-            ZnodeReply::Applied(AppliedReply { undo: no_undo.is_none().then_some(number), path, next_path, counters_behind })
+        Submitted::Started(AppliedChange { number, path, next_path, no_undo, counters_behind, cleared }) => {
+            ZnodeReply::Applied(AppliedReply { undo: no_undo.is_none().then_some(number), path, next_path, counters_behind, cleared })
         }
     };
     Json(reply).into_response()

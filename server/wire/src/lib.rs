@@ -77,7 +77,7 @@ pub use self_service::policy::{Policy, PolicyCeilings, PolicyDifference, PolicyP
 pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage};
 pub use stream::StreamEvent;
 pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
-pub use znodes::change::{ChildrenCleared, Subtree, ZnodeChangeResult, ZnodeChangeRow};
+pub use znodes::change::{ChildrenCleared, ChildrenToClear, Subtree, ZnodeChangeResult, ZnodeChangeRow};
 pub use znodes::quota::{SetZnodeQuota, ZnodeQuota};
 pub use znodes::record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
 pub use znodes::request::{ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode};

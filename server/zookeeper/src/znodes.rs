@@ -97,7 +97,7 @@ impl Session {
     }
 
     /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the znode's stat.
-    async fn list_into<S: NameSink>(&self, path: &ZnodePath, sink: S) -> Result<(S, Stat), ReadError> {
+    pub async fn list_into<S: NameSink>(&self, path: &ZnodePath, sink: S) -> Result<(S, Stat), ReadError> {
         let ticket = self.relay.listings.register(path.as_str(), sink);
         let response = timeout(LIST_TIMEOUT, self.client.get_children(&ticket.path)).await;
         let (_, stat) = response.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)?;

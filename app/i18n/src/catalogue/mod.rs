@@ -98,6 +98,7 @@ pub static PAGES: PageMessages = PageMessages {
     restart: actions::restart::RESTART,
     upgrade: actions::upgrade::UPGRADE,
     znode_change: znodes::change::ZNODE_CHANGE,
+    znode_clear: znodes::clear::ZNODE_CLEAR,
     znode_compare: znodes::compare::ZNODE_COMPARE,
     znode_import: znodes::import::ZNODE_IMPORT,
     znode_search: ZNODE_SEARCH,

@@ -1,4 +1,5 @@
 pub(super) mod change;
+pub(super) mod clear;
 pub(super) mod compare;
 pub(super) mod import;
 pub(super) mod search;

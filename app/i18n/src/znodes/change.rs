@@ -44,9 +44,6 @@ pub struct ZnodeChangeMessages {
     pub limit: fn(QuotaLimit) -> &'static str,
     pub limit_hint: fn(QuotaLimit) -> &'static str,
     pub no_limits: &'static str,
-    pub children_left: fn(u64) -> String,
-    pub batch: &'static str,
-    pub batch_hint: &'static str,
     /// The heading of the subtree that the action affects.
     pub subtree: &'static str,
     pub subtree_summary: fn(&SubtreeSummary) -> String,

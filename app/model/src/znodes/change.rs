@@ -17,3 +17,6 @@ pub const MAX_MERGE_BYTES: usize = 64 * 1024;
 
 /// The maximum number of znodes in one deletion or ACL change.
 pub const MAX_ZNODES: u32 = 100_000;
+
+/// The maximum number of the newest children that a deletion can be told to keep. Each batch holds their names in memory.
+pub const MAX_KEPT_CHILDREN: u16 = 10_000;

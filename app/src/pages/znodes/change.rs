@@ -1,6 +1,7 @@
 //! The form that changes a znode, with its current content, the affected subtree and any concurrent edit. A rejected change shows the same
 //! page with the input preserved.
 
+mod clear;
 pub(super) mod fields;
 
 use leptos::prelude::*;
@@ -22,7 +23,7 @@ use menagerie_view::znodes::{
     page::ZnodeChangePage,
 };
 
-use self::fields::Fields;
+use self::{clear::ClearForm, fields::Fields};
 use crate::{
     adaptations::erased,
     components::{PageTitle, PolicyChecks, SubmitFields, counters_behind, diff_line, submit_label},
@@ -83,12 +84,18 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
     let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{text.undoable}</span> });
     let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
     let cancel_url = routes::znode(&page.ensemble, page.path.as_str()).to_string();
-    view! {
+    let head = view! {
         {error_note}
         <PolicyChecks decision=page.policy.clone()/>
         {conflict}
         {warnings(&page)}
         {subtree_panel(&page)}
+    };
+    if page.action == ZnodeAction::Clear {
+        return erased(view! { {head}<ClearForm page invalid/> });
+    }
+    erased(view! {
+        {head}
         <form class="panel" method="post" enctype="multipart/form-data" action=submit_url aria-label=(text.title)(page.action, page.path.as_str())>
             <div class="body stack">
                 <Fields page=page.clone() invalid/>
@@ -100,7 +107,7 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
                 </div>
             </div>
         </form>
-    }
+    })
 }
 
 /// Warns of an owner, a subtree that is left out, a missing undo and lost sequence counters.
@@ -136,11 +143,14 @@ pub(crate) fn policy_fields(page: &ZnodeChangePage) -> Option<AnyView> {
 }
 
 pub(crate) fn submit_button(page: &ZnodeChangePage) -> AnyView {
-    let is_destructive = matches!(page.action, ZnodeAction::Delete | ZnodeAction::Clear);
-    // While Postgres is away the button stays, so that the input can be submitted again.
-    let is_forbidden = page.policy.as_ref().is_some_and(|decision| decision.blocker().is_some() && !decision.is_unavailable());
+    let is_destructive = page.action == ZnodeAction::Delete;
     let label = submit_label(page.policy.as_ref(), (messages().znode_change.submit)(page.action));
-    erased(view! { <button class="btn primary" class:danger=is_destructive disabled=is_forbidden>{label}</button> })
+    erased(view! { <button class="btn primary" class:danger=is_destructive disabled=is_forbidden(page)>{label}</button> })
+}
+
+/// Returns whether a policy refuses the change. While Postgres is away it doesn't, so that the input can be submitted again.
+fn is_forbidden(page: &ZnodeChangePage) -> bool {
+    page.policy.as_ref().is_some_and(|decision| decision.blocker().is_some() && !decision.is_unavailable())
 }
 
 /// An edit conflict: what the other writer changed, what saving would change now, and a merge of both if there is one.

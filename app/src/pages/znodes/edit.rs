@@ -7,7 +7,7 @@ mod code_mirror;
 mod dialog;
 mod draft;
 mod editor;
-mod post;
+pub(super) mod post;
 mod review;
 mod selection;
 mod stale;

@@ -2,12 +2,14 @@
 
 pub mod acl_text;
 pub mod action;
+pub mod clear;
 pub mod conflict;
 pub mod form;
 pub mod reply;
 pub mod summary;
 
 use menagerie_model::{
+    Timestamp,
     access::Verb,
     znodes::{
         Acl, ZnodePath,
@@ -15,7 +17,7 @@ use menagerie_model::{
     },
 };
 
-use self::action::ZnodeAction;
+use self::{action::ZnodeAction, clear::ClearFilter};
 
 /// A requested change. A recursive one carries the number of znodes that the user saw in the subtree.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,6 +77,11 @@ pub enum ZnodeChange {
         path: ZnodePath,
         /// The maximum number of children to delete, in order of name.
         limit: u32,
+        filter: ClearFilter,
+        /// The name after which the batch begins. Empty for the first batch.
+        after: String,
+        /// A child that has become old enough since then stays.
+        previewed_at: Option<Timestamp>,
     },
 }
 

@@ -16,7 +16,7 @@ use crate::{
     ensemble::client::ClientSession,
     znodes::{
         ChildrenPage, DataView,
-        change::{action::ZnodeAction, conflict::Conflict, form::ZnodeForm, summary::SubtreeSummary},
+        change::{action::ZnodeAction, clear::ClearPreview, conflict::Conflict, form::ZnodeForm, summary::SubtreeSummary},
     },
 };
 
@@ -117,6 +117,9 @@ pub struct ZnodeChangePage {
     /// Set if the change also affects descendants.
     #[serde(rename = "below")]
     pub subtree: Option<SubtreeSummary>,
+    /// Set if the change deletes children, and its filter is valid.
+    #[serde(default)]
+    pub clear: Option<ClearPreview>,
     /// Why an ACL can only be set for this znode, although it has descendants.
     #[serde(default)]
     pub subtree_refusal: Option<Box<AppError>>,

@@ -197,9 +197,11 @@ pub(crate) async fn delete(
     apply(&services, &cx, &name, convert::parse_delete(&body)?, convert::parse_delete_confirmation(&body)?).await
 }
 
-/// Recursively deletes a batch of a znode's children, in name order. Repeat the request until `cleared.remaining` is 0.
+/// Recursively deletes a batch of a znode's children, in name order.
+///
+/// Repeat the request, with `cleared.last` as `after`, until `cleared.remaining` is 0. Each batch applies the filter anew.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(EnsemblePath, ChangeParams),
-    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or with `dryRun=true` whether it could be undone."),
+    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview of all batches with `dryRun=true`."),
         (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
 pub(crate) async fn clear(
     Caller(services, cx): Caller,
@@ -209,7 +211,7 @@ pub(crate) async fn clear(
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return plan(&services, &cx, &name, ZnodeAction::Clear, path_form(body.path)).await;
+        return plan(&services, &cx, &name, ZnodeAction::Clear, convert::clear_form(&body)?).await;
     }
     let (clear, confirmation) = convert::parse_clear(&body)?;
     apply(&services, &cx, &name, clear, confirmation).await

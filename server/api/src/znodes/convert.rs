@@ -14,7 +14,6 @@ use menagerie_view::znodes::change::{
     ZnodeChange,
     action::ZnodeAction,
     form::{InputFormat, ZnodeForm},
-    summary::ClearOutcome,
 };
 use menagerie_wire::{
     ChildrenCleared, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, SetZnodeQuota, WriteZnode, ZnodeChangeResult,
@@ -80,13 +79,40 @@ pub fn parse_delete(body: &DeleteZnode) -> Result<ZnodeChange> {
     parse_form(&ZnodeForm { path: body.path.clone(), version, ..recursive_form(body.below) }, ZnodeAction::Delete, None)
 }
 
+/// Returns the form of a request whose filter is valid.
+pub fn clear_form(body: &ClearZnode) -> Result<ZnodeForm> {
+    let form = ZnodeForm {
+        path: body.path.clone(),
+        batch: body.batch.unwrap_or(MAX_ZNODES).to_string(),
+        czxid: body.czxid.clone(),
+        newest: body.pzxid.clone(),
+        after: body.after.clone(),
+        older_than: filter_text(Field::OlderThan, body.older_than.as_deref())?,
+        no_children: body.no_children,
+        no_data: body.no_data,
+        name_pattern: filter_text(Field::NamePattern, body.name_pattern.as_deref())?,
+        keep_newest: body.keep_newest.map(|count| count.to_string()).unwrap_or_default(),
+        ..ZnodeForm::default()
+    };
+    form.clear_filter().map_err(invalid)?;
+    Ok(form)
+}
+
+/// Refuses a blank condition, as from an unset variable in a script. It would select every child.
+fn filter_text(field: Field, text: Option<&str>) -> Result<String> {
+    if text.is_some_and(|text| text.trim().is_empty()) {
+        return Err(invalid((field, FieldError::Missing)));
+    }
+    Ok(text.unwrap_or_default().to_owned())
+}
+
 pub fn parse_clear(body: &ClearZnode) -> Result<(ZnodeChange, Confirmation<'_>)> {
-    let batch = body.batch.unwrap_or(MAX_ZNODES).to_string();
-    let form = ZnodeForm { path: body.path.clone(), batch, czxid: body.czxid.clone(), newest: body.pzxid.clone(), ..ZnodeForm::default() };
+    let form = clear_form(body)?;
     let confirmation = Confirmation {
         reason: &body.reason,
         typed_name: &body.confirm,
         expected: form.observed().map_err(invalid)?,
+        needs_undo: body.needs_undo,
         ..Confirmation::default()
     };
     Ok((parse_form(&form, ZnodeAction::Clear, None)?, confirmation))
@@ -116,7 +142,8 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
         locks_out: false,
         policy: None,
         counters_behind: change.counters_behind.into_iter().map(String::from).collect(),
-        cleared: change.cleared.map(|ClearOutcome { deleted, skipped, remaining }| ChildrenCleared { deleted, skipped, remaining }),
+        cleared: change.cleared.map(ChildrenCleared::from),
+        to_clear: None,
     }
 }
 

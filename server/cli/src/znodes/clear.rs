@@ -1,5 +1,6 @@
 //! Deletes the children of a znode, one batch after another.
 
+use clap::Args;
 use menagerie_model::requests::direct_change::MAX_WRITES;
 use menagerie_wire::{ChildrenCleared, ClearZnode, ZnodeChangeResult};
 use serde_json::json;
@@ -10,73 +11,170 @@ use super::{
         client::{ApiClient, Reply},
         progress,
         run::{ensemble_path, show},
-        table::or_dash,
+        table::{self, or_dash},
     },
     TargetArgs,
     run::fetch_stat,
     submit::too_many_batches,
 };
 
-/// Limit on consecutive batches that delete nothing because clients changed the znodes first.
+/// Limit on consecutive batches that delete nothing because clients changed the znodes first. Only older servers repeat a batch.
 const MAX_IDLE_BATCHES: u32 = 10;
 
-/// Deletes up to `limit` children. Prints progress to stderr, and the totals at the end.
-pub(crate) async fn clear(client: &ApiClient, output: Output, target: &TargetArgs, limit: u64, batch: u64) -> Result<(), Failure> {
-    let stat = fetch_stat(client, target).await?;
-    let mut body = ClearZnode {
-        path: target.path.clone(),
-        batch: None,
-        czxid: target.czxid.clone().unwrap_or(stat.czxid),
-        pzxid: stat.pzxid,
-        confirm: target.confirm.clone(),
-        reason: target.reason.clone(),
-    };
-    let endpoint = ensemble_path(&target.ensemble, &["znode", "clear"])?;
-    let mut deleted = 0;
-    let mut skipped = 0;
-    let mut remaining = u64::try_from(stat.num_children).unwrap_or_default();
+#[derive(Args, Debug)]
+pub struct ClearArgs {
+    #[command(flatten)]
+    target: TargetArgs,
+    /// Only children in which nothing was created or written for this long, such as 90m, 12h or 7d.
+    #[arg(long, value_name = "AGE")]
+    older_than: Option<String>,
+    /// Only children that have no children.
+    #[arg(long)]
+    no_children: bool,
+    /// Only children in which no znode has data.
+    #[arg(long)]
+    no_data: bool,
+    /// Only children whose whole name matches, such as 'run-*'. A question mark stands for one character.
+    #[arg(long, value_name = "PATTERN")]
+    name: Option<String>,
+    /// Keep this many of the children whose names match, those created last.
+    #[arg(long, value_name = "COUNT")]
+    keep_newest: Option<u32>,
+    /// Delete only this many, the first by name.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    limit: Option<u64>,
+    /// Children per batch. Each batch is one change in the audit, and can be undone if it has at most 5,000 znodes.
+    #[arg(long, default_value_t = 50_000)]
+    batch: u64,
+    /// Show how many children match, their size, the first of them, and whether their deletion could be undone.
+    #[arg(long)]
+    dry_run: bool,
+}
+
+impl ClearArgs {
+    fn has_filter(&self) -> bool {
+        self.older_than.is_some() || self.no_children || self.no_data || self.name.is_some() || self.keep_newest.is_some()
+    }
+
+    /// Returns the size of the next batch.
+    fn batch_after(&self, deleted: u64) -> u32 {
+        u32::try_from(self.batch.min(self.limit.unwrap_or(u64::MAX) - deleted)).unwrap_or(u32::MAX)
+    }
+
+    async fn first_request(&self, client: &ApiClient) -> Result<ClearZnode, Failure> {
+        let target = &self.target;
+        let stat = fetch_stat(client, target).await?;
+        Ok(ClearZnode {
+            path: target.path.clone(),
+            batch: Some(self.batch_after(0)),
+            czxid: target.czxid.clone().unwrap_or(stat.czxid),
+            pzxid: stat.pzxid,
+            older_than: self.older_than.clone(),
+            no_children: self.no_children,
+            no_data: self.no_data,
+            name_pattern: self.name.clone(),
+            keep_newest: self.keep_newest,
+            confirm: target.confirm.clone(),
+            reason: target.reason.clone(),
+            ..ClearZnode::default()
+        })
+    }
+}
+
+/// Previews the deletion, and then runs it. Prints progress to stderr, and the totals at the end.
+pub(crate) async fn clear(client: &ApiClient, output: Output, args: &ClearArgs) -> Result<(), Failure> {
+    let endpoint = ensemble_path(&args.target.ensemble, &["znode", "clear"])?;
+    let mut body = args.first_request(client).await?;
+    let mut expected = None;
+    // A preview reads all children, which a script that deletes a few at a time shouldn't wait for.
+    if args.dry_run || args.has_filter() || args.limit.is_none() {
+        let plan: Reply<ZnodeChangeResult> = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
+        let limit = args.limit.map(|limit| format!("\n--limit stops after {limit} of them")).unwrap_or_default();
+        if args.dry_run {
+            return show(output, &plan, |plan| table::deletion_plan(plan) + &limit);
+        }
+        progress::note(&(table::deletion_summary(&plan.body) + &limit));
+        // Scripts from before the filters don't expect a refusal.
+        body.needs_undo = args.has_filter() && plan.body.no_undo.is_none();
+        expected = plan.body.to_clear.filter(|preview| !preview.partial).map(|preview| preview.children);
+    } else {
+        progress::note("a batch can be undone only if it has at most 5,000 znodes and 4 MB; --dry-run tells");
+    }
+    let Some(totals) = delete_batches(client, output, args, &endpoint, body, expected).await? else { return Ok(()) };
+    let ChildrenCleared { deleted, skipped, remaining, .. } = totals;
+    show(output, &Reply { json: json!(totals), body: totals }, |_| {
+        format!("deleted {deleted} children, skipped {skipped}, {remaining} left")
+    })
+}
+
+/// Returns `None` if the deletion was made through a request. `expected` is the number of matching children, if that is known.
+async fn delete_batches(
+    client: &ApiClient,
+    output: Output,
+    args: &ClearArgs,
+    endpoint: &[&str],
+    mut body: ClearZnode,
+    expected: Option<u64>,
+) -> Result<Option<ChildrenCleared>, Failure> {
+    let submit = &args.target.submit;
+    let limit = args.limit.unwrap_or(u64::MAX);
+    let request_size = args.batch.min(MAX_WRITES as u64);
+    let mut totals = ChildrenCleared::default();
+    // The children that stayed in batches which aren't examined again.
+    let mut passed = 0;
     let mut has_started = false;
     let mut idle_batches = 0;
-    while remaining > 0 && deleted < limit {
-        body.batch = Some(u32::try_from(batch.min(limit - deleted)).unwrap_or(u32::MAX));
-        let response: ZnodeChangeResult = match target.submit.post_batch(client, &endpoint, &body).await {
+    loop {
+        body.batch = Some(args.batch_after(totals.deleted));
+        let response: ZnodeChangeResult = match submit.post_batch(client, endpoint, &body).await {
             Ok(Some(response)) => response,
-            Ok(None) if has_started || remaining.min(limit) > batch.min(MAX_WRITES as u64) => {
-                return Err(too_many_batches(
-                    deleted,
-                    &format!("Request one batch at a time with --limit {}", batch.min(MAX_WRITES as u64)),
-                ));
+            Ok(None) if has_started || count_to_delete(client, args, expected).await?.min(limit) > request_size => {
+                return Err(too_many_batches(totals.deleted, &format!("Request one batch at a time with --limit {request_size}")));
             }
-            Ok(None) => match target.submit.post::<ZnodeChangeResult>(client, output, &endpoint, &body).await? {
+            Ok(None) => match submit.post::<ZnodeChangeResult>(client, output, endpoint, &body).await? {
                 Some(reply) => reply.body,
-                None => return Ok(()),
+                None => return Ok(None),
             },
-            Err(failure) => match skipped_count(&failure) {
-                // Consumers deleted the remaining children since the last batch.
-                Some(count) if has_started || count == 0 => {
-                    skipped = count;
-                    remaining = 0;
-                    break;
-                }
-                _ => return Err(failure),
-            },
+            Err(failure) => {
+                return match skipped_count(&failure) {
+                    // Nothing matches, or consumers have deleted the remaining children.
+                    Some(count) if has_started || count == 0 || args.has_filter() => {
+                        Ok(Some(ChildrenCleared { skipped: passed + count, remaining: 0, ..totals }))
+                    }
+                    _ => Err(failure),
+                };
+            }
         };
         has_started = true;
         let cleared = response.cleared.unwrap_or_default();
-        deleted += cleared.deleted;
-        skipped = cleared.skipped;
-        remaining = cleared.remaining;
-        progress::note(&format!("deleted {deleted}, {remaining} left  change {}", or_dash(response.number)));
+        totals.deleted += cleared.deleted;
+        totals.skipped = passed + cleared.skipped;
+        totals.remaining = cleared.remaining;
+        progress::note(&format!("deleted {}, {} left  change {}", totals.deleted, totals.remaining, or_dash(response.number)));
+        if totals.remaining == 0 || totals.deleted >= limit {
+            return Ok(Some(totals));
+        }
+        if let Some(last) = cleared.last {
+            body.after = last;
+            passed = totals.skipped;
+            continue;
+        }
         // A faster consumer also causes empty batches, but those skip nothing.
-        idle_batches = if cleared.deleted == 0 && skipped > 0 { idle_batches + 1 } else { 0 };
+        idle_batches = if cleared.deleted == 0 && cleared.skipped > 0 { idle_batches + 1 } else { 0 };
         if idle_batches == MAX_IDLE_BATCHES {
+            let ChildrenCleared { deleted, remaining, .. } = totals;
             let reason = "clients keep changing the first children; a larger --batch and --limit get past them";
             return Err(Failure::Failed(format!("stopped after deleting {deleted} children, with {remaining} left: {reason}")));
         }
     }
-    let totals = ChildrenCleared { deleted, skipped, remaining };
-    let totals = Reply { json: json!(totals), body: totals };
-    show(output, &totals, |_| format!("deleted {deleted} children, skipped {skipped}, {remaining} left"))
+}
+
+/// Returns the number of matching children or, if that is unknown, of all children.
+async fn count_to_delete(client: &ApiClient, args: &ClearArgs, expected: Option<u64>) -> Result<u64, Failure> {
+    match expected {
+        Some(count) => Ok(count),
+        None => Ok(u64::try_from(fetch_stat(client, &args.target).await?.num_children).unwrap_or_default()),
+    }
 }
 
 fn skipped_count(failure: &Failure) -> Option<u64> {

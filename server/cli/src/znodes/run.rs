@@ -110,7 +110,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         }
         ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
         ZnodeCommand::Delete { target, all, newest, .. } => delete(client, output, target, *all, newest.as_deref()).await,
-        ZnodeCommand::Clear { target, limit, batch } => clear(client, output, target, limit.unwrap_or(u64::MAX), *batch).await,
+        ZnodeCommand::Clear(args) => clear(client, output, args).await,
         ZnodeCommand::Changes { ensemble, path } => {
             let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
             show_list(output, changes.items, table::changes)

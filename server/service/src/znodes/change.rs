@@ -11,6 +11,7 @@
 //! - Names, null data and sequence counters are preserved.
 
 mod apply;
+mod clear;
 mod diff;
 mod editor;
 mod history;
@@ -38,10 +39,7 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, AuditOutcome};
 use menagerie_view::{
     requests::page::Submitted,
-    znodes::change::{
-        ZnodeChange,
-        summary::{ClearOutcome, ObservedZxids},
-    },
+    znodes::change::{ZnodeChange, clear::ClearOutcome, summary::ObservedZxids},
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -105,8 +103,9 @@ impl ZnodeService {
             return Err(blocked(change.path(), ZnodeBlocker::Unconfirmed));
         }
         let session = self.require_session(cx, name, change.path()).await?;
-        let prepared =
-            prepare::writes(&session, change, confirmation.expected).await.map_err(|error| error.into_error(name, change.path()))?;
+        let prepared = prepare::writes(&session, change, confirmation.expected, self.clock.now())
+            .await
+            .map_err(|error| error.into_error(name, change.path()))?;
         if !is_name_confirmed && let Some(by) = prepared.owner {
             return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
         }
@@ -182,7 +181,7 @@ impl ZnodeService {
         let task = async move {
             let mut created = Vec::new();
             let mut skipped = Vec::new();
-            let result = match clears {
+            let result = match &clears {
                 Some(_) => services.apply_deletes(&name, &session, &writes, &mut skipped).await,
                 None => services.apply_writes(&actor, &name, &session, &writes, &mut created).await,
             };
@@ -216,7 +215,7 @@ impl ZnodeService {
             }
             let mut budget = counters::MAX_STEPS;
             let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
-            let cleared = clears.map(|planned| prepare::clear::without_skipped(planned, &path, &writes, &skipped));
+            let cleared = clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
             Ok(AppliedChange { number, next_path: path_to_show(&writes, &path), path, no_undo, cleared, counters_behind })
         };
         self.audit().run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await

@@ -214,6 +214,21 @@ async fn approved_znode_change_is_applied_and_its_data_erased() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn approved_clean_up_keeps_the_children_that_are_newest_by_then() {
+    let tree = Tree::new().await;
+    for name in ["b", "c"] {
+        create(&tree.client, &tree.path(name)).await;
+    }
+    tree.team.set_rules(&[(PolicyAction::ZnodeDelete, Rule::NeedsApproval)]).await;
+    let body = json!({"path": tree.root, "confirm": tree.root[1..], "keepNewest": 1, "reason": "x"});
+    let request = tree.team.file(&tree.endpoint("clear"), &body).await;
+    tree.client.delete(&tree.path("c"), None).await.unwrap();
+    tree.team.approve(&request).await;
+    tree.team.expect_end(&request, "done").await;
+    assert_eq!((tree.text("a").await, tree.text("b").await), (None, Some("old".into())));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn waiting_request_leaves_changed_znodes_alone() {
     let tree = Tree::new().await;
     let team = &tree.team;

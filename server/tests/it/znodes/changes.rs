@@ -2,6 +2,7 @@
 
 mod acls;
 mod clear;
+mod clear_filters;
 mod clients;
 mod counters;
 mod editor;

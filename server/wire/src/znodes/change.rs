@@ -1,7 +1,13 @@
 //! The results and history of znode changes.
 
 use menagerie_model::{audit::znode_change::ZnodeChangeRecord, znodes::change::NoUndo};
-use menagerie_view::znodes::{change::summary::SubtreeSummary, page::ZnodeChangePage};
+use menagerie_view::znodes::{
+    change::{
+        clear::{ClearOutcome, ClearPreview},
+        summary::SubtreeSummary,
+    },
+    page::ZnodeChangePage,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -37,6 +43,10 @@ pub struct ZnodeChangeResult {
     pub counters_behind: Vec<String>,
     /// The result of `clearZnode`.
     pub cleared: Option<ChildrenCleared>,
+    /// In a dry run of `clearZnode`, what all of its batches would delete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub to_clear: Option<ChildrenToClear>,
     /// What the policies say, in a dry run. Absent without a policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -48,10 +58,31 @@ pub struct ZnodeChangeResult {
 #[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
 pub struct ChildrenCleared {
     pub deleted: u64,
-    /// The number of children skipped: newer ones, and subtrees with ephemeral, unreadable or more than 100,000 znodes.
+    /// The number of children skipped: newer ones, those that the filter leaves out, and subtrees with ephemeral, unreadable or more than 100,000 znodes.
     pub skipped: u64,
-    /// The number of children left for later batches.
+    /// The number of children left for later batches to examine.
     pub remaining: u64,
+    /// The name of the last child that was examined, unless none remains. Send it back as `after`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub last: Option<String>,
+}
+
+/// The children that a filter selects.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"children": 2999, "znodes": 2999, "bytes": 0, "skipped": 2, "first": ["/locks/run-0-0"], "partial": false}))]
+pub struct ChildrenToClear {
+    pub children: u64,
+    /// The number of those children and their descendants.
+    pub znodes: u64,
+    /// Their total data size.
+    pub bytes: u64,
+    /// The number of children that stay.
+    pub skipped: u64,
+    /// The first 20 paths.
+    pub first: Vec<String>,
+    /// Whether counting stopped after 15 seconds, so that more children may match.
+    pub partial: bool,
 }
 
 /// A summary of a znode and its descendants.
@@ -104,8 +135,21 @@ impl ZnodeChangeResult {
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
             cleared: None,
+            to_clear: page.clear.map(ChildrenToClear::from),
             policy: page.policy.map(PolicyDecision::from),
         }
+    }
+}
+
+impl From<ClearOutcome> for ChildrenCleared {
+    fn from(ClearOutcome { deleted, skipped, remaining, last }: ClearOutcome) -> Self {
+        Self { deleted, skipped, remaining, last }
+    }
+}
+
+impl From<ClearPreview> for ChildrenToClear {
+    fn from(ClearPreview { children, znodes, bytes, skipped, samples, is_partial }: ClearPreview) -> Self {
+        Self { children, znodes, bytes, skipped, first: samples.into_iter().map(String::from).collect(), partial: is_partial }
     }
 }
 

@@ -169,7 +169,7 @@ pub struct DeleteZnode {
 
 /// A request to delete a znode's children.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields, default)]
+#[serde(deny_unknown_fields, default, rename_all = "camelCase")]
 #[schema(example = json!({"path": "/queue", "batch": 50000, "pzxid": "0x100000042", "confirm": "queue", "reason": "CHG-1108"}))]
 pub struct ClearZnode {
     #[schema(example = "/queue")]
@@ -185,6 +185,31 @@ pub struct ClearZnode {
     /// The `stat.pzxid` that was read. Children created since then are not deleted.
     #[schema(example = "0x100000042", nullable = false)]
     pub pzxid: String,
+    /// The `cleared.last` of the previous batch. Without it, the children that stayed are examined again.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[schema(example = "item-0000049999", nullable = false)]
+    pub after: String,
+    /// Only delete children in which nothing was created or written for this long, such as `90m`, `12h` or `7d`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "7d", nullable = false)]
+    pub older_than: Option<String>,
+    /// Only delete children that have no children.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub no_children: bool,
+    /// Only delete children in which no znode has data.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub no_data: bool,
+    /// Only delete children whose whole name matches. `*` stands for any text, and `?` for one character.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "run-*", nullable = false)]
+    pub name_pattern: Option<String>,
+    /// Keep this many of the children whose names match, those created last; at most 10,000.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub keep_newest: Option<u32>,
+    /// Refuse the batch if it could not be undone.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_undo: bool,
     /// The parent's name, as confirmation.
     pub confirm: String,
     /// The reason for the audit log; at most 500 characters.

@@ -118,6 +118,13 @@ impl Walk {
         Ok(Self { denied_ancestor, ..Self::from_frontier(frontier) })
     }
 
+    /// Walks the children of `parent` whose names sort after `name`, with their descendants. An empty name gives all children.
+    pub async fn children_after(session: &Session, parent: &ZnodePath, name: &str) -> Result<Self, ReadError> {
+        let mut frontier = Frontier::default();
+        frontier.push_front(parent.clone(), session.names(parent, NameRange::after(name)).await?);
+        Ok(Self::from_frontier(frontier))
+    }
+
     fn from_frontier(frontier: Frontier) -> Self {
         let rounds = Some(Rounds { frontier, in_flight: VecDeque::new(), batch_size: INITIAL_BATCH_SIZE, next_check: None });
         Self { ready: vec::IntoIter::default(), rounds, was_throttled: false, denied_ancestor: None }

@@ -3,7 +3,7 @@ use menagerie_model::{
     requests::direct_change,
     znodes::{
         AclPermission, ZnodePath,
-        change::{MAX_ZNODES, NoUndo, QuotaLimit, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
+        change::{MAX_KEPT_CHILDREN, MAX_ZNODES, NoUndo, QuotaLimit, ZnodeBlocker, ZnodeInputError, ZnodeMode, ZnodeOwner},
     },
 };
 use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat};
@@ -111,12 +111,6 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         }
     },
     no_limits: text!("Leave all fields empty to remove the quota.", "全部留空即可移除配额。"),
-    children_left: |n| message!("{} left.", "还剩 {}。", count::children(n)),
-    batch: text!("Batch size", "每批数量"),
-    batch_hint: text!(
-        "Children go in order of name, each with everything below it. Ephemeral znodes stay, and so do children created from now on.",
-        "子节点按名称顺序连同其下内容一起删除。临时节点和此后新建的子节点会保留。"
-    ),
     subtree: text!("Znodes", "Znode"),
     subtree_summary: |subtree| {
         let ephemeral = if subtree.ephemeral == 0 {
@@ -376,8 +370,8 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         ZnodeBlocker::NothingToClear { skipped } => advice(
             message!("{} of {path} can't be deleted this way.", "{path} 的 {}无法这样删除。", count::children(skipped)),
             text!(
-                "They are new, or hold ephemeral, unreadable or too many znodes. Open them one by one.",
-                "它们是新建的，或包含临时、不可读或过多的 znode。请逐个处理。"
+                "They are new, don't match the filter, or hold ephemeral, unreadable or too many znodes. Nothing was deleted.",
+                "它们是新建的、不符合筛选条件，或包含临时、不可读或过多的 znode。未删除任何内容。"
             ),
         ),
         ZnodeBlocker::BadAcl => advice(
@@ -493,6 +487,14 @@ pub fn describe_error(error: &ZnodeInputError) -> String {
             message!("Invalid JSON at line {line}, column {column}.", "第 {line} 行第 {column} 列不是有效的 JSON。")
         }
         ZnodeInputError::Hex => message!("Enter pairs of hexadecimal digits.", "请输入成对的十六进制数字。"),
+        ZnodeInputError::Age => {
+            message!("Enter a whole number with a unit, such as 90m, 12h or 7d.", "请输入整数和单位，例如 90m、12h 或 7d。")
+        }
+        ZnodeInputError::PathInPattern => message!(
+            "The pattern applies to the children's names, so it can't contain a slash.",
+            "该模式只匹配子节点的名称，因此不能包含斜杠。"
+        ),
+        ZnodeInputError::TooManyKept => message!("Enter a number up to {MAX_KEPT_CHILDREN}.", "请输入不超过 {MAX_KEPT_CHILDREN} 的数字。"),
         ZnodeInputError::BatchSize => message!("Enter a number from 1 to {MAX_ZNODES}.", "请输入 1 到 {MAX_ZNODES} 之间的数字。"),
         ZnodeInputError::Base64 => message!("Invalid base64.", "不是有效的 base64。"),
         ZnodeInputError::Acl { entry } => message!(

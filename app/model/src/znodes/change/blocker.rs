@@ -124,6 +124,12 @@ pub enum ZnodeInputError {
     Hex,
     /// The batch size is zero or too large.
     BatchSize,
+    /// An age without a number or a known unit.
+    Age,
+    /// A pattern for names that contains a slash.
+    PathInPattern,
+    /// More children to keep than is supported.
+    TooManyKept,
     /// Invalid base64.
     Base64,
     /// A malformed ACL entry.

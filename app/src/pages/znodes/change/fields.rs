@@ -1,6 +1,6 @@
 //! The form fields of each kind of change. Hidden fields carry the version and the data that the user started from.
 
-use leptos::{either::EitherOf7, prelude::*};
+use leptos::{either::EitherOf6, prelude::*};
 use menagerie_model::{
     form_field::Field as FieldName,
     znodes::change::{MAX_DATA_BYTES, QuotaLimit, ZnodeMode},
@@ -33,7 +33,7 @@ pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
     }
 }
 
-fn field_error(invalid: &InvalidField, field: FieldName) -> Option<String> {
+pub fn field_error(invalid: &InvalidField, field: FieldName) -> Option<String> {
     invalid.as_ref().filter(|(invalid_field, _)| *invalid_field == field).map(|(_, error)| (messages().problem.field_error)(field, error))
 }
 
@@ -98,7 +98,7 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
                     .as_ref()
                     .is_some_and(|(invalid_field, _)| matches!(invalid_field, FieldName::Mode | FieldName::Ttl | FieldName::Acl));
             let modes = ZnodeMode::ALL.map(|mode| Choice { value: mode.key().into(), label: (text.mode_label)(mode).into() });
-            EitherOf7::A(view! {
+            EitherOf6::A(view! {
                 <Field name="name" label=text.name value=form.name.clone() hint=(text.name_hint)(path.as_str()) error=error_for(FieldName::Name)/>
                 {data()}
                 <details class="submit-option" open=is_open>
@@ -111,9 +111,9 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
                 </details>
             })
         }
-        ZnodeAction::Write => EitherOf7::B(data()),
-        ZnodeAction::Acl => EitherOf7::C(acl(text.masked_digest_hint)),
-        ZnodeAction::Copy | ZnodeAction::Move => EitherOf7::D(
+        ZnodeAction::Write => EitherOf6::B(data()),
+        ZnodeAction::Acl => EitherOf6::C(acl(text.masked_digest_hint)),
+        ZnodeAction::Copy | ZnodeAction::Move => EitherOf6::D(
             view! { <Field name="to" label=text.destination value=form.to.clone() hint=text.destination_hint error=error_for(FieldName::To)/> },
         ),
         ZnodeAction::Quota => {
@@ -122,17 +122,14 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
                 let error = error_for(FieldName::Quota(limit));
                 view! { <Field name=limit.key() label=(text.limit)(limit) value hint=(text.limit_hint)(limit) error/> }
             };
-            EitherOf7::F(view! {
+            EitherOf6::F(view! {
                 <p class="soft">{text.no_limits}</p>
                 <div class="pair">{field(QuotaLimit::Znodes)}{field(QuotaLimit::Bytes)}</div>
                 <div class="pair">{field(QuotaLimit::HardZnodes)}{field(QuotaLimit::HardBytes)}</div>
             })
         }
-        ZnodeAction::Clear => EitherOf7::G(view! {
-            <p role="status">{(text.children_left)(page.stat.num_children.unsigned_abs().into())}</p>
-            <Field name="batch" label=text.batch value=form.batch.clone() hint=text.batch_hint error=error_for(FieldName::Batch)/>
-        }),
-        ZnodeAction::Delete => EitherOf7::E(()),
+        // The deletion of children has a form of its own.
+        ZnodeAction::Delete | ZnodeAction::Clear => EitherOf6::E(()),
     })
 }
 

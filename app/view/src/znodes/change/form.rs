@@ -2,7 +2,7 @@
 
 use crate::checkbox;
 use menagerie_model::{
-    Zxid,
+    Timestamp, Zxid,
     form_field::{Field, FieldError},
     kubernetes::quantity::Quantity,
     variants::variants,
@@ -98,8 +98,27 @@ pub struct ZnodeForm {
     /// Whether to include the subtree.
     #[serde(rename = "below", with = "checkbox")]
     pub recursive: bool,
-    /// The maximum number of children to delete.
+    /// The maximum number of children to delete. Replicas from before the filters know only the alias, and so refuse a form whose filter
+    /// they would ignore.
+    #[serde(rename = "batch_size", alias = "batch")]
     pub batch: String,
+    /// When the page previewed the children, in milliseconds. Their age is judged as of then.
+    pub previewed_at: String,
+    /// The name after which a batch of children begins.
+    pub after: String,
+    /// The age of the children to delete, such as `7d`. This and the next four fields make up a [`ClearFilter`](super::clear::ClearFilter).
+    pub older_than: String,
+    #[serde(with = "checkbox")]
+    pub no_children: bool,
+    #[serde(with = "checkbox")]
+    pub no_data: bool,
+    pub name_pattern: String,
+    pub keep_newest: String,
+    /// The filter that the page has previewed, as given by [`Self::filter_key`].
+    pub previewed: String,
+    /// Whether the form was submitted only to preview its filter.
+    #[serde(with = "checkbox")]
+    pub preview: bool,
     /// The number of znodes that were seen in the subtree.
     pub count: String,
     /// Whether an ACL may lock Menagerie out.
@@ -120,7 +139,7 @@ pub struct ZnodeForm {
     pub emergency: String,
 }
 
-type InvalidInput = (Field, FieldError);
+pub(super) type InvalidInput = (Field, FieldError);
 
 impl ZnodeForm {
     /// The value of `format` if the data is too large to show.
@@ -167,12 +186,30 @@ impl ZnodeForm {
             ZnodeAction::Quota => ZnodeChange::Quota { path, limits: self.limits()?, version: self.version()? },
             ZnodeAction::Copy => ZnodeChange::Copy { path, to: parse_path(Field::To, &self.to)? },
             ZnodeAction::Move => ZnodeChange::Move { path, to: parse_path(Field::To, &self.to)? },
-            ZnodeAction::Clear => match parse_number(Field::Batch, &self.batch)? {
-                limit @ 1..=MAX_ZNODES => ZnodeChange::Clear { path, limit },
-                _ => return Err((Field::Batch, FieldError::Znode(ZnodeInputError::BatchSize))),
+            ZnodeAction::Clear => ZnodeChange::Clear {
+                path,
+                limit: self.batch_size()?,
+                filter: self.clear_filter()?,
+                after: self.after.clone(),
+                previewed_at: self.previewed_at()?,
             },
             ZnodeAction::Delete => ZnodeChange::Delete { path, version: self.version()?, subtree_count: self.subtree_count()? },
         })
+    }
+
+    /// Returns the maximum number of children to delete at once.
+    pub fn batch_size(&self) -> Result<u32, InvalidInput> {
+        match parse_number(Field::Batch, &self.batch)? {
+            size @ 1..=MAX_ZNODES => Ok(size),
+            _ => Err((Field::Batch, FieldError::Znode(ZnodeInputError::BatchSize))),
+        }
+    }
+
+    fn previewed_at(&self) -> Result<Option<Timestamp>, InvalidInput> {
+        if self.previewed_at.is_empty() {
+            return Ok(None);
+        }
+        parse_number::<u64>(Field::OlderThan, &self.previewed_at).map(|ms| Some(Timestamp::from_ms(i64::try_from(ms).unwrap_or(i64::MAX))))
     }
 
     /// Returns the `czxid`s that were read before the change was requested.
@@ -256,7 +293,7 @@ fn parse_limit(limit: QuotaLimit, input: &str) -> Result<u64, InvalidInput> {
     u64::try_from(znodes).map_err(|_| (field, FieldError::NotANumber { value: input.to_owned() }))
 }
 
-fn parse_number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, InvalidInput> {
+pub(super) fn parse_number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, InvalidInput> {
     text.trim().parse().map_err(|_| (field, FieldError::NotANumber { value: text.chars().take(200).collect() }))
 }
 

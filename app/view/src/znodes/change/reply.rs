@@ -7,6 +7,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
+use super::clear::ClearOutcome;
 use crate::znodes::page::ZnodeChangePage;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -60,6 +61,8 @@ pub struct AppliedReply {
     pub next_path: ZnodePath,
     /// Parents whose sequence counters could not be carried over.
     pub counters_behind: Vec<ZnodePath>,
+    #[serde(default)]
+    pub cleared: Option<ClearOutcome>,
 }
 
 #[cfg(test)]

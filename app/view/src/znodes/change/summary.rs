@@ -1,4 +1,4 @@
-//! Summaries of a subtree before a change, and of the outcome.
+//! Summaries of a subtree before a change.
 
 use menagerie_model::{Zxid, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
@@ -25,14 +25,4 @@ pub struct ObservedZxids {
     pub czxid: Option<Zxid>,
     /// The highest `czxid` in its subtree.
     pub newest: Option<Zxid>,
-}
-
-/// The child counts after deleting one batch.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ClearOutcome {
-    pub deleted: u64,
-    /// Children that stay: newer ones, and those with too many, ephemeral or unreadable znodes.
-    pub skipped: u64,
-    /// Children left for the next batch.
-    pub remaining: u64,
 }

@@ -15,7 +15,7 @@ use super::{super::join_within_bytes, ZnodeAccessError};
 
 /// No undo is stored for a change with more writes than this, or more than `MAX_BYTES`.
 pub const MAX_WRITES: usize = 5_000;
-const MAX_BYTES: usize = 4 << 20;
+pub const MAX_BYTES: usize = 4 << 20;
 
 /// The undo step of each write.
 pub struct Inverse(Vec<Step>);

@@ -9,7 +9,7 @@ use menagerie_model::{
     error::AppError,
     znodes::{
         Acl, Stat, ZnodePath,
-        change::{MAX_ZNODES, NoUndo, QuotaLimit, ZnodeBlocker, ZnodeMode, ZnodeOwner},
+        change::{QuotaLimit, ZnodeBlocker, ZnodeMode, ZnodeOwner},
     },
 };
 use menagerie_view::znodes::{
@@ -30,7 +30,9 @@ use menagerie_zookeeper::{
 
 use super::{
     super::{ZnodeAccessError, counters, parse_path},
-    MAX_CHANGED_ZNODES, diff, editor, inverse, prepare,
+    MAX_CHANGED_ZNODES,
+    clear::Selection,
+    diff, editor, inverse, prepare,
 };
 use crate::znodes::ZnodeService;
 
@@ -89,11 +91,22 @@ impl ZnodeService {
         let znodes = tree.unwrap_or_else(|| vec![WalkEntry { path: path.clone(), stat: stat.clone(), data: None }]);
         let recreates = matches!(action, ZnodeAction::Copy | ZnodeAction::Move);
         let counters_behind = if recreates { counters::lost_by_copy(&znodes) } else { Vec::new() };
-        let no_undo = match refusal {
-            Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(reason), .. }) => Some(*reason),
-            _ if action == ZnodeAction::Clear => self.clear_no_undo_reason(session, path, &stat).await?,
-            _ => self.prepare_undo(session, &placeholder_writes(action, &znodes)).await?.err(),
-        };
+        let mut clear = None;
+        let mut no_undo = None;
+        if action != ZnodeAction::Clear {
+            no_undo = self.prepare_undo(session, &placeholder_writes(action, &znodes)).await?.err();
+        } else if let Ok(filter) = form.clear_filter() {
+            let batch_size = form.batch_size().unwrap_or_else(|_| default_batch_size(&stat));
+            let selection = Selection { parent: path, filter: &filter, newest: Some(stat.pzxid), batch_size, now: self.clock.now() };
+            let (preview, reason) = Box::pin(self.preview_clear(session, &selection)).await?;
+            clear = Some(preview);
+            no_undo = reason;
+            form.newest = stat.pzxid.to_string();
+            form.previewed_at = selection.now.ms().to_string();
+        }
+        if let Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(reason), .. }) = refusal {
+            no_undo = Some(*reason);
+        }
         let locks_out = self.submitted_acl_locks_out(name, session, path, &form.acl).await;
         let conflict = match refusal {
             Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated, .. })
@@ -132,6 +145,7 @@ impl ZnodeService {
             stat,
             form,
             subtree,
+            clear,
             subtree_refusal,
             owner,
             no_undo,
@@ -141,18 +155,6 @@ impl ZnodeService {
             policy: None,
             read_at,
         })
-    }
-
-    /// Returns why clearing the largest batch would have no undo. A smaller batch may still have one.
-    async fn clear_no_undo_reason(&self, session: &Session, path: &ZnodePath, stat: &Stat) -> Result<Option<NoUndo>, ZnodeAccessError> {
-        if stat.num_children.unsigned_abs() as usize > inverse::MAX_WRITES {
-            return Ok(Some(NoUndo::TooLarge));
-        }
-        match prepare::clear::batch(session, path, MAX_ZNODES, None).await {
-            Ok((writes, _)) => Ok(self.prepare_undo(session, &writes).await?.err()),
-            Err(ZnodeAccessError::Blocked(_, ZnodeBlocker::NothingToClear { .. })) => Ok(None),
-            Err(error) => Err(error),
-        }
     }
 
     /// Returns whether the submitted ACL may lock Menagerie out. An invalid ACL gives `false`, because it is rejected anyway.
@@ -175,6 +177,11 @@ fn placeholder_writes(action: ZnodeAction, znodes: &[WalkEntry]) -> Vec<Write> {
         ZnodeAction::Delete => prepare::deletes(znodes),
         ZnodeAction::Quota | ZnodeAction::Clear => Vec::new(),
     }
+}
+
+/// Returns the size of the largest batch of plain children that can be undone.
+fn default_batch_size(parent: &Stat) -> u32 {
+    parent.num_children.unsigned_abs().clamp(1, inverse::MAX_WRITES as u32)
 }
 
 fn summarize_subtree(znodes: &[WalkEntry]) -> SubtreeSummary {
@@ -218,11 +225,8 @@ async fn fill(session: &Session, action: ZnodeAction, path: &ZnodePath, stat: &S
             form.hard_bytes = limit(QuotaLimit::HardBytes);
         }
         ZnodeAction::Copy | ZnodeAction::Move => form.to = path.to_string(),
-        ZnodeAction::Clear => {
-            form.batch = MAX_ZNODES.min(stat.num_children.unsigned_abs().max(1)).to_string();
-            form.newest = stat.pzxid.to_string();
-        }
-        ZnodeAction::Delete => {}
+        ZnodeAction::Clear if form.batch.is_empty() => form.batch = default_batch_size(stat).to_string(),
+        ZnodeAction::Clear | ZnodeAction::Delete => {}
     }
     Ok(())
 }

@@ -1,20 +1,23 @@
 //! Translates a change into writes, based on the current state of the znodes.
 
 mod acl;
-pub mod clear;
 mod owner;
 mod quota;
 mod tree;
 
 use std::sync::Arc;
 
-use menagerie_model::znodes::{
-    Acl, Stat, ZnodePath,
-    change::{ZnodeBlocker, ZnodeOwner},
+use menagerie_model::{
+    Timestamp,
+    znodes::{
+        Acl, Stat, ZnodePath,
+        change::{ZnodeBlocker, ZnodeOwner},
+    },
 };
 use menagerie_view::znodes::change::{
     ZnodeChange,
-    summary::{ClearOutcome, ObservedZxids},
+    clear::{ClearFilter, ClearOutcome},
+    summary::ObservedZxids,
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -27,12 +30,16 @@ use self::{
     owner::is_reserved,
     tree::{copy_writes, is_ephemeral, read_for_copy},
 };
-use super::{MAX_CHANGED_ZNODES, ZnodeAccessError};
+use super::{
+    MAX_CHANGED_ZNODES, ZnodeAccessError,
+    clear::{self, Selection},
+};
 
 pub(crate) use self::tree::read_tree;
 pub use self::{
     acl::unmask,
     owner::{is_client_znode, is_forbidden, operator_owner},
+    tree::MAX_PATH_BYTES,
 };
 
 /// A change that is ready to be recorded and applied.
@@ -47,7 +54,12 @@ pub struct Prepared {
 }
 
 /// Checks a change against the current znodes, and returns its writes.
-pub(crate) async fn writes(session: &Session, change: &ZnodeChange, observed: ObservedZxids) -> Result<Prepared, ZnodeAccessError> {
+pub(crate) async fn writes(
+    session: &Session,
+    change: &ZnodeChange,
+    observed: ObservedZxids,
+    now: Timestamp,
+) -> Result<Prepared, ZnodeAccessError> {
     let path = change.path();
     if is_reserved(change) {
         return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Reserved));
@@ -118,11 +130,16 @@ pub(crate) async fn writes(session: &Session, change: &ZnodeChange, observed: Ob
             writes.extend(deletes(&znodes));
             (writes, to.clone(), znodes.iter().any(is_ephemeral), details)
         }
-        ZnodeChange::Clear { limit, .. } => {
+        ZnodeChange::Clear { limit, filter, after, previewed_at, .. } => {
+            let now = previewed_at.map_or(now, |previewed_at| previewed_at.min(now));
             stat_unless_recreated(session, path, observed).await?;
-            let (writes, counts) = clear::batch(session, path, *limit, observed.newest).await?;
+            let selection = Selection { parent: path, filter, newest: observed.newest, batch_size: *limit, now };
+            let (writes, counts) = clear::batch(session, &selection, after).await?;
+            let mut details = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
+            if *filter != ClearFilter::default() {
+                details["filter"] = json!(filter);
+            }
             cleared = Some(counts);
-            let details = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
             (writes, path.clone(), false, details)
         }
         ZnodeChange::Delete { version, subtree_count, .. } => {

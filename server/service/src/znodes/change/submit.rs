@@ -5,7 +5,10 @@
 
 use std::collections::HashMap;
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
 use menagerie_model::{
     EnsembleName, Verb,
     requests::direct_change::{Effect, MAX_BYTES, MAX_DATA_WRITES, MAX_WRITES, ZnodeEffect, common_ancestor},
@@ -14,7 +17,7 @@ use menagerie_model::{
         change::{NoUndo, ZnodeBlocker, ZnodeMode},
     },
 };
-use menagerie_view::{requests::page::Submitted, znodes::change::summary::ClearOutcome};
+use menagerie_view::{requests::page::Submitted, znodes::change::clear::ClearFilter};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, StatResult, Write, quota},
@@ -23,7 +26,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, undo::raise_counters};
+use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, clear, undo::raise_counters};
 use crate::{audit::audited::Change, requests::direct_change::Handling, znodes::ZnodeService};
 
 /// The payload of a request: the writes, and the parts of their [`ChangeRecord`] that the request lacks.
@@ -106,6 +109,14 @@ impl ZnodeService {
         let session = self.require_session(cx, name, &effect.path).await?;
         let counters = requested.check_versions(&session).await.map_err(|error| error.into_error(name, &effect.path))?;
         raise_counters(&mut requested.writes, &effect.path, &counters);
+        let mut clears = None;
+        if requested.cleared_children.is_some() {
+            let filter = requested.clear_filter()?;
+            let batch = clear::without_newest(&session, &effect.path, &filter, &requested.writes).await;
+            let (writes, planned) = batch.map_err(|error| error.into_error(name, &effect.path))?;
+            requested.writes = writes;
+            clears = Some(planned);
+        }
         let record = ChangeRecord {
             action: effect.action,
             reason,
@@ -114,13 +125,19 @@ impl ZnodeService {
             undoes: requested.undoes,
             counters: requested.counters.into_iter().map(|(parent, next)| Counter { parent, next }).collect(),
             needs_undo: requested.no_undo.is_none() && requested.cleared_children.is_none(),
-            clears: requested.cleared_children.map(|deleted| ClearOutcome { deleted, ..ClearOutcome::default() }),
+            clears,
         };
         self.write_audited(cx, name, session, requested.writes, record).await.map(drop)
     }
 }
 
 impl RequestedWrites {
+    /// Returns the filter that selected the children to delete.
+    fn clear_filter(&self) -> Result<ClearFilter> {
+        let Some(filter) = self.details.get("filter") else { return Ok(ClearFilter::default()) };
+        ClearFilter::deserialize(filter).map_err(|error| Error::internal("could not read the filter of a request").with_source(error))
+    }
+
     /// Checks every znode before the first write, so that a change of several transactions doesn't stop halfway.
     ///
     /// Returns the sequence counters of the znodes to delete, which a move carries over.

@@ -118,7 +118,7 @@ async fn command_succeeds_if_parent_empties_between_batches() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_stops_if_child_keeps_changing() {
+async fn command_gets_past_child_that_keeps_changing() {
     let fixture = Fixture::new("clear-stuck").await;
     // On a busy machine the worker may pause for a whole batch, and then lose its znode.
     for attempt in 0..5 {
@@ -130,13 +130,13 @@ async fn command_stops_if_child_keeps_changing() {
         let worker_task = tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
         let (code, output) = fixture.command("clear", &[&parent, "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
         worker_task.abort();
-        if code != 0 {
-            assert!(code == 1 && output.contains("clients keep changing"), "{code}: {output}");
+        if !output.starts_with("deleted 2 children") {
+            assert_eq!((code, output.as_str()), (0, "deleted 1 children, skipped 1, 0 left\n"));
+            assert_eq!(fixture.kazoo(&["zk.sync(root)", &format!("result = zk.get_children('{parent}')")]).await, json!(["busy"]));
             return;
         }
-        assert!(output.starts_with("deleted 2 children"), "{output}");
     }
-    panic!("the command never stopped");
+    panic!("the busy child was always deleted");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -38,13 +38,16 @@ impl Branch<'_> {
 
 impl Session {
     /// Deletes children of one parent, each after its descendants. A branch that has changed since it was read is left intact, and added to
-    /// `skipped`.
+    /// `skipped`. Gives way to the ensemble's own clients between transactions.
     pub async fn delete_unchanged(&self, deletes: &[Write], skipped: &mut Vec<SkippedDelete>) -> Result<(), WriteError> {
         let max_bytes = self.request_limit.accepted_bytes().min(MAX_TRANSACTION_BYTES) - PER_TRANSACTION_BYTES;
         let fits = |writes: usize, bytes: usize| writes <= MAX_TRANSACTION_WRITES && bytes <= max_bytes;
         for group in group_branches(deletes, fits) {
             let Branch { first_index: done, deletes: first } = group[0];
             let to_error = |sent: usize, cause: Error| WriteError { path: first[0].path().clone(), done, sent, cause };
+            if done > 0 {
+                self.pause_if_busy().await.map_err(|_| to_error(0, Error::ConnectionLoss))?;
+            }
             let mut unchanged = Vec::new();
             let states = timeout(WRITE_TIMEOUT, self.compare_branches(&group)).await.unwrap_or(Err(Error::Timeout));
             for (branch, state) in group.iter().zip(states.map_err(|cause| to_error(0, cause))?) {

@@ -1,0 +1,182 @@
+//! The deletion of a znode's children: which of them to delete, its preview, and the outcome of a batch.
+
+use menagerie_model::{
+    form_field::{Field, FieldError},
+    znodes::{
+        ZnodePath,
+        change::{MAX_KEPT_CHILDREN, ZnodeInputError},
+    },
+};
+use serde::{Deserialize, Serialize};
+
+use super::form::{InvalidInput, ZnodeForm, parse_number};
+
+const MAX_PATTERN_CHARS: u16 = 200;
+
+/// The conditions that a child must all meet to be deleted. The default selects every child.
+///
+/// The audit and change requests store it as JSON.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct ClearFilter {
+    /// Nothing in the child's subtree was created or written for this many seconds.
+    pub older_than_s: Option<u32>,
+    pub no_children: bool,
+    /// Nothing in the child's subtree has data.
+    pub no_data: bool,
+    /// The whole name, where `*` stands for any text and `?` for one character.
+    pub name_pattern: Option<String>,
+    /// This many of the children whose names match stay, those created last.
+    pub keep_newest: u16,
+}
+
+/// What deleting all matching children would do.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClearPreview {
+    pub children: u64,
+    /// Those children and their descendants.
+    pub znodes: u64,
+    /// The size of their data.
+    pub bytes: u64,
+    /// The children that stay.
+    pub skipped: u64,
+    /// The first of the children to delete.
+    pub samples: Vec<ZnodePath>,
+    /// Whether the time ran out. The figures then cover only the first children.
+    pub is_partial: bool,
+}
+
+/// The child counts after deleting one batch.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClearOutcome {
+    pub deleted: u64,
+    /// Children that stay: newer ones, those that the filter leaves out, and those with too many, ephemeral or unreadable znodes.
+    pub skipped: u64,
+    /// Children left for the next batch to examine.
+    pub remaining: u64,
+    /// The name after which the next batch begins, if there is one.
+    pub last: Option<String>,
+}
+
+impl ZnodeForm {
+    pub fn clear_filter(&self) -> Result<ClearFilter, InvalidInput> {
+        Ok(ClearFilter {
+            older_than_s: parse_if_given(&self.older_than, |text| parse_age(text.trim()))?,
+            no_children: self.no_children,
+            no_data: self.no_data,
+            name_pattern: parse_if_given(&self.name_pattern, parse_pattern)?,
+            keep_newest: parse_if_given(&self.keep_newest, parse_kept)?.unwrap_or_default(),
+        })
+    }
+
+    /// Returns only the fields that a preview of the deletion depends on.
+    pub fn to_clear_query(&self) -> Self {
+        Self {
+            path: self.path.clone(),
+            older_than: self.older_than.clone(),
+            no_children: self.no_children,
+            no_data: self.no_data,
+            name_pattern: self.name_pattern.clone(),
+            keep_newest: self.keep_newest.clone(),
+            batch: self.batch.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the value of `previewed` for a page that previews this form's filter. It is empty without a filter.
+    pub fn filter_key(&self) -> String {
+        match self.clear_filter() {
+            Ok(filter) if filter != ClearFilter::default() => serde_json::to_string(&filter).unwrap_or_default(),
+            _ => String::new(),
+        }
+    }
+
+    /// Returns whether the user has asked for a preview, or has edited the filter since the last one.
+    pub fn needs_preview(&self) -> bool {
+        self.preview || self.previewed != self.filter_key()
+    }
+}
+
+fn parse_if_given<T>(text: &str, parse: fn(&str) -> Result<T, InvalidInput>) -> Result<Option<T>, InvalidInput> {
+    if text.trim().is_empty() { Ok(None) } else { parse(text).map(Some) }
+}
+
+/// Parses an age such as `90m` or `7 days` into seconds. `M` is refused, because it may mean months.
+fn parse_age(text: &str) -> Result<u32, InvalidInput> {
+    let invalid = || (Field::OlderThan, FieldError::Znode(ZnodeInputError::Age));
+    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).ok_or_else(invalid)?);
+    let unit = unit.trim_start();
+    let unit_s = match unit.to_lowercase().as_str() {
+        _ if unit == "M" => return Err(invalid()),
+        "s" | "sec" | "second" | "seconds" | "秒" => 1,
+        "m" | "min" | "minute" | "minutes" | "分钟" => 60,
+        "h" | "hour" | "hours" | "小时" => 3_600,
+        "d" | "day" | "days" | "天" => 86_400,
+        "w" | "week" | "weeks" | "周" => 604_800,
+        _ => return Err(invalid()),
+    };
+    number.parse::<u32>().map_err(|_| invalid())?.checked_mul(unit_s).ok_or_else(invalid)
+}
+
+/// Keeps outer spaces, because without them a pattern would match more names.
+fn parse_pattern(text: &str) -> Result<String, InvalidInput> {
+    if text.chars().count() > MAX_PATTERN_CHARS.into() {
+        return Err((Field::NamePattern, FieldError::TooLong { limit: MAX_PATTERN_CHARS }));
+    }
+    if text.contains('/') {
+        return Err((Field::NamePattern, FieldError::Znode(ZnodeInputError::PathInPattern)));
+    }
+    Ok(text.to_owned())
+}
+
+fn parse_kept(text: &str) -> Result<u16, InvalidInput> {
+    match u16::try_from(parse_number::<u64>(Field::KeepNewest, text)?) {
+        Ok(kept @ ..=MAX_KEPT_CHILDREN) => Ok(kept),
+        _ => Err((Field::KeepNewest, FieldError::Znode(ZnodeInputError::TooManyKept))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::{prelude::*, test_runner::RngSeed};
+
+    use super::*;
+
+    #[test]
+    fn age_needs_a_whole_number_and_a_unit() {
+        for (text, seconds) in [("90s", 90), ("90 min", 5_400), ("12H", 43_200), ("7 Days", 604_800), ("2周", 1_209_600)] {
+            assert_eq!(parse_age(text), Ok(seconds), "{text}");
+        }
+        for text in ["7", "d", "-1d", "1.5h", "1h30m", "3M", "3 months", "99999999w"] {
+            assert_eq!(parse_age(text).map_err(|(field, _)| field), Err(Field::OlderThan), "{text}");
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(74), failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn random_age_is_refused_or_a_multiple_of_its_number(text in "[0-9]{0,9}(0| |d|min|天|é|-){0,3}") {
+            if let Ok(seconds) = parse_age(&text) {
+                let number: u32 = text.trim_end_matches(|c: char| !c.is_ascii_digit()).parse().unwrap();
+                prop_assert!([60, 86_400].iter().any(|unit| number.checked_mul(*unit) == Some(seconds)));
+            }
+        }
+    }
+
+    #[test]
+    fn pattern_keeps_its_spaces() {
+        let form = ZnodeForm { name_pattern: "* ".into(), ..ZnodeForm::default() };
+        assert_eq!(form.clear_filter().unwrap().name_pattern.as_deref(), Some("* "));
+    }
+
+    #[test]
+    fn edited_filter_needs_a_new_preview() {
+        assert!(!ZnodeForm::default().needs_preview());
+        let edited = ZnodeForm { no_data: true, ..ZnodeForm::default() };
+        assert!(edited.needs_preview());
+        let previewed = ZnodeForm { previewed: edited.filter_key(), ..edited };
+        assert!(!previewed.needs_preview());
+        assert!(ZnodeForm { no_data: false, ..previewed }.needs_preview());
+    }
+}
