@@ -5,7 +5,7 @@ const orders = '/ensembles/alpha/orders/zk-orders';
 test('a click on a chart leads back to its time, and a time without a record says so', async ({ page }) => {
   await page.goto(`${orders}/timeline`);
   await hydrated(page);
-  const chart = page.getByRole('figure').filter({ hasText: 'Znodes' });
+  const chart = page.getByRole('figure').filter({ hasText: /^Znodes/ });
   const plot = chart.locator('.plot');
   // Near the last point that was measured.
   const last = Number((await chart.locator('.series').first().getAttribute('d'))!.split('H').at(-1)) - 0.5;

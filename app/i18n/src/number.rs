@@ -35,6 +35,11 @@ pub fn decimals(value: f64) -> String {
     if value < 9.95 { format!("{value:.1}") } else { thousands(value.round() as u64) }
 }
 
+/// Formats a number per second: `0.4/s`, `1,200/s`.
+pub fn rate(per_second: f64) -> String {
+    if per_second < 0.05 { "0/s".into() } else { format!("{}/s", decimals(per_second)) }
+}
+
 /// Formats a latency in milliseconds, with more decimal places for small values.
 pub fn latency(ms: f64) -> String {
     if ms < 0.005 {

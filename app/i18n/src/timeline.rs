@@ -7,7 +7,7 @@ use menagerie_model::{
 
 use super::{
     Messages,
-    number::{bytes, decimals, thousands},
+    number::{bytes, decimals, rate, thousands},
 };
 
 pub struct TimelineMessages {
@@ -36,7 +36,7 @@ pub struct TimelineMessages {
     pub later: &'static str,
     pub logs: &'static str,
     /// The names of the metrics, indexed by their discriminant.
-    pub metrics: [&'static str; 9],
+    pub metrics: [&'static str; Metric::ALL.len()],
     /// The labels of a member's roles, indexed by the value of the sample.
     pub roles: [&'static str; 8],
     pub member: fn(MyId) -> String,
@@ -85,6 +85,8 @@ pub fn quantity(metric: Metric, value: u32) -> String {
     match metric {
         Metric::Latency | Metric::Fsync => format!("{} ms", decimals(metric.in_base_unit(value))),
         Metric::Bytes | Metric::Heap if value > 0 => bytes(metric.in_base_unit(value) as u64),
+        Metric::Reads | Metric::Writes | Metric::NewSessions => rate(metric.in_base_unit(value)),
+        Metric::WrittenBytes => format!("{}/s", bytes(value.into())),
         _ => thousands(value.into()),
     }
 }

@@ -1,5 +1,6 @@
 //! An ensemble as it was last observed: its members, quorum, health and findings.
 
+pub mod activity;
 pub mod agreement;
 pub mod client;
 pub mod deployer;

@@ -308,7 +308,11 @@ impl ProbeState {
     }
 
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
-        mntr.value.load = mntr.value.load.with_means_since(self.mntr.as_ref().map(|earlier| earlier.value.load).unwrap_or_default());
+        // They would take memory for every member of the fleet.
+        mntr.value.paths = Vec::new();
+        if let Some(earlier) = &self.mntr {
+            mntr.value.load = mntr.value.load.with_means_since(earlier.value.load, mntr.at.ms() - earlier.at.ms());
+        }
         if let Some(mean_ms) = mntr.value.load.fsync.map(|tenths| tenths / 10).filter(|ms| *ms >= SlowFsync::THRESHOLD_MS) {
             let is_repeated = self.slow_fsync.is_some_and(|earlier| earlier.is_recent(mntr.at));
             self.slow_fsync = Some(SlowFsync { at: mntr.at, mean_ms, is_repeated });

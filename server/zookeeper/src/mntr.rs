@@ -2,7 +2,12 @@
 //!
 //! Servers report about 400 keys, and every client namespace adds more. Only those in the model are parsed.
 
-use menagerie_model::ensemble::member::Mntr;
+use std::collections::BTreeMap;
+
+use menagerie_model::ensemble::{
+    activity::{Activity, PathCounters},
+    member::Mntr,
+};
 
 use super::refusal::{self, Refusal};
 
@@ -39,6 +44,9 @@ pub fn parse(text: &str) -> Result<Reply, ParseMntrError> {
 pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut mntr = Mntr::default();
     let mut synced_followers = None;
+    let mut connects = None;
+    let mut reads = 0;
+    let mut paths: BTreeMap<&str, Activity> = BTreeMap::new();
     for (key, value) in pairs {
         match key {
             "peer_state" => mntr.peer_state = Some(value.to_owned()),
@@ -53,20 +61,50 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
             "max_file_descriptor_count" => mntr.load.max_fds = parse_count(value),
             "pending_syncs" => mntr.load.pending_syncs = parse_count(value),
             "cnt_readlatency" | "cnt_updatelatency" | "readlatency_count" | "updatelatency_count" => {
-                add(&mut mntr.load.requests.get_or_insert_default().count, value)
+                add(&mut mntr.load.requests.get_or_insert_default().count, value);
+                if key.contains("read") {
+                    add(&mut reads, value);
+                }
             }
+            "connection_request_count" => connects = parse_count(value),
             "sum_readlatency" | "sum_updatelatency" | "readlatency_sum" | "updatelatency_sum" => {
                 add(&mut mntr.load.requests.get_or_insert_default().ms, value)
             }
             "cnt_fsynctime" | "fsynctime_count" => add(&mut mntr.load.fsyncs.get_or_insert_default().count, value),
             "sum_fsynctime" | "fsynctime_sum" => add(&mut mntr.load.fsyncs.get_or_insert_default().ms, value),
             r#"jvm_memory_bytes_used{area="heap"}"# => mntr.load.heap = parse_count(value),
-            _ => {}
+            _ => add_path_counter(&mut paths, key, value),
         }
     }
+    let total = |counter: fn(&Activity) -> u64| paths.values().map(counter).fold(0, u64::saturating_add);
+    mntr.load.activity = connects.map(|connects| Activity {
+        reads,
+        writes: total(|path| path.writes),
+        written_bytes: total(|path| path.written_bytes),
+        connects,
+    });
+    mntr.paths = paths.into_iter().map(|(name, activity)| PathCounters { name: name.to_owned(), activity }).collect();
     // The leader's count of synced followers includes non-voting ones: joining servers, and those that a reconfig has removed.
     mntr.synced_voters = synced_followers.map(|total| total.saturating_sub(mntr.synced_non_voting.unwrap_or(0)));
     mntr
+}
+
+/// Adds the value if its key counts the reads or writes below a top-level znode.
+///
+/// The default provider has keys like `cnt_NAME_write_per_namespace`. Those of the Prometheus provider look like
+/// `write_per_namespace_count{key="NAME"}`, and don't escape the name.
+fn add_path_counter<'a>(paths: &mut BTreeMap<&'a str, Activity>, key: &'a str, value: &str) {
+    if !key.ends_with("_per_namespace") && !key.ends_with('}') {
+        return;
+    }
+    let find = |forms: [(&str, &str); 2]| forms.into_iter().find_map(|(prefix, suffix)| key.strip_prefix(prefix)?.strip_suffix(suffix));
+    if let Some(name) = find([("cnt_", "_read_per_namespace"), ("read_per_namespace_count{key=\"", "\"}")]) {
+        add(&mut paths.entry(name).or_default().reads, value);
+    } else if let Some(name) = find([("cnt_", "_write_per_namespace"), ("write_per_namespace_count{key=\"", "\"}")]) {
+        add(&mut paths.entry(name).or_default().writes, value);
+    } else if let Some(name) = find([("sum_", "_write_per_namespace"), ("write_per_namespace_sum{key=\"", "\"}")]) {
+        add(&mut paths.entry(name).or_default().written_bytes, value);
+    }
 }
 
 /// Parses a count. The default metrics provider writes integers. The Prometheus provider writes floats such as `2.24634122E8`, and `NaN`
@@ -115,10 +153,26 @@ mod tests {
                 fsyncs: Some(Timing { count: 492, ms: 825 }),
                 max_fds: Some(20_000),
                 pending_syncs: Some(0),
+                activity: Some(Activity { reads: 6, writes: 1_725, written_bytes: 24_716, connects: 3 }),
                 ..Load::default()
             },
+            paths: mntr.paths.clone(),
         };
         assert_eq!(mntr, expected);
+    }
+
+    #[test]
+    fn both_providers_count_by_top_level_znode() {
+        for text in [include_str!("fixtures/3.9.4-quota.mntr.txt"), include_str!("fixtures/3.9.4-quota-prometheus.mntr.txt")] {
+            let mntr = parse_metrics(text);
+            let paths: Vec<_> = mntr
+                .paths
+                .iter()
+                .map(|path| (path.name.as_str(), path.activity.reads, path.activity.writes, path.activity.written_bytes))
+                .collect();
+            assert_eq!(paths, [("team-a", 2, 3, 25), ("zookeeper", 2, 3, 169), (r#"我 "a_b"\"#, 0, 1, 9)]);
+            assert_eq!(mntr.load.activity, Some(Activity { reads: 8, writes: 7, written_bytes: 203, connects: 10 }));
+        }
     }
 
     #[test]

@@ -57,6 +57,12 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
         text!("Data size", "数据量"),
         text!("Fsync time", "落盘耗时"),
         text!("Heap", "堆内存"),
+        text!("Reads", "读取"),
+        text!("Writes", "写入"),
+        text!("Written bytes", "写入字节"),
+        text!("Watches", "监听数"),
+        text!("Ephemeral znodes", "临时 znode"),
+        text!("New sessions", "新会话"),
     ],
     roles: [
         text!("stopped", "已停止"),

@@ -6,7 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Timestamp, Uid, VoterState, Zxid,
-    ensemble::{diagnostics::Diagnostics, storage::Storage},
+    ensemble::{
+        activity::{Activity, PathCounters},
+        diagnostics::Diagnostics,
+        storage::Storage,
+    },
 };
 
 /// A server's id within its ensemble (`myid`, 1 to 255).
@@ -126,6 +130,9 @@ pub struct Mntr {
     /// Only used for history and alerts, so it isn't sent to pages.
     #[serde(skip)]
     pub load: Load,
+    /// The counters of each top-level znode (3.6+). The regular polls don't keep them.
+    #[serde(skip)]
+    pub paths: Vec<PathCounters>,
 }
 
 /// A server's load metrics.
@@ -145,13 +152,18 @@ pub struct Load {
     pub latency: Option<u64>,
     /// Mean fsync time since the previous response, in tenths of a millisecond.
     pub fsync: Option<u64>,
+    /// What clients have done since the server started (3.6+).
+    pub activity: Option<Activity>,
+    /// The same since the previous response, in tenths per second.
+    pub rates: Option<Activity>,
 }
 
 impl Load {
-    /// Fills in the means since `earlier`, because totals since startup don't reflect the current load.
+    /// Fills in the means and rates since `earlier`, because totals since startup don't reflect the current load.
     #[must_use]
-    pub fn with_means_since(self, earlier: Self) -> Self {
-        Self { latency: mean(earlier.requests, self.requests), fsync: mean(earlier.fsyncs, self.fsyncs), ..self }
+    pub fn with_means_since(self, earlier: Self, elapsed_ms: i64) -> Self {
+        let rates = self.activity.zip(earlier.activity).and_then(|(now, before)| now.since(before)?.per_second(elapsed_ms));
+        Self { latency: mean(earlier.requests, self.requests), fsync: mean(earlier.fsyncs, self.fsyncs), rates, ..self }
     }
 }
 

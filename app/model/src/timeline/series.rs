@@ -30,6 +30,16 @@ pub enum Metric {
     Fsync = 7,
     /// Heap in use, in MB.
     Heap = 8,
+    /// Reads and pings between two polls, in tenths per second.
+    Reads = 9,
+    /// Changed znodes in the whole ensemble, in tenths per second. Recorded for the leader, as are the next and `Ephemerals`.
+    Writes = 10,
+    /// The paths and data of those changes, in bytes per second.
+    WrittenBytes = 11,
+    Watches = 12,
+    Ephemerals = 13,
+    /// Requests for a new or resumed session, in tenths per second.
+    NewSessions = 14,
 }
 
 /// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes are stored, so the order must not
@@ -54,10 +64,10 @@ impl Metric {
         Self::ALL.into_iter().filter(|metric| *metric != Self::Role)
     }
 
-    /// Converts a value to milliseconds, bytes or a count.
+    /// Converts a value to milliseconds, bytes, a count, or one of the last two per second.
     pub fn in_base_unit(self, value: u32) -> f64 {
         match self {
-            Self::Latency | Self::Fsync => f64::from(value) / 10.0,
+            Self::Latency | Self::Fsync | Self::Reads | Self::Writes | Self::NewSessions => f64::from(value) / 10.0,
             Self::Bytes => f64::from(value) * 1e3,
             Self::Heap => f64::from(value) * 1e6,
             _ => value.into(),

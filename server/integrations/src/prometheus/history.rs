@@ -59,6 +59,7 @@ fn build_query(metric: Metric, matchers: &str, step: i64) -> Option<String> {
             format!("({}) / ({})", rate("sum"), rate("count"))
         })
     };
+    let rate = |name: &str| with_prefixes(&|prefix| format!("sum by (pod) (rate({prefix}{name}{{{matchers}}}[{step}s]))"));
     Some(match metric {
         Metric::Role | Metric::Lag => return None,
         Metric::Latency => mean(&["readlatency", "updatelatency"]),
@@ -68,5 +69,11 @@ fn build_query(metric: Metric, matchers: &str, step: i64) -> Option<String> {
         Metric::Znodes => peak("znode_count", ""),
         Metric::Bytes => peak("approximate_data_size", ""),
         Metric::Heap => peak("jvm_memory_bytes_used", r#",area="heap""#),
+        Metric::Reads => rate("readlatency_count"),
+        Metric::Writes => rate("write_per_namespace_count"),
+        Metric::WrittenBytes => rate("write_per_namespace_sum"),
+        Metric::Watches => peak("watch_count", ""),
+        Metric::Ephemerals => peak("ephemerals_count", ""),
+        Metric::NewSessions => rate("connection_request_count"),
     })
 }

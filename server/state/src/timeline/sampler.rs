@@ -1,7 +1,7 @@
 //! Samples the metrics of one ensemble into one-minute series. It reads existing probe results and never polls.
 
 use menagerie_model::{
-    EnsembleStatus, Member, MyId, Timestamp,
+    EnsembleStatus, Member, MemberState, MyId, Timestamp,
     ensemble::member::{Mntr, Observation},
     timeline::series::{Metric, ROLES, Series},
     timestamp::MINUTE,
@@ -75,6 +75,8 @@ impl Sampler {
 }
 
 fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>>) -> Option<u64> {
+    // Every member reports these for the whole ensemble.
+    let on_leader = if matches!(member.state, MemberState::Leader | MemberState::Standalone) { mntr } else { None };
     Some(match metric {
         Metric::Role => ROLES.iter().position(|role| *role == member.voter_state)? as u64,
         Metric::Latency => mntr?.value.load.latency?,
@@ -85,5 +87,17 @@ fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>
         Metric::Bytes => mntr?.value.data_size?.div_ceil(1_000),
         Metric::Fsync => mntr?.value.load.fsync?,
         Metric::Heap => mntr?.value.load.heap?.div_ceil(1_000_000),
+        Metric::Reads => round_rate(mntr?.value.load.rates?.reads),
+        Metric::Writes => round_rate(on_leader?.value.load.rates?.writes),
+        Metric::WrittenBytes => round_rate(on_leader?.value.load.rates?.written_bytes.div_ceil(10)),
+        Metric::Watches => mntr?.value.watches?,
+        Metric::Ephemerals => on_leader?.value.ephemerals?,
+        Metric::NewSessions => round_rate(mntr?.value.load.rates?.connects),
     })
+}
+
+/// Rounds to two significant digits. The others are noise, which would take most of the history's space.
+fn round_rate(rate: u64) -> u64 {
+    let step = 10_u64.pow(rate.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    rate.saturating_add(step / 2) / step * step
 }

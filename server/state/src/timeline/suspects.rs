@@ -58,7 +58,10 @@ fn find_spike(series: &Series, line: &Line) -> Option<Entry> {
         Metric::Role | Metric::Heap => return None,
         Metric::Outstanding | Metric::Connections => 30,
         Metric::Latency | Metric::Fsync => 200,
-        Metric::Lag | Metric::Znodes | Metric::Bytes => 1_000,
+        Metric::NewSessions => 50,
+        Metric::Lag | Metric::Znodes | Metric::Bytes | Metric::Writes | Metric::Ephemerals => 1_000,
+        Metric::Reads | Metric::Watches => 10_000,
+        Metric::WrittenBytes => 100_000,
     };
     let (before, recent) = line.values.split_at(series.point(series.span().end.plus_ms(-RECENT_MS))?);
     let from = *before.iter().flatten().max()?;

@@ -99,7 +99,7 @@ mod tests {
         for _ in 0..200 {
             let mut series = Series::new(Timestamp::from_ms(0), 60_000, 10_000);
             for _ in 0..rng.random_range(1..150) {
-                let metric = Metric::ALL[rng.random_range(0..9)];
+                let metric = Metric::ALL[rng.random_range(0..Metric::ALL.len())];
                 let at = Timestamp::from_ms(rng.random_range(0..60_000));
                 series.record(metric, rng.random_range(0..3), at, [0, u32::MAX, rng.random()][rng.random_range(0..3)]);
             }
