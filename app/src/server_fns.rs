@@ -43,7 +43,7 @@ use menagerie_view::{
     },
     clusters::ConnectionsPage,
     ensemble::{
-        client::Clients,
+        client_load::{ClientLoad, LoadQuery},
         logs::{LogPage, LogQuery, LogsInRange},
         manifest::{Manifest, ManifestQuery},
         page::{EnsemblePage, EnsembleSummary},
@@ -250,8 +250,8 @@ reads! {
     "get_znode_import" => fn get_znode_import(name: EnsembleName) -> Result<ImportPage, AppError>;
     /// Returns the next batch of a subtree search.
     "find_znodes" => fn find_znodes(name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError>;
-    /// Lists the clients connected to an ensemble.
-    "list_clients" => fn list_clients(name: EnsembleName) -> Result<Clients, AppError>;
+    /// Reads the load of an ensemble's clients.
+    "get_client_load" => fn get_client_load(name: EnsembleName, #[server(default)] query: LoadQuery, is_refresh: bool) -> Result<ClientLoad, AppError>;
     /// Returns the next batch of a comparison of two subtrees.
     "compare_znodes" => fn compare_znodes(name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError>;
     /// Returns the sizes of the subtrees under a znode.

@@ -28,6 +28,17 @@ test('clients are filtered while typing, and an empty result leads back', async 
   await expect(filter).toHaveValue('');
 });
 
+test('a workload opens to its sessions, and keeps the focus while the list refreshes', async ({ page }) => {
+  await open(page, `${orders}/clients`);
+  await page.locator('.clients-page .workload a').first().click();
+  await expect(page.locator('.clients-page .session').first()).toContainText('connected to zk-orders-');
+  const filter = page.getByRole('searchbox', { name: /^Pod, address/ });
+  await filter.focus();
+  await page.waitForResponse(/\/ui\/get_client_load/);
+  await expect(page.locator('.clients-page .session').first()).toBeVisible();
+  await expect(filter).toBeFocused();
+});
+
 test('a node is ticked in what if, and stays when a pod is added', async ({ page }) => {
   await open(page, '/what-if');
   await page.locator('.domains a').filter({ hasText: 'node · alpha' }).first().click();

@@ -26,6 +26,7 @@ pub mod timeline;
 pub mod znodes;
 
 use menagerie_view::{
+    ensemble::client_load::LoadQuery,
     ensemble::manifest::ManifestQuery,
     fleet::{FleetQuery, object_action::ObjectAction},
 };
@@ -138,6 +139,11 @@ pub fn fleet(query: &FleetQuery) -> Href {
 
 pub fn ensemble(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, ""))
+}
+
+/// Links to an ensemble's clients, filtered or with one workload open.
+pub fn clients_with(name: &EnsembleName, query: &LoadQuery) -> Href {
+    clients(name).with_params(&query::encode(query))
 }
 
 /// Links to the clients connected to an ensemble.

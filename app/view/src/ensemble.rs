@@ -1,6 +1,7 @@
 //! The pages of one ensemble.
 
 pub mod client;
+pub mod client_load;
 pub mod connect;
 pub mod logs;
 pub mod manifest;

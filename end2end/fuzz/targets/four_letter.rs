@@ -34,7 +34,8 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
 
     let connections = clients::parse_cons(text);
     assert!(connections.iter().all(|connection| connection.session != 0 && text.contains(&connection.address)));
-    let paths: usize = clients::parse_dump(text).values().map(Vec::len).sum();
+    let paths: usize =
+        clients::PathsBySession::from_dump(text).map_or(0, |paths| paths.iter().map(|(_, session)| session.paths.len()).sum());
     assert!(paths <= text.matches("\n\t").count());
 
     if let Some(config) = config::parse(text) {

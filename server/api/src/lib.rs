@@ -71,6 +71,7 @@ fn endpoints() -> Vec<Endpoint> {
         route!(ensemble::list_members),
         route!(ensemble::list_events),
         route!(ensemble::clients::list),
+        route!(ensemble::clients::load),
         route!(timeline::get),
         route!(timeline::get_series),
         route!(ensemble::logs::get),

@@ -18,6 +18,7 @@ mod requests;
 mod run;
 mod self_service;
 mod table;
+mod top;
 mod wait;
 mod watch;
 mod words;
@@ -87,6 +88,8 @@ pub enum ClientCommand {
         /// `cluster/namespace/name`.
         ensemble: String,
     },
+    /// Show which clients and paths load an ensemble, the busiest first. On a terminal it refreshes until Ctrl C.
+    Top(top::Top),
     /// Show what a change would do, without doing it.
     #[command(subcommand)]
     Plan(Change),

@@ -81,6 +81,7 @@ subject! {
 pub(crate) struct State {
     /// The sessions of users who browse znodes, and the names that they have listed.
     caches: ZnodeCaches,
+    own_sessions: route::OwnSessions,
 }
 
 impl ZnodeService {

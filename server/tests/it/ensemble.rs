@@ -2,6 +2,7 @@
 
 mod agreement;
 mod candidates;
+mod client_load;
 mod endpoints;
 mod live;
 mod members;

@@ -1,6 +1,7 @@
 //! Ensembles, with their owners, findings and Kubernetes events.
 
 pub(crate) mod client;
+pub(crate) mod client_load;
 pub(crate) mod diagnosis;
 pub(crate) mod log;
 pub(crate) mod manifest;

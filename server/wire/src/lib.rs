@@ -56,6 +56,7 @@ pub use backups::{Backup, NewRestore, Restore};
 pub use clusters::connection::{ClusterConnection, SaveClusterConnection};
 pub use clusters::{Cluster, Offer, OfferedCluster};
 pub use ensemble::client::Client;
+pub use ensemble::client_load::{ClientFigures, ClientLoad};
 pub use ensemble::diagnosis::{Clue, Diagnosis, Remedy, report_text};
 pub use ensemble::log::{LogEntry, Logs};
 pub use ensemble::manifest::Manifest;

@@ -14,7 +14,7 @@ use tokio::io::{AsyncRead, AsyncWrite};
 
 pub use self::snapshot::{SnapshotError, snapshot};
 use crate::{
-    clients::{Connection, Connections, Dump, PathsBySession, WatchSummary},
+    clients::{Connection, Connections, PathsBySession, WatchSummary},
     digest::DigestLog,
 };
 
@@ -67,9 +67,9 @@ pub async fn connections(stream: impl Stream, timeout: Duration) -> Result<Vec<C
         .unwrap_or_default())
 }
 
-/// `dump` (3.5 on): the ephemeral znodes of each session.
-pub async fn ephemerals(stream: impl Stream, timeout: Duration) -> Result<PathsBySession, AdminError> {
-    Ok(response::parse::<Dump>(&exchange::get(stream, "dump", timeout).await?)?.map(Dump::into_paths).unwrap_or_default())
+/// `dump` (3.5 on): the ephemeral znodes of each session; `None` while the server does not serve.
+pub async fn ephemerals(stream: impl Stream, timeout: Duration) -> Result<Option<PathsBySession>, AdminError> {
+    exchange::get_parsed(stream, "dump", timeout, PathsBySession::from_json).await
 }
 
 /// `watch_summary` (3.5 on): the number of data watches.
@@ -79,7 +79,7 @@ pub async fn watch_count(stream: impl Stream, timeout: Duration) -> Result<Optio
 
 /// `watches` (3.5 on): the paths whose data each session watches.
 pub async fn watches(stream: impl Stream, timeout: Duration) -> Result<Option<PathsBySession>, AdminError> {
-    Ok(response::parse::<Dump>(&exchange::get(stream, "watches", timeout).await?)?.map(Dump::into_paths))
+    exchange::get_parsed(stream, "watches", timeout, PathsBySession::from_json).await
 }
 
 /// `configuration` (3.5 on): `maxClientCnxns`, the connection limit per address; 0 is unlimited.

@@ -1,9 +1,13 @@
 //! Parses a server's clients and their ephemeral znodes, from the AdminServer (`connections`, `dump`) or four-letter commands (`cons`,
 //! `dump`).
 
+mod paths;
+
 use std::collections::HashMap;
 
 use serde::Deserialize;
+
+pub use self::paths::{PathsBySession, SessionPaths};
 
 /// A connection with a session.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
@@ -28,8 +32,6 @@ pub struct Connection {
     pub is_secure: Option<bool>,
 }
 
-pub type PathsBySession = HashMap<i64, Vec<String>>;
-
 /// The AdminServer's `connections`.
 #[derive(Deserialize)]
 pub struct Connections {
@@ -51,19 +53,6 @@ impl Connections {
 #[derive(Deserialize)]
 pub struct WatchSummary {
     pub num_total_watches: u64,
-}
-
-/// The AdminServer's `dump`, or its `watches`.
-#[derive(Deserialize)]
-pub struct Dump {
-    #[serde(alias = "session_id_to_ephemeral_paths", alias = "session_id_to_watched_paths")]
-    paths: HashMap<String, Vec<String>>,
-}
-
-impl Dump {
-    pub fn into_paths(self) -> PathsBySession {
-        self.paths.into_iter().filter_map(|(id, paths)| Some((id.parse().ok()?, paths))).collect()
-    }
 }
 
 /// Parses the output of `cons`. Skips connections without a session, such as those of four-letter commands.
@@ -89,22 +78,6 @@ fn parse_connection(line: &str) -> Option<Connection> {
     })
 }
 
-/// Parses the ephemeral znodes in the output of `dump`.
-pub fn parse_dump(text: &str) -> PathsBySession {
-    let mut paths = PathsBySession::new();
-    let mut session_id = None;
-    for line in text.lines().skip_while(|line| !line.starts_with("Sessions with Ephemerals")).skip(1) {
-        match line.strip_prefix('\t') {
-            Some(path) => paths.entry(session_id.unwrap_or_default()).or_default().push(path.to_owned()),
-            None => match line.trim_end_matches(':').strip_prefix("0x").and_then(|_| parse_session_id(line.trim_end_matches(':'))) {
-                Some(id) => session_id = Some(id),
-                None => break,
-            },
-        }
-    }
-    paths
-}
-
 fn parse_session_id(text: &str) -> Option<i64> {
     u64::from_str_radix(text.strip_prefix("0x")?, 16).ok().map(u64::cast_signed).filter(|id| *id != 0)
 }
@@ -123,18 +96,9 @@ mod tests {
     }
 
     #[test]
-    fn dump_matches_admin_server() {
-        let admin: Dump = serde_json::from_str(include_str!("fixtures/3.9.4-standalone.dump.json")).unwrap();
-        let parsed = parse_dump(include_str!("fixtures/3.9.4-standalone.dump.txt"));
-        let admin = admin.into_paths();
-        assert_eq!(parsed, admin);
-        assert_eq!(admin[&0x0100_0242_1002_0001], ["/app/brokers/ids/2", "/app/locks/lock-0000000000"]);
-    }
-
-    #[test]
     fn cons_parses_ipv6_and_skips_other_text() {
         let address = |from: &str| parse_cons(&format!(" /{from}[1](queued=0,recved=17,sent=17,sid=0x1,to=30000)"))[0].address.clone();
         assert_eq!((address("[::1]:47776").as_str(), address("0:0:0:0:0:0:0:1:47776").as_str()), ("[::1]:47776", "0:0:0:0:0:0:0:1:47776"));
-        assert!(parse_cons("cons is not executed because it is not in the whitelist.").is_empty() && parse_dump("").is_empty());
+        assert!(parse_cons("cons is not executed because it is not in the whitelist.").is_empty());
     }
 }

@@ -16,8 +16,8 @@ use super::{
     srvr,
 };
 
-/// A larger response can't be from ZooKeeper: the longest, `mntr`, is about 20 KiB.
-const MAX_RESPONSE_BYTES: usize = 64 * 1024;
+/// The longest response, `mntr`, has about 20 KiB, and 500 bytes more for each top-level znode that clients have used.
+const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
 /// The limit for `cons` and `dump`, which take about 200 bytes per client, and more for each of its znodes.
 const MAX_LIST_BYTES: usize = 16 * 1024 * 1024;
 /// Enough for most responses, so that they need few reads.
@@ -85,10 +85,17 @@ pub async fn cons(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Durat
     request_list(stream, "cons", time_limit, |text| text.ends_with("\n\n")).await.map(|text| clients::parse_cons(&text))
 }
 
-/// Sends `dump` to list each session's ephemeral znodes.
-pub async fn dump(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<PathsBySession, CommandError> {
+/// Sends `dump` to list each session's ephemeral znodes. Returns `None` if the server isn't serving.
+pub async fn dump(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<PathsBySession>, CommandError> {
     // The connections follow the ephemeral znodes. A response without that section is read until EOF.
-    request_list(stream, "dump", time_limit, |text| text.contains("\nConnections dump:")).await.map(|text| clients::parse_dump(&text))
+    let text = request_list(stream, "dump", time_limit, |text| text.contains("\nConnections dump:")).await?;
+    Ok(PathsBySession::from_dump(&text))
+}
+
+/// Sends `wchc` to list each session's data watches. Returns `None` if the server isn't serving.
+pub async fn wchc(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<PathsBySession>, CommandError> {
+    let text = request_list(stream, "wchc", time_limit, |text| text.ends_with("\n\n")).await?;
+    Ok(refusal::parse(&text).is_none().then(|| PathsBySession::from_lines(text.lines())))
 }
 
 /// Sends a word whose response grows with the number of clients. Reads until EOF, or until the stream is idle and `is_complete` holds.

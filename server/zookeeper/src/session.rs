@@ -138,6 +138,12 @@ pub struct Session {
     _resources: Arc<dyn Any + Send + Sync>,
 }
 
+impl Session {
+    pub fn id(&self) -> i64 {
+        self.client.session_id().0
+    }
+}
+
 /// The credentials of a session.
 pub type CredentialIds = Arc<[CredentialId]>;
 

@@ -1,5 +1,7 @@
 //! Messages about an ensemble's clients and the owners of ephemeral znodes.
 
+use menagerie_model::Timestamp;
+
 pub struct ClientMessages {
     pub title: &'static str,
     pub caption: &'static str,
@@ -7,14 +9,35 @@ pub struct ClientMessages {
     pub filter: &'static str,
     pub how_to_connect: &'static str,
     pub no_pod: &'static str,
-    pub limit_note: &'static str,
+    pub figures_note: &'static str,
     pub more_znodes: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The headings: client, sessions, most on one member, data watches, requests, waiting, latency, ephemeral znodes.
+    /// The headings: client, sessions, requests per second, waiting, latency, data watches, ephemeral znodes, reconnects.
     pub columns: [&'static str; 8],
-    /// Takes the number of connections to a member and its limit per client address.
-    pub connections: fn(u64, Option<u32>) -> String,
+    pub watches: &'static str,
+    pub own: &'static str,
+    pub pods: fn(u64) -> String,
+    /// Takes the number of workloads, pods or sessions that aren't listed.
+    pub more: fn(u64) -> String,
+    pub pause: &'static str,
+    /// Shown while refreshes fail.
+    pub stale: &'static str,
+    /// Takes the members that have many watches, and their total.
+    pub crowded: fn(&[String], u64) -> String,
+    pub crowded_advice: &'static str,
+    pub crowded_forbidden: &'static str,
+    pub count_watches: &'static str,
+    /// Takes the time of the count, and its duration in milliseconds.
+    pub counted: fn(Timestamp, u64) -> String,
+    pub watches_unlisted: fn(&[String]) -> String,
+    pub paths: &'static str,
+    /// The headings: path, reads, writes, written bytes.
+    pub path_columns: [&'static str; 4],
+    pub paths_idle: &'static str,
+    pub paths_unknown: &'static str,
+    /// Takes the number of connections from one address to a member, and its limit.
+    pub connections: fn(u64, u32) -> String,
     pub latency: fn(f64) -> String,
     pub znodes: fn(u64) -> String,
     /// The first label in a znode's chain of owners: client, pod, workload.
@@ -28,9 +51,4 @@ pub struct ClientMessages {
     pub disconnected: &'static str,
     /// Takes the number of znodes that are deleted if the client stops, and its session timeout in milliseconds.
     pub expiry_note: fn(u64, u32) -> String,
-}
-
-/// Interprets `maxClientCnxns`, where 0 means no limit.
-pub(crate) fn connection_limit(max: Option<u32>) -> Option<u32> {
-    max.filter(|max| *max > 0)
 }

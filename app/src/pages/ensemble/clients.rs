@@ -1,179 +1,197 @@
-//! An ensemble's clients by pod, with their connections, requests and ephemeral znodes.
+//! The live load of an ensemble's clients: by workload, pod and session, and by top-level path.
 
-use std::collections::BTreeMap;
+mod table;
 
-use leptos::prelude::*;
-use menagerie_i18n::number::thousands;
+use std::time::Duration;
+
+use leptos::{prelude::*, task::spawn_local};
+use menagerie_i18n::number::{bytes, rate, thousands};
 use menagerie_model::{EnsembleName, znodes::escape_invisible};
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
-use menagerie_view::ensemble::client::{ClientSession, Clients as ClientList};
+use menagerie_view::ensemble::client_load::{ClientLoad, LoadQuery, PathLoad};
 
+use self::table::client_table;
 use crate::{
     adaptations::{erased, reactive},
-    components::{PageTitle, figures, list_filter, paginate},
+    components::{PageTitle, figures, list_filter},
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_ensemble_name, use_query},
-    ui::{Ago, Badge, Empty, IconName, Loaded, Note, Number, Shape},
+    state::{subscribe_layout, use_ensemble_name, use_interval, use_query},
+    ui::{Ago, Empty, IconName, Loaded, Note, Panel, Shape},
 };
 
-/// The number of ephemeral znodes listed for one client.
-const MAX_ZNODES: usize = 50;
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 
 #[component]
 pub fn Clients() -> impl IntoView {
     let text = &messages().clients;
     let name = use_ensemble_name();
-    let clients = server_fns::page_resource(move || name.get(), server_fns::list_clients);
+    let query = use_query::<LoadQuery>();
+    // `Live` follows the query, so that the filter keeps the focus.
+    let load = server_fns::page_resource(move || name.get(), move |name| server_fns::get_client_load(name, query.get_untracked(), false));
     let list = use_query::<ListQuery>();
     subscribe_layout();
-    let body = move |clients: ClientList| view! { <Body clients list name=name.get_untracked()/> };
+    let body = move |load: ClientLoad| view! { <Body load query list name=name.get_untracked()/> };
     view! {
         <PageTitle text=text.title/>
         <div class="view clients-page">
             <h2 class="page-title">{text.title}</h2>
-            <Loaded resource=clients now=|clients: &ClientList| Some(clients.at) view=body/>
+            <Loaded resource=load now=|load: &ClientLoad| Some(load.at) view=body/>
         </div>
+    }
+}
+
+/// The latest load, and the state of its refreshes.
+#[derive(Clone, Copy)]
+struct Live {
+    name: StoredValue<EnsembleName>,
+    query: Memo<LoadQuery>,
+    load: RwSignal<ClientLoad>,
+    is_loading: RwSignal<bool>,
+    is_paused: RwSignal<bool>,
+    has_failed: RwSignal<bool>,
+}
+
+impl Live {
+    fn start(name: EnsembleName, query: Memo<LoadQuery>, load: ClientLoad) -> Self {
+        let flag = || RwSignal::new(false);
+        let live = Self {
+            name: StoredValue::new(name),
+            query,
+            load: RwSignal::new(load),
+            is_loading: flag(),
+            is_paused: flag(),
+            has_failed: flag(),
+        };
+        Effect::watch(move || query.get(), move |query, _, _| live.fetch(query.clone()), false);
+        use_interval(REFRESH_INTERVAL, move || {
+            if !live.is_paused.get_untracked() && !live.is_loading.get_untracked() {
+                live.fetch(query.get_untracked());
+            }
+        });
+        live
+    }
+
+    fn fetch(self, query: LoadQuery) {
+        self.is_loading.set(true);
+        let name = self.name.get_value();
+        spawn_local(async move {
+            let result = server_fns::get_client_load(name, LoadQuery { count_watches: String::new(), ..query.clone() }, true).await;
+            // Otherwise the page is gone, or a newer request is under way.
+            if self.query.try_get_untracked() == Some(query) {
+                self.is_loading.try_set(false);
+                self.has_failed.try_set(result.is_err());
+                if let Ok(load) = result {
+                    self.load.try_set(load);
+                }
+            }
+        });
+    }
+
+    /// Renders a part of the page anew at each refresh.
+    fn show(self, render: fn(&EnsembleName, &LoadQuery, &ClientLoad) -> AnyView) -> impl IntoView {
+        reactive(move || self.load.with(|load| render(&self.name.get_value(), &self.query.get_untracked(), load)))
     }
 }
 
 #[component]
-fn Body(clients: ClientList, list: Memo<ListQuery>, name: EnsembleName) -> impl IntoView {
+fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: EnsembleName) -> impl IntoView {
     let text = &messages().clients;
-    let ClientList { sessions, unreachable, max_per_address, at } = clients;
-    let warning = (!unreachable.is_empty()).then(|| view! { <Note shape=Shape::Warn title=(text.unlisted)(&unreachable) detail=""/> });
-    let refresh = view! { <a class="btn s" rel="external" href="">{messages().backups.refresh}</a> };
-    if sessions.is_empty() {
-        // A member that didn't answer may have clients.
-        if warning.is_some() {
-            return erased(view! { {warning}<div class="row">{refresh}</div> });
-        }
-        let connect = routes::connect(&name, &Default::default()).to_string();
-        return erased(view! {
-            <div class="panel">
-                <Empty icon=IconName::User title=text.none detail=text.none_detail><a class="btn s" href=connect>{text.how_to_connect}</a>{refresh}</Empty>
-            </div>
-        });
-    }
-    let hosts = group_by_host(sessions);
-    let total = |value: fn(&ClientSession) -> u64| thousands(hosts.iter().flatten().map(value).sum());
-    let [_, sessions, _, _, _, waiting, _, znodes] = text.columns;
-    let totals = figures(vec![
-        (text.title, thousands(hosts.len() as u64)),
-        (sessions, total(|_| 1)),
-        (waiting, total(|session| session.outstanding)),
-        (znodes, total(|session| session.znodes.len() as u64)),
-    ]);
     let filter = list_filter(routes::clients(&name), list, text.filter);
-    let table = reactive(move || client_table(&name, &hosts, max_per_address, &list.get()));
+    let live = Live::start(name, query, load);
+    let has_scripts = RwSignal::new(false);
+    Effect::new(move |_| has_scripts.set(true));
     erased(view! {
-        {warning}
-        {totals}
+        {reactive(move || live.has_failed.get().then(|| view! { <Note shape=Shape::Warn title=text.stale detail=""/> }))}
+        {live.show(notes)}
+        {live.show(totals)}
         <section class="panel">
             {filter}
-            {table}
-            <footer class="row"><span>{text.limit_note}</span><span class="end"><Ago at now=at/></span>{refresh}</footer>
+            {live.show(clients)}
+            <footer class="row">
+                <span>{text.figures_note}</span>
+                <span class="end">{live.show(|_, _, load| erased(view! { <Ago at=load.at now=load.at/> }))}</span>
+                <a class="btn s" rel="external" href="" hidden=move || has_scripts.get()>{messages().backups.refresh}</a>
+                <button class="btn s" type="button" hidden=move || !has_scripts.get() aria-pressed=move || live.is_paused.get().to_string()
+                    on:click=move |_| live.is_paused.update(|is_paused| *is_paused = !*is_paused)>{text.pause}</button>
+            </footer>
         </section>
+        <Panel id="busiest-paths" title=text.paths>{live.show(paths)}</Panel>
     })
 }
 
-/// Groups sessions by client address, most requests first.
-fn group_by_host(sessions: Vec<ClientSession>) -> Vec<Vec<ClientSession>> {
-    let mut by_host: BTreeMap<String, Vec<ClientSession>> = BTreeMap::new();
-    for session in sessions {
-        by_host.entry(session.host().to_owned()).or_default().push(session);
-    }
-    let mut hosts: Vec<Vec<ClientSession>> = by_host.into_values().collect();
-    hosts.sort_by_key(|sessions| std::cmp::Reverse(total_requests(sessions)));
-    hosts
-}
-
-fn total_requests(sessions: &[ClientSession]) -> u64 {
-    sessions.iter().map(|session| session.requests).sum()
-}
-
-/// Returns a client's name, and what else is known about it.
-fn describe(session: &ClientSession) -> [String; 2] {
+fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
-    let Some(pod) = &session.pod else { return [session.host().to_owned(), text.no_pod.to_owned()] };
-    let details = [pod.workload.clone(), Some(session.host().to_owned()), pod.node.as_deref().map(text.on_node)];
-    [format!("{}/{}", pod.namespace, pod.name), details.into_iter().flatten().collect::<Vec<_>>().join(" · ")]
-}
-
-fn is_match(session: &ClientSession, list: &ListQuery) -> bool {
-    let [title, details] = describe(session);
-    list.matches(&[&title, &details, &session.address, &session.session])
-        || session.znodes.iter().any(|path| list.matches(&[path.as_str()]))
-}
-
-fn client_table(name: &EnsembleName, hosts: &[Vec<ClientSession>], limit: Option<u32>, list: &ListQuery) -> AnyView {
-    let text = &messages().clients;
-    let matching: Vec<_> = hosts.iter().filter(|sessions| sessions.iter().any(|session| is_match(session, list))).collect();
-    let (shown, pager) = paginate(&matching, &routes::clients(name), list);
-    let rows: Vec<_> = shown.iter().filter_map(|sessions| row(name, sessions, limit, list)).collect();
-    let headings = text.columns.into_iter().enumerate().map(|(index, heading)| {
-        let class = (index > 0).then_some("n");
-        view! { <th scope="col" class=class>{heading}</th> }
+    let watches = &load.watches;
+    let warning = |title: String| view! { <Note shape=Shape::Warn title detail=""/> };
+    let unreachable = (!load.unreachable.is_empty()).then(|| warning((text.unlisted)(&load.unreachable)));
+    let unlisted =
+        (!watches.unlisted.is_empty() && load.unreachable.is_empty()).then(|| warning((text.watches_unlisted)(&watches.unlisted)));
+    let crowded = (!watches.crowded.is_empty()).then(|| {
+        let members: Vec<String> = watches.crowded.iter().map(|(pod, _)| pod.clone()).collect();
+        let title = (text.crowded)(&members, watches.crowded.iter().map(|(_, count)| count).sum());
+        let detail = match watches.counted {
+            Some(count) => (text.counted)(count.at, count.took_ms),
+            None if watches.can_count => text.crowded_advice.to_owned(),
+            None => text.crowded_forbidden.to_owned(),
+        };
+        let href = routes::clients_with(name, &LoadQuery { count_watches: load.at.ms().to_string(), ..query.clone() }).to_string();
+        let button = (watches.can_count && watches.counted.is_none())
+            .then(|| view! { <div class="row"><a class="btn s" rel="external nofollow" href=href>{text.count_watches}</a></div> });
+        view! { <Note shape=Shape::Warn title detail/>{button} }
     });
-    erased(view! {
-        <div class="scroll" tabindex="0" role="group" aria-label=text.caption>
-            <table class="tbl">
-                <caption class="vh">{text.caption}</caption>
-                <thead><tr>{headings.collect_view()}</tr></thead>
-                <tbody>{rows}</tbody>
-            </table>
-        </div>
-        {pager}
-    })
+    erased(view! { {unreachable}{unlisted}{crowded} })
 }
 
-fn row(name: &EnsembleName, sessions: &[ClientSession], limit: Option<u32>, list: &ListQuery) -> Option<AnyView> {
+fn totals(_: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
-    let [title, details] = describe(sessions.first()?);
-    let outstanding: u64 = sessions.iter().map(|session| session.outstanding).sum();
-    let watches: Option<u64> = sessions.iter().map(|session| session.watches).sum();
-    let latency = sessions.iter().map(|session| session.latency_ms).fold(0.0, f64::max);
-    Some(erased(view! {
-        <tr>
-            <th scope="row" class="nb"><span class="mono">{title}</span><span class="why">{details}</span></th>
-            <td class="n">{thousands(sessions.len() as u64)}</td>
-            <td class="n"><span>{connections(sessions, limit)}</span></td>
-            <td class="n"><Number value=watches/></td>
-            <td class="n">{thousands(total_requests(sessions))}</td>
-            <td class="n">{thousands(outstanding)}</td>
-            <td class="n nb">{(text.latency)(latency)}</td>
-            <td class="n">{ephemerals(name, sessions, list)}</td>
-        </tr>
+    let [_, sessions, requests, waiting, _, _, ephemerals, _] = text.columns;
+    let or_dash = |value: Option<String>| value.unwrap_or_else(|| "–".to_owned());
+    figures(vec![
+        (sessions, thousands(load.total.sessions)),
+        (requests, or_dash(load.total.rate.map(rate))),
+        (waiting, thousands(load.total.outstanding)),
+        (text.watches, or_dash(load.watches.total.map(thousands))),
+        (ephemerals, or_dash(load.total.ephemerals.map(thousands))),
+    ])
+}
+
+fn clients(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
+    let text = &messages().clients;
+    if !load.workloads.is_empty() {
+        return client_table(name, query, load);
+    }
+    if !query.q.trim().is_empty() {
+        let href = routes::clients(name).to_string();
+        return erased(
+            view! { <p class="more" role="status">{messages().lists.no_match}<a href=href>{messages().fleet.clear_filter}</a></p> },
+        );
+    }
+    // A member that didn't answer may have clients.
+    let connect = routes::connect(name, &Default::default()).to_string();
+    erased(load.unreachable.is_empty().then(|| {
+        view! { <Empty icon=IconName::User title=text.none detail=text.none_detail><a class="btn s" href=connect>{text.how_to_connect}</a></Empty> }
     }))
 }
 
-/// Renders the connections to the busiest member, because each member applies the limit to its own. Warns from 80% of it.
-fn connections(sessions: &[ClientSession], limit: Option<u32>) -> AnyView {
-    let mut by_member: BTreeMap<&str, u64> = BTreeMap::new();
-    for session in sessions {
-        *by_member.entry(&session.member).or_default() += 1;
-    }
-    let most = by_member.into_values().max().unwrap_or_default();
-    let label = (messages().clients.connections)(most, limit);
-    let is_near_limit = limit.is_some_and(|limit| limit > 0 && most * 100 >= u64::from(limit) * 80);
-    if is_near_limit { erased(view! { <Badge shape=Shape::Warn label/> }) } else { erased(label) }
-}
-
-/// Lists a client's ephemeral znodes, those that match the filter first.
-fn ephemerals(name: &EnsembleName, sessions: &[ClientSession], list: &ListQuery) -> AnyView {
+fn paths(name: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
-    let paths = sessions.iter().flat_map(|session| &session.znodes).map(|path| path.as_str());
-    let (matching, others): (Vec<&str>, Vec<&str>) = paths.partition(|path| list.matches(&[*path]));
-    let count = matching.len() + others.len();
-    if count == 0 {
-        return erased("0");
-    }
-    let links = matching.into_iter().chain(others).take(MAX_ZNODES).map(|path| {
-        let href = routes::znode(name, path).to_string();
-        view! { <li><a class="mono" href=href>{escape_invisible(path)}</a></li> }
-    });
-    let links: Vec<_> = links.collect();
-    let more = (count > MAX_ZNODES).then(|| view! { <p class="dim">{text.more_znodes}</p> });
-    erased(view! { <details><summary class="btn s">{(text.znodes)(count as u64)}</summary><ul>{links}</ul>{more}</details> })
+    let paths = match &load.paths {
+        None => return erased(view! { <p class="body soft">{text.paths_unknown}</p> }),
+        Some(paths) if paths.is_empty() => return erased(view! { <p class="body soft">{text.paths_idle}</p> }),
+        Some(paths) => paths,
+    };
+    let row = |load: &PathLoad| {
+        let href = routes::znode(name, load.path.as_str()).to_string();
+        view! {
+            <tr>
+                <th scope="row"><a class="mono" href=href>{escape_invisible(load.path.as_str())}</a></th>
+                <td class="n">{rate(load.reads)}</td>
+                <td class="n">{rate(load.writes)}</td>
+                <td class="n">{format!("{}/s", bytes(load.written_bytes.round() as u64))}</td>
+            </tr>
+        }
+    };
+    table::frame(text.paths, &text.path_columns, erased(paths.iter().map(row).collect::<Vec<_>>()))
 }

@@ -1,4 +1,4 @@
-//! The page of an ensemble's clients.
+//! The sessions of an ensemble's clients.
 
 use menagerie_model::{Timestamp, ensemble::client::ClientPod, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
@@ -18,13 +18,25 @@ pub struct ClientSession {
     pub since: Option<Timestamp>,
     /// Number of requests on this connection.
     pub requests: u64,
+    /// Requests per second between the last two readings, pings included. `None` without an earlier reading of its member.
+    #[serde(default)]
+    pub rate: Option<f64>,
+    /// How often the session has moved to another connection while the list was being read.
+    #[serde(default)]
+    pub reconnects: u32,
+    /// Whether Menagerie opened the session.
+    #[serde(default)]
+    pub is_own: bool,
     /// Number of queued requests.
     pub outstanding: u64,
     /// Average response time.
     pub latency_ms: f64,
     /// Number of data watches on znodes that the viewer can see. `None` if the member doesn't report watches or has too many to list.
     pub watches: Option<u64>,
-    /// The session's ephemeral znodes that the viewer can see.
+    /// The number of its ephemeral znodes that the viewer can see. `None` if they couldn't be counted.
+    #[serde(default)]
+    pub ephemerals: Option<u64>,
+    /// The first of those znodes.
     pub znodes: Vec<ZnodePath>,
     /// The pod with the client's address. `None` if there is none, as with a proxy or the host network.
     pub pod: Option<ClientPod>,

@@ -1,11 +1,15 @@
-//! The endpoint for an ensemble's client sessions.
+//! The endpoints for an ensemble's client sessions and their load.
 
 use axum::Json;
-use menagerie_wire::{Client, Page};
+use menagerie_view::ensemble::client_load::LoadQuery;
+use menagerie_wire::{Client, ClientLoad, Page};
+use serde::Deserialize;
+use utoipa::IntoParams;
 
 use super::single_page;
 use crate::{
     caller::{Caller, EnsemblePath},
+    extract::ApiQuery,
     problem::ApiError,
 };
 
@@ -16,4 +20,31 @@ use crate::{
     responses((status = 200, body = Page<Client>)))]
 pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<Client>>, ApiError> {
     Ok(single_page(services.ensembles().list_clients(&cx, &name).await?.sessions.into_iter().map(Client::from).collect()))
+}
+
+#[derive(Default, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields, default, rename_all = "camelCase")]
+#[into_params(parameter_in = Query)]
+pub struct LoadParams {
+    /// Words that a session's pod, workload, address, ID or ephemeral znodes must contain.
+    #[param(nullable = false)]
+    q: String,
+    /// Also name the holders of watches on members that have more than 20,000. Such a member fires no watch while it copies its list.
+    /// Needs the rights to restart a member and to read the root.
+    count_watches: bool,
+}
+
+/// Returns the current load by workload, pod and session, and by top-level path.
+///
+/// Rates are those since the previous request, or of one second. Watches and ephemeral znodes are counted every 30 seconds.
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/clients/load", tag = "ensembles", operation_id = "getClientLoad",
+    params(EnsemblePath, LoadParams), responses((status = 200, body = ClientLoad)))]
+pub(crate) async fn load(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(LoadParams { q, count_watches }): ApiQuery<LoadParams>,
+) -> Result<Json<ClientLoad>, ApiError> {
+    let count_watches = if count_watches { services.clock.now().ms().to_string() } else { String::new() };
+    let query = LoadQuery { q, open: LoadQuery::ALL.into(), count_watches };
+    Ok(Json(services.ensembles().get_client_load(&cx, &name, &query, true).await?.into()))
 }

@@ -1,122 +1,274 @@
-//! Lists the clients connected to an ensemble. Members are queried on demand.
+//! Lists the clients connected to an ensemble, and their load. Members are queried on demand.
 //!
 //! # Invariants
 //!
-//! - The list is fetched at most once a second per ensemble.
+//! - Each list is fetched at most once a second per ensemble.
 //! - A request looks up at most 200 uncached pods.
+//! - A count is right or unknown, and covers only the paths that the viewer may read.
 
 mod cache;
+mod counters;
+mod reading;
+mod source;
+mod watches;
+mod workloads;
 
-use std::{collections::HashMap, time::Duration};
+use std::{collections::HashMap, sync::Arc, time::Duration};
 
-use futures::future::join_all;
 use menagerie_core::{
     context::RequestContext,
-    error::{LogError, Result},
+    error::{Error, Result},
 };
 use menagerie_kubernetes::PodPort;
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, Member, Timestamp, Verb,
     znodes::{Stat, ZnodePath},
 };
 use menagerie_view::{
-    ensemble::client::{ClientSession, Clients},
+    ensemble::{
+        client::{ClientSession, Clients},
+        client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
+    },
     znodes::page::{QueueEntry, SessionOwner},
 };
-use menagerie_zookeeper::{
-    admin_server,
-    clients::{Connection, PathsBySession},
-    four_letter,
-};
+use menagerie_zookeeper::clients::{PathsBySession, SessionPaths};
 use tokio::time::Instant;
+use tracing::{Instrument, info};
 
-use self::cache::FetchCache;
+use self::{
+    cache::FetchCache,
+    counters::Counters,
+    reading::Reading,
+    watches::{MemberWatches, RequestedCount},
+};
 use super::EnsembleService;
 
-/// The timeout of each connection and query to a member.
-const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum number of ephemeral znodes listed per session.
 const MAX_ZNODES_PER_SESSION: usize = 1_000;
-/// The maximum age of a cached client list.
+const MAX_PATHS: usize = 10;
+/// The maximum age of a cached list.
 const MAX_AGE: Duration = Duration::from_secs(2);
 /// The same for a page's periodic refresh. Otherwise one busy lock has every member list all its sessions and ephemerals at each.
 const MAX_REFRESH_AGE: Duration = Duration::from_secs(30);
-/// A member with more watches isn't asked to list them, because ZooKeeper fires no watches meanwhile.
-const MAX_WATCHES: u64 = 20_000;
+/// How often members with many watches list them at most, and for how long the result is shown.
+const MIN_COUNT_INTERVAL: Duration = Duration::from_secs(60);
+const MAX_COUNT_AGE: Duration = Duration::from_secs(600);
 
 /// The members' recent responses.
 #[derive(Default)]
 pub struct ClientCache {
-    sessions: FetchCache<Snapshot>,
-    /// The watched paths, by the member's pod.
-    watches: FetchCache<Vec<(String, PathsBySession)>>,
+    sessions: FetchCache<Reading>,
+    counters: FetchCache<Counters>,
+    ephemerals: FetchCache<Option<PathsBySession>>,
+    /// By the member's pod.
+    watches: FetchCache<HashMap<String, MemberWatches>>,
+    requested_watches: RequestedCounts,
 }
 
-struct Snapshot {
-    sessions: Vec<(i64, ClientSession)>,
-    ephemerals: PathsBySession,
-    unreachable: Vec<String>,
-    max_per_address: Option<u32>,
-    at: Timestamp,
+struct RequestedCounts(FetchCache<RequestedCount>);
+
+impl Default for RequestedCounts {
+    fn default() -> Self {
+        Self(FetchCache::new(MAX_COUNT_AGE))
+    }
 }
 
 const fn accepted_age(is_refresh: bool) -> Duration {
     if is_refresh { MAX_REFRESH_AGE } else { MAX_AGE }
 }
 
+/// The subtrees that a viewer may read.
+struct Readable(Vec<ZnodePath>);
+
+impl Readable {
+    fn new(cx: &RequestContext, name: &EnsembleName) -> Self {
+        Self(cx.rights().paths(Verb::ZnodeRead, name))
+    }
+
+    fn is_everything(&self) -> bool {
+        self.0.contains(&ZnodePath::root())
+    }
+
+    fn contains(&self, path: &str) -> bool {
+        self.0.iter().any(|root| root.contains_str(path))
+    }
+
+    /// Returns `None` if the count would need paths that weren't kept.
+    fn count(&self, paths: Option<&SessionPaths>) -> Option<u64> {
+        match paths {
+            None => Some(0),
+            Some(paths) if self.is_everything() => Some(paths.count),
+            Some(paths) if paths.is_cut() => None,
+            Some(paths) => Some(paths.paths.iter().filter(|path| self.contains(path)).count() as u64),
+        }
+    }
+
+    fn first(&self, paths: Option<&SessionPaths>) -> Vec<ZnodePath> {
+        let readable = paths.into_iter().flat_map(|paths| &paths.paths).filter(|path| self.contains(path));
+        let mut first: Vec<ZnodePath> = readable.filter_map(|path| ZnodePath::parse(path).ok()).take(MAX_ZNODES_PER_SESSION).collect();
+        first.sort();
+        first
+    }
+}
+
 impl EnsembleService {
-    /// Lists the connected clients with their pods, watch counts and ephemeral znodes.
+    /// Lists the connected clients with their rates, pods, watch counts and ephemeral znodes.
     pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
-        let mut clients = self.connected_clients(cx, name, MAX_AGE).await?;
-        self.resolve_client_pods(name, &mut clients.sessions).await;
-        self.count_watches(cx, name, &mut clients.sessions).await?;
-        Ok(clients)
+        Ok(Box::pin(self.clients_with_watches(cx, name, false)).await?.0)
+    }
+
+    /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of watches and ephemeral znodes.
+    pub async fn get_client_load(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &LoadQuery,
+        is_refresh: bool,
+    ) -> Result<ClientLoad> {
+        cx.authorize(Verb::ZnodeRead, name)?;
+        self.status_of(name)?;
+        if let Ok(offered_ms) = query.count_watches.parse() {
+            Box::pin(self.count_all_watches(cx, name, Timestamp::from_ms(offered_ms))).await?;
+        }
+        let (clients, counters) =
+            tokio::join!(Box::pin(self.clients_with_watches(cx, name, is_refresh)), Box::pin(self.read_counters(name)));
+        let (Clients { sessions, unreachable, max_per_address, at }, watches) = clients?;
+        let readable = Readable::new(cx, name);
+        let paths = counters.paths.as_ref();
+        let paths = paths.map(|paths| paths.iter().filter(|load| readable.contains(load.path.as_str())).take(MAX_PATHS).cloned().collect());
+        let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
+        let (workloads, more_workloads) = workloads::group(sessions, query);
+        let watches = Watches { total: counters.watches, ..watches };
+        Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
     }
 
     /// Lists the clients that aren't known to use the TLS port, with their pods.
     pub(crate) async fn plaintext_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
-        let mut clients = self.connected_clients(cx, name, MAX_AGE).await?;
+        cx.authorize(Verb::ZnodeRead, name)?;
+        self.status_of(name)?;
+        let mut clients = self.to_clients(name, &*self.read_sessions(name, MAX_AGE).await, |_, _| {});
         clients.sessions.retain(|session| session.uses_tls != Some(true));
-        clients.sessions.iter_mut().for_each(|session| session.znodes.clear());
         self.resolve_client_pods(name, &mut clients.sessions).await;
         Ok(clients)
+    }
+
+    async fn clients_with_watches(&self, cx: &RequestContext, name: &EnsembleName, is_refresh: bool) -> Result<(Clients, Watches)> {
+        cx.authorize(Verb::ZnodeRead, name)?;
+        self.status_of(name)?;
+        let mut reading = self.read_sessions(name, MAX_AGE).await;
+        if reading.is_first {
+            reading = self.read_sessions(name, Duration::ZERO).await;
+        }
+        let max_age = accepted_age(is_refresh);
+        let (ephemerals, listed) = tokio::join!(self.read_ephemerals(name, max_age), self.read_watches(name, max_age));
+        let readable = Readable::new(cx, name);
+        let is_crowded = listed.values().any(|watches| matches!(watches, MemberWatches::Crowded(_)));
+        let requested = if is_crowded && readable.is_everything() {
+            self.ensemble.client_cache.requested_watches.0.peek(name, MAX_COUNT_AGE).await
+        } else {
+            None
+        };
+        let mut clients = self.to_clients(name, &reading, |id, session| {
+            add_ephemerals(session, id, Option::as_ref(&ephemerals), &readable);
+            session.watches = match listed.get(&session.member) {
+                Some(MemberWatches::Listed(paths)) => readable.count(paths.get(id)),
+                Some(MemberWatches::Crowded(_)) => {
+                    let counts = requested.as_ref().and_then(|requested| requested.members.get(&session.member));
+                    counts.map(|counts| counts.get(&id).copied().unwrap_or_default())
+                }
+                Some(MemberWatches::Unlisted) | None => None,
+            };
+        });
+        self.resolve_client_pods(name, &mut clients.sessions).await;
+        let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
+        Ok((clients, describe_watches(&listed, requested.as_deref(), can_count)))
+    }
+
+    /// Has the members with many watches list them. That disturbs their clients, so it takes the right to restart a member.
+    ///
+    /// A count since `offered_at` suffices, and an old offer has lapsed. So a link that is reloaded or shared disturbs them only once.
+    async fn count_all_watches(&self, cx: &RequestContext, name: &EnsembleName, offered_at: Timestamp) -> Result<()> {
+        let age = Duration::from_millis(self.clock.now().ms().abs_diff(offered_at.ms()));
+        if age >= MAX_COUNT_AGE {
+            return Ok(());
+        }
+        cx.authorize_at(Verb::ZnodeRead, name, &ZnodePath::root())?;
+        cx.authorize(Verb::Restart, name)?;
+        let listed = self.read_watches(name, MAX_AGE).await;
+        let mut crowded = self.client_sources(name);
+        crowded.retain(|source| matches!(listed.get(source.pod()), Some(MemberWatches::Crowded(_))));
+        if crowded.is_empty() {
+            return Ok(());
+        }
+        let services = self.clone();
+        let name = name.clone();
+        // If the request's end cancelled this, each reload would stall the members again.
+        let count = async move {
+            let take = |_| async {
+                let requested = RequestedCount::take(&crowded, services.clock.now()).await;
+                info!(ensemble = %name, took_ms = requested.count.took_ms, "listed all watches on request");
+                requested
+            };
+            services.ensemble.client_cache.requested_watches.0.get(&name, age.max(MIN_COUNT_INTERVAL), take).await;
+        };
+        tokio::spawn(count.in_current_span()).await.map_err(|error| Error::internal("could not count the watches").with_source(error))
     }
 
     /// Lists the connected clients without resolving their pods, which would cost a Kubernetes request per address.
     async fn connected_clients(&self, cx: &RequestContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let targets = self.member_ports(name, &self.status_of(name)?.members);
-        let snapshot = self.ensemble.client_cache.sessions.get(name, max_age, self.fetch_clients(name, &targets)).await;
-        let readable = cx.rights().paths(Verb::ZnodeRead, name);
-        let mut sessions = Vec::with_capacity(snapshot.sessions.len());
-        for (id, session) in &snapshot.sessions {
-            let paths = snapshot.ephemerals.get(id).into_iter().flatten().filter_map(|path| ZnodePath::parse(path).ok());
-            let mut znodes: Vec<ZnodePath> =
-                paths.filter(|path| readable.iter().any(|root| root.contains(path))).take(MAX_ZNODES_PER_SESSION).collect();
-            znodes.sort();
-            sessions.push(ClientSession { znodes, ..session.clone() });
-        }
-        sessions.sort_by(|a, b| b.requests.cmp(&a.requests).then_with(|| a.session.cmp(&b.session)));
-        Ok(Clients { sessions, unreachable: snapshot.unreachable.clone(), max_per_address: snapshot.max_per_address, at: snapshot.at })
+        self.status_of(name)?;
+        let (reading, ephemerals) =
+            tokio::join!(Box::pin(self.read_sessions(name, max_age)), Box::pin(self.read_ephemerals(name, max_age)));
+        let readable = Readable::new(cx, name);
+        Ok(self.to_clients(name, &reading, |id, session| add_ephemerals(session, id, Option::as_ref(&ephemerals), &readable)))
     }
 
-    async fn fetch_clients(&self, name: &EnsembleName, targets: &[(PodPort, Option<u16>)]) -> Snapshot {
-        let reported = join_all(targets.iter().map(|(target, admin_port)| self.query_connections(name, target, *admin_port))).await;
-        let mut unreachable = Vec::new();
-        let mut sessions = Vec::new();
-        let mut ephemerals = PathsBySession::new();
-        let mut max_per_address = None;
-        for ((target, _), reported) in targets.iter().zip(reported) {
-            let Some(MemberReport { connections, znodes, limit_per_address }) = reported else {
-                unreachable.push(target.pod.clone());
-                continue;
-            };
-            // Every member knows the znodes of all sessions.
-            ephemerals = if znodes.len() > ephemerals.len() { znodes } else { ephemerals };
-            max_per_address = limit_per_address.or(max_per_address);
-            sessions.extend(connections.into_iter().map(|connection| client_session(target, connection)));
+    fn to_clients(&self, name: &EnsembleName, reading: &Reading, complete: impl Fn(i64, &mut ClientSession)) -> Clients {
+        let mut sessions = Vec::with_capacity(reading.sessions.len());
+        for (id, session) in &reading.sessions {
+            let mut session = ClientSession { is_own: self.znodes().is_own_session(name, *id), ..session.clone() };
+            complete(*id, &mut session);
+            sessions.push(session);
         }
-        Snapshot { sessions, ephemerals, unreachable, max_per_address, at: self.clock.now() }
+        sessions.sort_by(|a, b| b.requests.cmp(&a.requests).then_with(|| a.session.cmp(&b.session)));
+        Clients { sessions, unreachable: reading.unreachable.clone(), max_per_address: reading.max_per_address, at: reading.at }
+    }
+
+    async fn read_sessions(&self, name: &EnsembleName, max_age: Duration) -> Arc<Reading> {
+        let take = |previous: Option<Arc<Reading>>| async move {
+            Reading::take(&self.client_sources(name), previous.as_deref(), self.clock.now()).await
+        };
+        self.ensemble.client_cache.sessions.get(name, max_age, take).await
+    }
+
+    /// Reads twice unless there is a recent reading to compare with.
+    async fn read_counters(&self, name: &EnsembleName) -> Arc<Counters> {
+        let cache = &self.ensemble.client_cache.counters;
+        let take = |previous: Option<Arc<Counters>>| async move { Counters::take(&self.client_sources(name), previous.as_deref()).await };
+        let counters = cache.get(name, MAX_AGE, take).await;
+        if counters.is_first { cache.get(name, Duration::ZERO, take).await } else { counters }
+    }
+
+    /// Asks one member, because each knows the ephemeral znodes of all sessions.
+    async fn read_ephemerals(&self, name: &EnsembleName, max_age: Duration) -> Arc<Option<PathsBySession>> {
+        let list = |_| async move {
+            for source in self.client_sources(name) {
+                if let Some(paths) = source.ephemerals().await {
+                    return Some(paths);
+                }
+            }
+            None
+        };
+        self.ensemble.client_cache.ephemerals.get(name, max_age, list).await
+    }
+
+    async fn read_watches(&self, name: &EnsembleName, max_age: Duration) -> Arc<HashMap<String, MemberWatches>> {
+        self.ensemble
+            .client_cache
+            .watches
+            .get(name, max_age, |_| async move { watches::list_if_few(&self.client_sources(name)).await })
+            .await
     }
 
     /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
@@ -138,7 +290,7 @@ impl EnsembleService {
         match clients.sessions.iter().find(|session| session.session == *owner).cloned() {
             Some(mut client) => {
                 let same_host = clients.sessions.iter().filter(|session| session.host() == client.host());
-                let znodes = same_host.map(|session| session.znodes.len() as u64).sum();
+                let znodes = same_host.filter_map(|session| session.ephemerals).sum();
                 self.resolve_client_pods(name, std::slice::from_mut(&mut client)).await;
                 SessionOwner::Client { client: Box::new(client), znodes }
             }
@@ -164,52 +316,14 @@ impl EnsembleService {
         }
     }
 
-    pub(crate) fn member_ports(&self, name: &EnsembleName, members: &[menagerie_model::Member]) -> Vec<(PodPort, Option<u16>)> {
+    pub(crate) fn member_ports(&self, name: &EnsembleName, members: &[Member]) -> Vec<(PodPort, Option<u16>)> {
         let Some(observed) = self.state.observed(name) else { return Vec::new() };
         let serving = members.iter().filter(|member| member.state.is_serving());
-        let target = |member: &menagerie_model::Member| {
+        let target = |member: &Member| {
             let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
             (PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port }, observed.admin_port)
         };
         serving.map(target).collect()
-    }
-
-    /// Queries a member's connections through its AdminServer, falling back to four-letter words on the client port.
-    async fn query_connections(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<MemberReport> {
-        let cluster = self.clusters.find(&name.cluster)?;
-        let open = async |port: u16| {
-            cluster
-                .open_stream_within(&PodPort { port, ..target.clone() }, QUERY_TIMEOUT)
-                .await
-                .ok_or_debug("could not connect to a member")
-        };
-        if let Some(port) = admin_port
-            && let Some(stream) = open(port).await
-            && let Some(connections) =
-                admin_server::connections(stream, QUERY_TIMEOUT).await.ok_or_debug("could not list the connections through the AdminServer")
-        {
-            let znodes = match open(port).await {
-                Some(stream) => admin_server::ephemerals(stream, QUERY_TIMEOUT)
-                    .await
-                    .ok_or_debug("could not list the ephemeral znodes")
-                    .unwrap_or_default(),
-                None => PathsBySession::new(),
-            };
-            let limit_per_address = match open(port).await {
-                Some(stream) => {
-                    admin_server::max_client_connections(stream, QUERY_TIMEOUT).await.ok_or_debug("could not read the limit of connections")
-                }
-                None => None,
-            };
-            return Some(MemberReport { connections, znodes, limit_per_address });
-        }
-        let connections =
-            four_letter::cons(open(target.port).await?, QUERY_TIMEOUT).await.ok_or_debug("could not list the connections with `cons`")?;
-        let znodes = four_letter::dump(open(target.port).await?, QUERY_TIMEOUT)
-            .await
-            .ok_or_debug("could not list the ephemeral znodes with `dump`")
-            .unwrap_or_default();
-        Some(MemberReport { connections, znodes, limit_per_address: None })
     }
 
     async fn resolve_client_pods(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
@@ -223,62 +337,30 @@ impl EnsembleService {
             session.pod = pods.get(session.host()).cloned().flatten();
         }
     }
+}
 
-    async fn count_watches(&self, cx: &RequestContext, name: &EnsembleName, sessions: &mut [ClientSession]) -> Result<()> {
-        let targets = self.member_ports(name, &self.status_of(name)?.members);
-        let fetch = async {
-            let responses = join_all(targets.iter().map(|(target, admin_port)| self.fetch_watches(name, target, *admin_port))).await;
-            targets.iter().zip(responses).filter_map(|((target, _), watched)| Some((target.pod.clone(), watched?))).collect()
-        };
-        let by_pod = self.ensemble.client_cache.watches.get(name, MAX_AGE, fetch).await;
-        let readable = cx.rights().paths(Verb::ZnodeRead, name);
-        let is_readable = |path: &&String| ZnodePath::parse(path).is_ok_and(|path| readable.iter().any(|root| root.contains(&path)));
-        for (pod, watched) in by_pod.iter() {
-            let counts: HashMap<String, u64> =
-                watched.iter().map(|(id, paths)| (format_session_id(*id), paths.iter().filter(is_readable).count() as u64)).collect();
-            for session in sessions.iter_mut().filter(|session| session.member == *pod) {
-                session.watches = Some(counts.get(&session.session).copied().unwrap_or_default());
+fn add_ephemerals(session: &mut ClientSession, id: i64, ephemerals: Option<&PathsBySession>, readable: &Readable) {
+    if let Some(ephemerals) = ephemerals {
+        session.ephemerals = readable.count(ephemerals.get(id));
+        session.znodes = readable.first(ephemerals.get(id));
+    }
+}
+
+fn describe_watches(listed: &HashMap<String, MemberWatches>, requested: Option<&RequestedCount>, can_count: bool) -> Watches {
+    let mut watches = Watches { can_count, counted: requested.map(|requested| requested.count), ..Watches::default() };
+    for (pod, member) in listed {
+        match member {
+            MemberWatches::Listed(_) => {}
+            MemberWatches::Crowded(count) => {
+                watches.crowded.push((pod.clone(), *count));
+                if requested.is_some_and(|requested| !requested.members.contains_key(pod)) {
+                    watches.unlisted.push(pod.clone());
+                }
             }
+            MemberWatches::Unlisted => watches.unlisted.push(pod.clone()),
         }
-        Ok(())
     }
-
-    async fn fetch_watches(&self, name: &EnsembleName, target: &PodPort, admin_port: Option<u16>) -> Option<PathsBySession> {
-        let cluster = self.clusters.find(&name.cluster)?;
-        let target = PodPort { port: admin_port?, ..target.clone() };
-        let open = async || cluster.open_stream_within(&target, QUERY_TIMEOUT).await.ok_or_debug("could not connect to a member");
-        admin_server::watch_count(open().await?, QUERY_TIMEOUT)
-            .await
-            .ok_or_debug("could not count the watches")?
-            .filter(|count| *count <= MAX_WATCHES)?;
-        admin_server::watches(open().await?, QUERY_TIMEOUT).await.ok_or_debug("could not list the watches")?
-    }
-}
-
-struct MemberReport {
-    connections: Vec<Connection>,
-    znodes: PathsBySession,
-    limit_per_address: Option<u32>,
-}
-
-fn format_session_id(session: i64) -> String {
-    format!("{:#x}", session.cast_unsigned())
-}
-
-fn client_session(target: &PodPort, connection: Connection) -> (i64, ClientSession) {
-    let session = ClientSession {
-        session: format_session_id(connection.session),
-        member: target.pod.clone(),
-        address: connection.address,
-        timeout_ms: connection.timeout_ms,
-        since: (connection.since_ms > 0).then(|| Timestamp::from_ms(connection.since_ms)),
-        requests: connection.requests,
-        outstanding: connection.outstanding,
-        latency_ms: connection.latency_ms,
-        znodes: Vec::new(),
-        watches: None,
-        pod: None,
-        uses_tls: connection.is_secure,
-    };
-    (connection.session, session)
+    watches.crowded.sort();
+    watches.unlisted.sort();
+    watches
 }

@@ -20,6 +20,7 @@ use menagerie_zookeeper::{
     login,
     session::{Host, Hosts, Session, SessionError, SessionParams, Sessions},
 };
+use moka::future::Cache;
 use secrecy::SecretString;
 use tokio::time::timeout;
 use tracing::warn;
@@ -29,6 +30,16 @@ use super::ZnodeService;
 
 /// Leaves most of the time for opening a session to the session itself.
 const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// The sessions that this replica has used lately, by ensemble and ID.
+pub(super) struct OwnSessions(Cache<(EnsembleName, i64), ()>);
+
+impl Default for OwnSessions {
+    fn default() -> Self {
+        // A backup or a comparison uses its session for long without asking for it again.
+        Self(Cache::builder().max_capacity(2_000).time_to_idle(Duration::from_secs(3_600)).build())
+    }
+}
 
 /// A credential with its password.
 pub(super) type Login = (Credential, SecretString);
@@ -154,7 +165,14 @@ impl ZnodeService {
             }
             SessionParams { hosts, logins }
         };
-        sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))
+        let session = sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))?;
+        self.znodes.own_sessions.0.get_with((name.clone(), session.id()), async {}).await;
+        Ok(session)
+    }
+
+    /// Returns whether this replica has used the session lately.
+    pub(crate) fn is_own_session(&self, name: &EnsembleName, id: i64) -> bool {
+        self.znodes.own_sessions.0.contains_key(&(name.clone(), id))
     }
 
     /// Returns the user names of the digest credentials that also cover ensembles which the caller has no permission to change.

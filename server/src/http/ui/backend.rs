@@ -60,7 +60,7 @@ use menagerie_view::{
     },
     clusters::ConnectionsPage,
     ensemble::{
-        client::Clients,
+        client_load::{ClientLoad, LoadQuery},
         logs::{LogPage, LogQuery, LogsInRange},
         manifest::{Manifest, ManifestQuery},
         page::{EnsemblePage, EnsembleSummary},
@@ -202,8 +202,8 @@ impl Backend for UserBackend {
         }
         self.map_error(self.services.self_service().onboarding_page(&self.cx, PolicyForm::for_new_team(&scope)))
     }
-    async fn list_clients(&self, name: EnsembleName) -> Result<Clients, AppError> {
-        self.map_error(self.services.ensembles().list_clients(&self.cx, &name).await)
+    async fn get_client_load(&self, name: EnsembleName, query: LoadQuery, is_refresh: bool) -> Result<ClientLoad, AppError> {
+        self.map_error(self.services.ensembles().get_client_load(&self.cx, &name, &query, is_refresh).await)
     }
     async fn get_znode_usage(&self, name: EnsembleName, path: String) -> Result<UsagePage, AppError> {
         self.map_error(self.services.znodes().znode_usage(&self.cx, &name, &path).await)

@@ -1,14 +1,14 @@
 //! The clients connected to an ensemble.
 
 use menagerie_view::ensemble::client::ClientSession;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// A ZooKeeper client session.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"session": "0x300004f1a2b0007", "member": "zk-orders-2", "address": "10.20.4.18:51522", "timeoutMs": 18000, "since": "2026-12-21T14:02:17Z",
-    "requests": 51234, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
+    "requests": 51234, "rate": 12.5, "reconnects": 0, "own": false, "ephemerals": 1, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
     "znodes": ["/brokers/ids/2"]}))]
 pub struct Client {
     pub session: String,
@@ -22,18 +22,26 @@ pub struct Client {
     pub since: Option<String>,
     /// The number of requests since the client connected.
     pub requests: u64,
+    /// Requests per second between the last two readings, pings included.
+    pub rate: Option<f64>,
+    /// How often the session has moved to another connection while the list was being read.
+    pub reconnects: u32,
+    /// Whether Menagerie opened the session.
+    pub own: bool,
     /// The number of queued requests.
     pub outstanding: u64,
     /// The average response time.
     pub latency_ms: f64,
-    /// The number of data watches; null without an AdminServer, or if the member has more than 20,000.
+    /// The number of data watches; null if the member doesn't list them, or has more than 20,000 and wasn't asked to.
     pub watches: Option<u64>,
     /// The pod with the client's address, as `namespace/name`; null if Kubernetes knows none.
     pub pod: Option<String>,
     /// The workload that owns the client's pod.
     pub workload: Option<String>,
     pub node: Option<String>,
-    /// The session's ephemeral znodes.
+    /// The number of the session's ephemeral znodes; null if they couldn't be counted.
+    pub ephemerals: Option<u64>,
+    /// Up to 1,000 of them, or 20 within a load.
     pub znodes: Vec<String>,
 }
 
@@ -48,6 +56,10 @@ impl From<ClientSession> for Client {
             timeout_ms: session.timeout_ms,
             since: session.since.map(|since| since.rfc3339()),
             requests: session.requests,
+            rate: session.rate,
+            reconnects: session.reconnects,
+            own: session.is_own,
+            ephemerals: session.ephemerals,
             outstanding: session.outstanding,
             latency_ms: session.latency_ms,
             watches: session.watches,

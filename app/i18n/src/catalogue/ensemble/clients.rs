@@ -1,12 +1,9 @@
 use super::super::{count, list};
-use crate::{
-    ensemble::clients::{ClientMessages, connection_limit},
-    number::thousands,
-};
+use crate::{ensemble::clients::ClientMessages, number::thousands};
 
 pub const CLIENTS: ClientMessages = ClientMessages {
     title: text!("Clients", "客户端"),
-    caption: text!("Connected clients, most requests first", "已连接的客户端，请求最多的在前"),
+    caption: text!("Clients by workload, the busiest first", "按工作负载分组的客户端，最繁忙的在前"),
     unlisted: |members| {
         message!(
             "{} didn't list its clients. Allow the AdminServer or the commands cons and dump (4lw.commands.whitelist).",
@@ -17,9 +14,9 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     filter: text!("Pod, address, session or znode", "Pod、地址、会话或 znode"),
     how_to_connect: text!("How to connect", "如何连接"),
     no_pod: text!("No pod is known for this address", "未找到此地址对应的 Pod"),
-    limit_note: text!(
-        "Each member limits the connections from one address (maxClientCnxns).",
-        "每个成员都会限制来自同一地址的连接数（maxClientCnxns）。"
+    figures_note: text!(
+        "Requests include pings. Reconnects count from when this list was opened.",
+        "请求数包含心跳。重连次数从打开此列表时开始统计。"
     ),
     more_znodes: text!("Filter by path to find the others.", "按路径筛选可找到其余 znode。"),
     none: text!("No clients", "没有客户端"),
@@ -27,16 +24,60 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     columns: [
         text!("Client", "客户端"),
         text!("Sessions", "会话数"),
-        text!("Most on one member", "单个成员上最多"),
-        text!("Data watches", "数据监听"),
-        text!("Requests", "请求数"),
+        text!("Requests", "请求速率"),
         text!("Waiting", "等待"),
         text!("Latency", "延迟"),
+        text!("Data watches", "数据监听"),
         text!("Ephemeral znodes", "临时 znode"),
+        text!("Reconnects", "重连"),
     ],
-    connections: |connections, max| match connection_limit(max) {
-        Some(max) => message!("{} of {}", "{} / {}", thousands(connections), thousands(max.into())),
-        None => thousands(connections),
+    watches: text!("Watches", "监听数"),
+    own: text!("Its own sessions, which aren't in the totals", "它自己的会话，不计入合计"),
+    pods: |n| count!(n, ["pod", "pods"], ["个 Pod"]),
+    more: |n| message!("{} more. Use the filter to find them.", "还有 {} 个。可通过筛选查找。", thousands(n)),
+    pause: text!("Pause", "暂停"),
+    stale: text!("These figures couldn't be refreshed.", "无法刷新这些数据。"),
+    crowded: |members, watches| {
+        message!(
+            "There are {} watches on {}, too many to name their holders unasked.",
+            "{1} 上有 {0} 个监听，数量过多，不会自动列出持有者。",
+            thousands(watches),
+            list(members)
+        )
+    },
+    crowded_advice: text!(
+        "A member fires no watch while it copies its list, and the copy takes heap. Members are asked one by one.",
+        "成员在复制监听列表期间不会触发任何监听，副本还会占用堆内存。各成员将被逐个查询。"
+    ),
+    crowded_forbidden: text!(
+        "A user who may restart members and read all znodes can have them counted.",
+        "有权重启成员并读取全部 znode 的用户可以发起统计。"
+    ),
+    count_watches: text!("Count them by session", "按会话统计"),
+    counted: |at, ms| {
+        message!(
+            "The sessions' watches were counted at {}, which took {} ms.",
+            "各会话的监听数统计于 {}，耗时 {} 毫秒。",
+            at.format_utc(),
+            thousands(ms)
+        )
+    },
+    watches_unlisted: |members| {
+        message!(
+            "{} didn't list its watches. Allow the AdminServer or the commands mntr and wchc (4lw.commands.whitelist).",
+            "{} 未列出其监听。请启用 AdminServer，或允许命令 mntr 和 wchc（4lw.commands.whitelist）。",
+            list(members)
+        )
+    },
+    paths: text!("Busiest paths", "最繁忙的路径"),
+    path_columns: [text!("Path", "路径"), text!("Reads", "读取"), text!("Writes", "写入"), text!("Written", "写入字节")],
+    paths_idle: text!("No top-level znode that you may read is in use right now.", "你有权读取的顶层 znode 目前都没有被访问。"),
+    paths_unknown: text!(
+        "This needs ZooKeeper 3.6 or later, and the AdminServer or the command mntr.",
+        "需要 ZooKeeper 3.6 或更高版本，并启用 AdminServer 或命令 mntr。"
+    ),
+    connections: |connections, max| {
+        message!("{} of {} connections to one member", "到单个成员的连接数 {} / {}", thousands(connections), thousands(max.into()))
     },
     latency: |ms| if ms < 1.0 { message!("under 1 ms", "不足 1 毫秒") } else { message!("{ms:.0} ms", "{ms:.0} 毫秒") },
     znodes: |n| count::znodes(n),

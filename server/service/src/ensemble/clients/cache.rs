@@ -20,13 +20,22 @@ pub struct FetchCache<T>(Cache<EnsembleName, Slot<T>>);
 
 impl<T: Send + Sync + 'static> Default for FetchCache<T> {
     fn default() -> Self {
-        Self(Cache::builder().time_to_idle(IDLE_TIMEOUT).build())
+        Self::new(IDLE_TIMEOUT)
     }
 }
 
 impl<T: Send + Sync + 'static> FetchCache<T> {
-    /// Returns a response whose fetch began at most `max_age` before this call.
-    pub async fn get(&self, name: &EnsembleName, max_age: Duration, fetch: impl Future<Output = T>) -> Arc<T> {
+    pub fn new(idle_timeout: Duration) -> Self {
+        Self(Cache::builder().time_to_idle(idle_timeout).build())
+    }
+
+    /// Returns a response whose fetch began at most `max_age` before this call. `fetch` gets the previous one.
+    pub async fn get<F: Future<Output = T>>(
+        &self,
+        name: &EnsembleName,
+        max_age: Duration,
+        fetch: impl FnOnce(Option<Arc<T>>) -> F,
+    ) -> Arc<T> {
         let requested_at = Instant::now();
         let slot = self.0.get_with_by_ref(name, async { Slot::default() }).await;
         let mut last = slot.lock().await;
@@ -37,7 +46,15 @@ impl<T: Send + Sync + 'static> FetchCache<T> {
             sleep_until(*began_at + MIN_INTERVAL).await;
         }
         let began_at = Instant::now();
-        last.insert((began_at, Arc::new(fetch.await))).1.clone()
+        let response = fetch(last.as_ref().map(|(_, previous)| previous.clone())).await;
+        last.insert((began_at, Arc::new(response))).1.clone()
+    }
+
+    /// Returns such a response without fetching one, or waiting for one.
+    pub async fn peek(&self, name: &EnsembleName, max_age: Duration) -> Option<Arc<T>> {
+        let slot = self.0.get(name).await?;
+        let (began_at, response) = slot.try_lock().ok()?.clone()?;
+        (began_at.elapsed() <= max_age).then_some(response)
     }
 }
 
@@ -54,7 +71,7 @@ mod tests {
         let cache = FetchCache::default();
         let name = EnsembleName::new("a", "b", "c");
         let fetches = AtomicU32::new(0);
-        let get = |max_age| cache.get(&name, max_age, async { fetches.fetch_add(1, Ordering::SeqCst) + 1 });
+        let get = |max_age| cache.get(&name, max_age, |_| async { fetches.fetch_add(1, Ordering::SeqCst) + 1 });
         assert!(join_all((0..50).map(|_| get(IDLE_TIMEOUT))).await.iter().all(|response| **response == 1));
         assert_eq!(*get(Duration::ZERO).await, 2);
     }

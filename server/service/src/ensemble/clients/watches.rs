@@ -1,0 +1,62 @@
+//! Lists the watches of each session. A member fires no watch while it copies its list, so one that has many is asked only on request.
+
+use std::{collections::HashMap, time::Duration};
+
+use futures::future::join_all;
+use menagerie_model::Timestamp;
+use menagerie_view::ensemble::client_load::WatchCount;
+use menagerie_zookeeper::clients::PathsBySession;
+use tokio::time::Instant;
+
+use super::source::{LIST_TIMEOUT, MemberSource};
+
+const MAX_UNASKED_WATCHES: u64 = 20_000;
+/// The time for all members, which leaves some of a request's minute to the rest of the page.
+const COUNT_TIMEOUT: Duration = Duration::from_secs(40);
+
+pub enum MemberWatches {
+    Listed(PathsBySession),
+    Crowded(u64),
+    Unlisted,
+}
+
+/// Returns the watches of each member that has few, by pod.
+pub(super) async fn list_if_few(sources: &[MemberSource]) -> HashMap<String, MemberWatches> {
+    let list = async |source: &MemberSource| {
+        let watches = match source.watch_count().await {
+            Some(0) => MemberWatches::Listed(PathsBySession::default()),
+            Some(count) if count > MAX_UNASKED_WATCHES => MemberWatches::Crowded(count),
+            Some(_) => source.watches(LIST_TIMEOUT).await.map_or(MemberWatches::Unlisted, MemberWatches::Listed),
+            None => MemberWatches::Unlisted,
+        };
+        (source.pod().to_owned(), watches)
+    };
+    join_all(sources.iter().map(list)).await.into_iter().collect()
+}
+
+/// The watches of the members that have many.
+pub struct RequestedCount {
+    /// By pod. Only the numbers are kept.
+    pub members: HashMap<String, HashMap<i64, u64>>,
+    pub count: WatchCount,
+}
+
+impl RequestedCount {
+    /// Asks one member after another, so that the others keep serving at full speed.
+    pub async fn take(sources: &[MemberSource], now: Timestamp) -> Self {
+        let deadline = Instant::now() + COUNT_TIMEOUT;
+        let mut members = HashMap::new();
+        let mut longest = Duration::ZERO;
+        for source in sources {
+            let began_at = Instant::now();
+            if began_at >= deadline {
+                break;
+            }
+            if let Some(paths) = source.watches(deadline - began_at).await {
+                members.insert(source.pod().to_owned(), paths.iter().map(|(session, paths)| (session, paths.count)).collect());
+            }
+            longest = longest.max(began_at.elapsed());
+        }
+        Self { members, count: WatchCount { at: now, took_ms: longest.as_millis() as u64 } }
+    }
+}
