@@ -35,7 +35,9 @@ pub fn refused(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let is_overtaken = |failure: &KubeEvent| {
         events().any(|other| other.reason == "SuccessfulCreate" && other.at > failure.at && pod_of(other) == pod_of(failure))
     };
-    let event = events().find(|event| event.reason == "FailedCreate" && pod_of(event).is_some_and(is_desired) && !is_overtaken(event))?;
+    // The controller only waits for a claim that is being deleted, as when a member is replaced.
+    let is_refusal = |event: &KubeEvent| event.reason == "FailedCreate" && !event.message.ends_with(" is being deleted");
+    let event = events().find(|event| is_refusal(event) && pod_of(event).is_some_and(is_desired) && !is_overtaken(event))?;
     let quota =
         ["exceeded quota: ", "failed quota: "].into_iter().find_map(|label| event.message.split_once(label)?.1.split([',', ':']).next());
     let fault = quota.map_or(ServerFault::PodRefused, |quota| ServerFault::QuotaExceeded { quota: quota.to_owned() });

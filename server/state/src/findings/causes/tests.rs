@@ -295,6 +295,7 @@ fn refusal_counts_until_the_pod_was_created() {
     let refused = ("FailedCreate", "failed error: pods \"orders-2\" is forbidden: exceeded quota: pods, requested: pods=1", -9_000);
     assert_eq!(with_events(&[refused]), [(vec![3], ServerFault::QuotaExceeded { quota: "pods".into() })]);
     assert_eq!(with_events(&[("SuccessfulCreate", "successful", -1_000), refused]), []);
+    assert_eq!(with_events(&[("FailedCreate", "failed error: pvc data-orders-2 is being deleted", -9_000)]), []);
 }
 
 #[test]
