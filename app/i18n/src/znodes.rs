@@ -67,6 +67,8 @@ pub struct ZnodeMessages {
     pub never: &'static str,
     pub size: &'static str,
     pub child_count: &'static str,
+    /// The label of the number that the next sequential child gets.
+    pub next_sequence: &'static str,
     pub was_changed: fn(&Stat) -> bool,
     pub acl: &'static str,
     pub acl_caption: fn(i32) -> String,

@@ -3,6 +3,7 @@
 pub mod activity;
 pub mod agreement;
 pub mod client;
+pub mod client_problem;
 pub mod deployer;
 pub mod diagnostics;
 pub mod driver;

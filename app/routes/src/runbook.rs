@@ -3,7 +3,7 @@
 use menagerie_model::{
     ServerFault,
     alerts::{Alert, Evidence, Rule},
-    ensemble::{finding::Finding, server_fault::Cure},
+    ensemble::{client_problem::ClientProblem, finding::Finding, server_fault::Cure},
 };
 use strum::VariantArray;
 
@@ -31,6 +31,13 @@ pub enum Runbook {
     MenagerieDown,
     Risks,
     Operator,
+    EphemeralPaths,
+    ChildList,
+    Counter,
+    Quota,
+    ClientsRefused,
+    Growth,
+    LoadJump,
 }
 
 impl Runbook {
@@ -57,6 +64,13 @@ impl Runbook {
             Self::MenagerieDown => "runbooks/menagerie-down.md",
             Self::Risks => "runbooks/risks.md",
             Self::Operator => "runbooks/operator-problem.md",
+            Self::EphemeralPaths => "runbooks/client-limits.md#a-session-has-too-many-ephemeral-paths",
+            Self::ChildList => "runbooks/client-limits.md#a-list-of-children-is-too-long",
+            Self::Counter => "runbooks/client-limits.md#a-counter-ends",
+            Self::Quota => "runbooks/client-limits.md#a-quota-is-used-up",
+            Self::ClientsRefused => "runbooks/client-limits.md#clients-are-refused",
+            Self::Growth => "runbooks/client-limits.md#something-keeps-growing",
+            Self::LoadJump => "monitoring/clients.md",
         }
     }
 
@@ -85,6 +99,12 @@ impl Runbook {
             Rule::Certificate => Self::Certificate,
             Rule::Epoch => Self::Epoch,
             Rule::Clock => Self::Clock,
+            Rule::EphemeralPaths => Self::EphemeralPaths,
+            Rule::ChildList => Self::ChildList,
+            Rule::Counter => Self::Counter,
+            Rule::Quota => Self::Quota,
+            Rule::ClientsRefused => Self::ClientsRefused,
+            Rule::Growth => Self::Growth,
             Rule::Database => Self::MenagerieDown,
         }
     }
@@ -122,6 +142,7 @@ impl Runbook {
             Finding::CertificateExpiry { .. } => Self::Certificate,
             Finding::ZxidRollover { .. } => Self::Epoch,
             Finding::ClockDiffers { .. } => Self::Clock,
+            Finding::Clients { problem } => Self::for_clients(problem),
             Finding::SingleMember
             | Finding::EvenVoters { .. }
             | Finding::MixedVersions { .. }
@@ -137,6 +158,18 @@ impl Runbook {
             | Finding::SnapshotsOpen { .. }
             | Finding::Unprotected => Self::Risks,
             Finding::Owner { .. } => Self::Operator,
+        }
+    }
+
+    const fn for_clients(problem: &ClientProblem) -> Self {
+        match problem {
+            ClientProblem::EphemeralPaths { .. } => Self::EphemeralPaths,
+            ClientProblem::ChildList { .. } => Self::ChildList,
+            ClientProblem::SequenceEnds { .. } | ClientProblem::VersionEnds { .. } => Self::Counter,
+            ClientProblem::Quota { .. } => Self::Quota,
+            ClientProblem::Refused { .. } => Self::ClientsRefused,
+            ClientProblem::Growth { .. } => Self::Growth,
+            ClientProblem::Jump { .. } => Self::LoadJump,
         }
     }
 

@@ -12,8 +12,8 @@ use crate::{adaptations::erased, i18n::messages};
 pub fn explanation_list(explanation: &Explanation, now: Timestamp) -> Option<AnyView> {
     let text = &messages().finding;
     let clue = |clue: &Clue| {
-        let quote = match clue.text.clone() {
-            quote if quote.is_empty() => erased(view! { <span>{text.explanation.hidden}</span> }),
+        let quote = match clue.quote() {
+            quote if quote.is_empty() => erased(view! { <span>{(text.explanation.hidden)(clue.source)}</span> }),
             quote => erased(view! { <code translate="no">{quote}</code> }),
         };
         erased(view! { <li><span class="dim">{(text.explanation.origin)(clue, now)}</span>{quote}</li> })

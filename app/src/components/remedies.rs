@@ -6,7 +6,7 @@ use menagerie_model::{
     actions::remedy::{Purpose, Remedy},
 };
 use menagerie_routes as routes;
-use menagerie_view::ensemble::logs::LogQuery;
+use menagerie_view::{ensemble::logs::LogQuery, znodes::change::action::ZnodeAction};
 
 use crate::{
     adaptations::erased,
@@ -29,6 +29,8 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         Remedy::UpgradeTo(version) => routes::upgrade(name, version),
         Remedy::Logs(pod) => routes::logs(name, &LogQuery { pod: pod.clone(), ..LogQuery::default() }),
         Remedy::Clients => routes::clients(name),
+        Remedy::Znode(path) => routes::znode(name, path.as_str()),
+        Remedy::CleanUp(path) => routes::znode_change(name, ZnodeAction::Clear, path.as_str()),
         Remedy::Backups => routes::backups(name),
         Remedy::Credentials => routes::credentials(&Default::default()),
         Remedy::Command(purpose, line) => return command(label, *purpose, line.clone()),

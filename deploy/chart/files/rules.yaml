@@ -92,6 +92,36 @@ groups:
         for: 900s
         labels: {severity: warning}
         annotations: {"description":"Do: check time synchronization on the member's node and on Menagerie's.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Clock differs"}
+      - alert: ZooKeeperEphemeralPaths
+        expr: '(max by (cluster, namespace, ensemble) (menagerie_member_ephemeral_paths_ratio) > 0.5) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        for: 15s
+        labels: {severity: critical}
+        annotations: {"description":"Do: don't stop that client, which can stop every member. Have it delete its znodes first, or raise jute.maxbuffer on all members.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Ephemeral paths of a session"}
+      - alert: ZooKeeperChildList
+        expr: '(max by (cluster, namespace, ensemble) (menagerie_member_child_list_ratio) > 0.7) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        for: 300s
+        labels: {severity: warning}
+        annotations: {"description":"Do: delete the children that are no longer needed, or raise jute.maxbuffer in the clients.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Length of a list of children"}
+      - alert: ZooKeeperCounter
+        expr: '(max by (cluster, namespace, ensemble) (menagerie_member_counter_ratio) > 0.8) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        for: 60s
+        labels: {severity: warning}
+        annotations: {"description":"Do: stop the clients that use the znode, then delete it and create it again.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Sequence or version counter used"}
+      - alert: ZooKeeperQuota
+        expr: '(max by (cluster, namespace, ensemble) (menagerie_member_quota_ratio) > 0.9) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        for: 15s
+        labels: {severity: warning}
+        annotations: {"description":"Do: delete what is no longer needed, or raise the quota.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Quota used"}
+      - alert: ZooKeeperClientsRefused
+        expr: '(max by (cluster, namespace, ensemble) (menagerie_member_refused_attempts) > 4) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        for: 60s
+        labels: {severity: warning}
+        annotations: {"description":"Do: open the ensemble, whose finding has the evidence and the next step.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Clients refused"}
+      - alert: ZooKeeperGrowth
+        expr: '(min by (cluster, namespace, ensemble) (menagerie_member_heap_left_seconds) < 604800) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        for: 300s
+        labels: {severity: warning}
+        annotations: {"description":"Do: open the ensemble, whose finding has the evidence and the next step.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Heap full soon"}
       - alert: MenagerieClusterSilent
         expr: 'max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) (menagerie_cluster_ready) == 0'
         for: 60s

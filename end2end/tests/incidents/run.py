@@ -125,7 +125,7 @@ def main():
     parser.add_argument("--jobs", type=int, default=4)
     arguments = parser.parse_args()
     logging.getLogger("kazoo").setLevel(logging.CRITICAL)
-    for module in ("faults_of_data", "faults_of_network", "faults_of_kubernetes"):
+    for module in ("faults_of_data", "faults_of_network", "faults_of_kubernetes", "faults_of_clients"):
         importlib.import_module(module)
     if unknown := set(arguments.names) - {incident.name for incident in INCIDENTS}:
         parser.error(f"no such incidents: {' '.join(unknown)}")

@@ -1,7 +1,7 @@
 //! Formats API responses for the terminal. Missing values are shown as a dash.
 
 use comfy_table::{Table, presets::NOTHING};
-use menagerie_model::znodes::escape_invisible;
+use menagerie_model::{ensemble::explanation::ClueSource, znodes::escape_invisible};
 use menagerie_wire::{
     Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult,
     ZnodeChangeRow, ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
@@ -71,7 +71,8 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member], origin: &str) -> String
 fn finding(menagerie_wire::Finding { fact, advice, runbook, diagnosis, .. }: &menagerie_wire::Finding, origin: &str) -> String {
     let text = &messages().finding.explanation;
     let evidence = diagnosis.evidence.iter().map(|clue| {
-        let quote = clue.text.as_deref().unwrap_or(text.hidden);
+        let source = [ClueSource::Znode, ClueSource::Client].into_iter().find(|source| source.key() == clue.source);
+        let quote = clue.text.as_deref().map_or_else(|| (text.hidden)(source.unwrap_or(ClueSource::Log)).to_owned(), escape_invisible);
         format!("{} {}, {}: {quote}", clue.at, (messages().timeline.member)(clue.member), clue.source)
     });
     let consequences = diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences));
@@ -271,5 +272,8 @@ pub fn usage(usage: &ZnodeUsage) -> String {
     }
     let wide = usage.wide.iter().map(|wide| format!("\n{}: its list of children takes {} bytes", wide.path, wide.list_bytes));
     let partial = if usage.partial { "\nnot everything could be read: these are lower bounds" } else { "" };
-    table.trim_fmt() + &wide.collect::<String>() + partial
+    let counters = (usage.counters.iter()).map(|znode| {
+        format!("\n{}: sequence {} and version {} of {}", escape_invisible(&znode.path), znode.sequence, znode.version, i32::MAX)
+    });
+    table.trim_fmt() + &wide.chain(counters).collect::<String>() + partial
 }

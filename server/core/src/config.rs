@@ -230,7 +230,7 @@ pub struct ProbeConfig {
     /// With over 1,000 members, the longest `srvr` interval for [calm ensembles](../ensembles/platforms.md). 0 polls all alike.
     pub calm_interval_ms: u64,
     /// Interval between checks of a member's connection limit, certificate and clock. 0 disables them, and also routine [comparisons of
-    /// members](../monitoring/agreement.md).
+    /// members](../monitoring/agreement.md) and the [findings about clients](../monitoring/clients.md#findings-about-clients).
     pub survey_interval_s: u64,
     /// Timeout of one request.
     pub timeout_ms: u64,

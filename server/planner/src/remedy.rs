@@ -17,6 +17,8 @@ use menagerie_model::{
         remedy::{Purpose, Remedy},
     },
     ensemble::{
+        client_problem::{ClientProblem, Growing, Refusal},
+        explanation::Clue,
         finding::{DownCause, Finding, SkippedBy},
         operator_problem::OperatorProblem,
         server_fault::Cure,
@@ -40,8 +42,30 @@ pub fn for_finding(
     let action = repair.into_iter().chain(actions(cx, finding, versions)).find(is_available);
     // A replacement deletes data, so it never stands without the alternative.
     let needs_command = matches!(action, None | Some(Remedy::ReplaceMember(_)));
+    let for_clients = client_pages(cx, finding, is_available);
+    if !for_clients.is_empty() {
+        return for_clients.into_iter().chain(action).collect();
+    }
     let command = needs_command.then(|| possible_command(cx, command(cx, finding, versions), &finding.faulty_members(), is_available));
     action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect()
+}
+
+/// Returns the pages that lead to the znode or the client behind a finding. No command of kubectl would help there.
+fn client_pages(cx: &PlanContext<'_>, finding: &Finding, is_available: &dyn Fn(&Remedy) -> bool) -> Vec<Remedy> {
+    let Finding::Clients { problem } = finding else { return Vec::new() };
+    let path = cx.status.explanation_of(finding).and_then(|explanation| explanation.clues.iter().find_map(Clue::path));
+    let pages = match problem {
+        ClientProblem::ChildList { .. } | ClientProblem::Quota { .. } | ClientProblem::Growth { of: Growing::Tree, .. } => {
+            [path.clone().map(Remedy::CleanUp), path.map(Remedy::Znode)]
+        }
+        ClientProblem::SequenceEnds { .. } | ClientProblem::VersionEnds { .. } => [path.map(Remedy::Znode), None],
+        ClientProblem::Refused { reason: Refusal::LaterZxid | Refusal::Login, .. } => [Some(Remedy::Logs(String::new())), None],
+        ClientProblem::EphemeralPaths { .. }
+        | ClientProblem::Refused { .. }
+        | ClientProblem::Growth { .. }
+        | ClientProblem::Jump { .. } => [Some(Remedy::Clients), None],
+    };
+    pages.into_iter().flatten().filter(is_available).collect()
 }
 
 /// Replaces the command that expands volumes where their StorageClass forbids that.
@@ -90,7 +114,10 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
             vec![Remedy::ScaleTo(voters), Remedy::Action(ActionKind::Scale)]
         }
         Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => action(ActionKind::PodTemplate),
-        Finding::ConnectionsNearLimit { .. } => action(ActionKind::Configure),
+        Finding::ConnectionsNearLimit { .. }
+        | Finding::Clients {
+            problem: ClientProblem::EphemeralPaths { .. } | ClientProblem::Refused { reason: Refusal::TooManyConnections, .. },
+        } => action(ActionKind::Configure),
         // A restart refuses to roll out another owner's image.
         Finding::RestartNeeded { .. } | Finding::MixedVersions { .. } if deployed::has_pending_version(cx) => action(ActionKind::Upgrade),
         Finding::RestartNeeded { .. }
@@ -168,7 +195,9 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         | Finding::ZnodeCountDiffers { myid, .. }
         | Finding::DigestDiffers { myid, .. } => kubectl.read_logs(&[*myid]),
         Finding::TwoLeaders { members } | Finding::DataDisputed { members } => kubectl.read_logs(members),
-        Finding::NoLeader | Finding::LeaderUnreachable | Finding::ExternalMembers { .. } => kubectl.read_logs(&kubectl.all_members()),
+        Finding::NoLeader | Finding::LeaderUnreachable | Finding::ExternalMembers { .. } | Finding::Clients { .. } => {
+            kubectl.read_logs(&kubectl.all_members())
+        }
         Finding::MemberDown { myid, .. } | Finding::MemberUnreachable { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
             kubectl.describe_pods(&[*myid])
         }

@@ -3,7 +3,7 @@
 pub(crate) mod agreement;
 mod buttons;
 mod client_access;
-pub(crate) mod clients;
+pub mod clients;
 mod logs;
 pub mod manifest;
 pub(crate) mod ownership;

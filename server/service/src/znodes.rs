@@ -82,6 +82,7 @@ pub(crate) struct State {
     /// The sessions of users who browse znodes, and the names that they have listed.
     caches: ZnodeCaches,
     own_sessions: route::OwnSessions,
+    refused_credentials: route::RefusedCredentials,
 }
 
 impl ZnodeService {

@@ -7,6 +7,7 @@
 //! - A Service that selects two ensembles is reported.
 
 mod causes;
+pub(crate) mod clients;
 mod forecasts;
 mod orphaned_voters;
 mod risks;
@@ -61,6 +62,9 @@ pub(super) fn collect(
     now: Timestamp,
 ) -> (Vec<Finding>, Vec<(Finding, Explanation)>) {
     let mut findings: Vec<Finding> = Vec::new();
+    // They come first among the warnings, because clients may be failing already.
+    let of_clients = if leader.is_some() { clients::check(&reported.clients) } else { Vec::new() };
+    findings.extend(of_clients.iter().map(|(finding, _)| finding.clone()));
     findings.extend(if has_unseen_leader { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
     findings.extend(evidence.findings(views, leader));
@@ -82,6 +86,7 @@ pub(super) fn collect(
     let scene = Scene { observed, views, leader: leader.map(|index| &views[index].member), weights, now, explained: Vec::new() };
     let mut explanations = causes::explain(scene, &mut findings);
     explanations.extend(findings.iter().filter_map(|finding| Some((finding.clone(), evidence.explain(finding, views)?))));
+    explanations.extend(of_clients);
     findings.sort_by_key(|finding| (!finding.is_root_cause(), finding.severity()));
     orphaned_voters::add_finding(observed, views, reported, leader.is_some(), &mut findings, &mut explanations);
     (findings, explanations)

@@ -12,7 +12,11 @@ use std::{
 };
 
 use menagerie_core::observed::{CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
-use menagerie_model::{EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid, ensemble::finding::Finding, timeline::past::PastState};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid,
+    ensemble::{client_problem::ClientReport, finding::Finding},
+    timeline::past::PastState,
+};
 use parking_lot::{Mutex, MutexGuard, RwLock};
 use tokio::{sync::watch, time::Instant};
 
@@ -188,6 +192,17 @@ impl FleetState {
     /// Records the voting view that a member has just reported.
     pub fn set_voting_view(&self, name: &EnsembleName, view: Vec<MyId>, now: Timestamp) {
         if self.write(|ensembles| ensembles.get_mut(name).map(|entry| entry.reported.voting_view = Some((now, view))).is_some()) {
+            self.refresh(name, now);
+        }
+    }
+
+    /// Replaces what was measured about the clients of the ensemble with this UID.
+    pub fn set_client_reports(&self, name: &EnsembleName, uid: &Uid, reports: Vec<ClientReport>, now: Timestamp) {
+        let has_changed = self.write(|ensembles| {
+            let entry = ensembles.get_mut(name).filter(|entry| entry.observed.uid == *uid && entry.reported.clients != reports);
+            entry.map(|entry| entry.reported.clients = reports).is_some()
+        });
+        if has_changed {
             self.refresh(name, now);
         }
     }

@@ -6,6 +6,7 @@
 pub mod agreement;
 pub mod alerts;
 mod change;
+pub mod client_trends;
 mod costs;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod example;
@@ -22,6 +23,7 @@ mod verdict;
 
 pub use change::differs;
 pub use costs::PollCosts;
+pub use findings::clients::is_finding as is_client_finding;
 pub use fleet_state::FleetState;
 pub use leader_watch::{LeaderStats, LeaderWatch};
 pub use maintenance::OpenOperations;

@@ -74,6 +74,9 @@ pub fn project(
     fill_since(&mut views, previous, now);
     lag::fill(&mut views, leader);
     fill_voter_states(&mut views, leader.is_some());
+    if let Some(leader) = leader {
+        views[leader].member.diagnostics.clients = findings::clients::gauges(&reported.clients);
+    }
 
     let has_unseen_leader = leader::has_unseen_leader(&views, previous, now);
     let leadership = Leadership { leader, has_unseen_leader, weights: weights.as_ref() };

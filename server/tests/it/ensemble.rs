@@ -2,6 +2,7 @@
 
 mod agreement;
 mod candidates;
+mod client_limits;
 mod client_load;
 mod endpoints;
 mod live;

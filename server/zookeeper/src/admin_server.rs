@@ -87,6 +87,11 @@ pub async fn max_client_connections(stream: impl Stream, timeout: Duration) -> R
     response::max_client_connections(&exchange::get(stream, "configuration", timeout).await?)
 }
 
+/// `system_properties` (3.5 on): the server's `jute.maxbuffer`. The other properties, which may hold passwords, aren't kept.
+pub async fn max_buffer(stream: impl Stream, timeout: Duration) -> Result<u64, AdminError> {
+    response::max_buffer(&exchange::get(stream, "system_properties", timeout).await?)
+}
+
 /// Returns `maxClientCnxns` and the time on the server's clock.
 pub async fn max_client_connections_and_time(stream: impl Stream, timeout: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
     let (body, server_time) = exchange::get_with_date(stream, "configuration", timeout).await?;

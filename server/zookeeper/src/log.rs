@@ -4,12 +4,14 @@ mod entries;
 mod faults;
 mod json;
 mod known;
+mod refusals;
 mod secrets;
 mod signs;
 
 pub use self::{
     entries::EntryParser,
     known::{classify, is_from_probe},
+    refusals::{RefusedClient, find_refusal},
     secrets::{MASK, mask_secrets},
     signs::{LogScanner, quote},
 };

@@ -46,7 +46,7 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut synced_followers = None;
     let mut connects = None;
     let mut reads = 0;
-    let mut paths: BTreeMap<&str, Activity> = BTreeMap::new();
+    let mut paths: BTreeMap<&str, PathCounters> = BTreeMap::new();
     for (key, value) in pairs {
         match key {
             "peer_state" => mntr.peer_state = Some(value.to_owned()),
@@ -66,6 +66,7 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
                     add(&mut reads, value);
                 }
             }
+            "connection_rejected" => add(&mut mntr.load.signals.rejected_connections, value),
             "connection_request_count" => connects = parse_count(value),
             "sum_readlatency" | "sum_updatelatency" | "readlatency_sum" | "updatelatency_sum" => {
                 add(&mut mntr.load.requests.get_or_insert_default().ms, value)
@@ -76,34 +77,38 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
             _ => add_path_counter(&mut paths, key, value),
         }
     }
-    let total = |counter: fn(&Activity) -> u64| paths.values().map(counter).fold(0, u64::saturating_add);
+    let total = |counter: fn(&PathCounters) -> u64| paths.values().map(counter).fold(0, u64::saturating_add);
     mntr.load.activity = connects.map(|connects| Activity {
         reads,
-        writes: total(|path| path.writes),
-        written_bytes: total(|path| path.written_bytes),
+        writes: total(|path| path.activity.writes),
+        written_bytes: total(|path| path.activity.written_bytes),
         connects,
     });
-    mntr.paths = paths.into_iter().map(|(name, activity)| PathCounters { name: name.to_owned(), activity }).collect();
+    mntr.load.signals.quota_rejections = total(|path| path.quota_rejections);
+    mntr.load.signals.quota_edits = paths.get("zookeeper").map_or(0, |path| path.activity.writes);
+    mntr.paths = paths.into_iter().map(|(name, counters)| PathCounters { name: name.to_owned(), ..counters }).collect();
     // The leader's count of synced followers includes non-voting ones: joining servers, and those that a reconfig has removed.
     mntr.synced_voters = synced_followers.map(|total| total.saturating_sub(mntr.synced_non_voting.unwrap_or(0)));
     mntr
 }
 
-/// Adds the value if its key counts the reads or writes below a top-level znode.
+/// Adds the value if its key counts the reads, writes or rejections below a top-level znode.
 ///
 /// The default provider has keys like `cnt_NAME_write_per_namespace`. Those of the Prometheus provider look like
 /// `write_per_namespace_count{key="NAME"}`, and don't escape the name.
-fn add_path_counter<'a>(paths: &mut BTreeMap<&'a str, Activity>, key: &'a str, value: &str) {
+fn add_path_counter<'a>(paths: &mut BTreeMap<&'a str, PathCounters>, key: &'a str, value: &str) {
     if !key.ends_with("_per_namespace") && !key.ends_with('}') {
         return;
     }
     let find = |forms: [(&str, &str); 2]| forms.into_iter().find_map(|(prefix, suffix)| key.strip_prefix(prefix)?.strip_suffix(suffix));
     if let Some(name) = find([("cnt_", "_read_per_namespace"), ("read_per_namespace_count{key=\"", "\"}")]) {
-        add(&mut paths.entry(name).or_default().reads, value);
+        add(&mut paths.entry(name).or_default().activity.reads, value);
     } else if let Some(name) = find([("cnt_", "_write_per_namespace"), ("write_per_namespace_count{key=\"", "\"}")]) {
-        add(&mut paths.entry(name).or_default().writes, value);
+        add(&mut paths.entry(name).or_default().activity.writes, value);
     } else if let Some(name) = find([("sum_", "_write_per_namespace"), ("write_per_namespace_sum{key=\"", "\"}")]) {
-        add(&mut paths.entry(name).or_default().written_bytes, value);
+        add(&mut paths.entry(name).or_default().activity.written_bytes, value);
+    } else if let Some(name) = find([("", "_quota_exceeded_error_per_namespace"), ("quota_exceeded_error_per_namespace{key=\"", "\"}")]) {
+        add(&mut paths.entry(name).or_default().quota_rejections, value);
     }
 }
 
@@ -124,7 +129,10 @@ fn parse_u16(value: &str) -> Option<u16> {
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::ensemble::member::{Load, Timing};
+    use menagerie_model::ensemble::{
+        activity::Signals,
+        member::{Load, Timing},
+    };
 
     use super::*;
 
@@ -153,6 +161,7 @@ mod tests {
                 fsyncs: Some(Timing { count: 492, ms: 825 }),
                 max_fds: Some(20_000),
                 pending_syncs: Some(0),
+                signals: Signals { quota_edits: 5, ..Signals::default() },
                 activity: Some(Activity { reads: 6, writes: 1_725, written_bytes: 24_716, connects: 3 }),
                 ..Load::default()
             },
@@ -172,6 +181,7 @@ mod tests {
                 .collect();
             assert_eq!(paths, [("team-a", 2, 3, 25), ("zookeeper", 2, 3, 169), (r#"我 "a_b"\"#, 0, 1, 9)]);
             assert_eq!(mntr.load.activity, Some(Activity { reads: 8, writes: 7, written_bytes: 203, connects: 10 }));
+            assert_eq!(mntr.load.signals, Signals { rejected_connections: 0, quota_edits: 3, quota_rejections: 2 });
         }
     }
 

@@ -5,6 +5,7 @@ use menagerie_model::{
     ensemble::gauge::Unit,
 };
 
+use super::ensemble::client_problem;
 use super::list;
 use crate::{alerts::AlertMessages, number::thousands};
 
@@ -118,6 +119,12 @@ const fn rule(rule: Rule) -> &'static str {
         Rule::VolumeFills => text!("Volume full soon", "存储卷即将写满"),
         Rule::Certificate => text!("Certificate expires", "证书即将过期"),
         Rule::Clock => text!("Clock differs", "时钟不一致"),
+        Rule::EphemeralPaths => text!("Ephemeral paths of a session", "单个会话的临时路径"),
+        Rule::ChildList => text!("Length of a list of children", "子节点列表长度"),
+        Rule::Counter => text!("Sequence or version counter used", "顺序或版本计数器用量"),
+        Rule::Quota => text!("Quota used", "配额用量"),
+        Rule::ClientsRefused => text!("Clients refused", "客户端被拒绝"),
+        Rule::Growth => text!("Heap full soon", "堆内存即将占满"),
         Rule::ClusterSilent => text!("Kubernetes API unreachable", "无法连接 Kubernetes API"),
         Rule::Network => text!("No connection to the pods", "无法连接 Pod"),
         Rule::Database => text!("No connection to Postgres", "无法连接 Postgres"),
@@ -163,6 +170,13 @@ const fn advice(rule: Rule) -> &'static str {
             "check time synchronization on the member's node and on Menagerie's.",
             "检查成员所在节点和 Menagerie 所在节点的时间同步。"
         ),
+        Rule::EphemeralPaths => client_problem::EPHEMERAL_PATHS_ADVICE,
+        Rule::ChildList => client_problem::CHILD_LIST_ADVICE,
+        Rule::Counter => client_problem::COUNTER_ADVICE,
+        Rule::Quota => client_problem::QUOTA_ADVICE,
+        Rule::ClientsRefused | Rule::Growth => {
+            text!("open the ensemble, whose finding has the evidence and the next step.", "打开集群页面，其中的问题列出了证据和下一步。")
+        }
         Rule::ClusterSilent => {
             text!(
                 "check the API server and Menagerie's credentials. Known members are still polled where their pods have a route.",

@@ -1,4 +1,5 @@
 mod advice;
+pub(super) mod client_problem;
 pub(super) mod clients;
 pub(super) mod connect;
 mod explanation;

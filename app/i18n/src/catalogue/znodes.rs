@@ -102,6 +102,7 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     never: text!("never", "从未"),
     size: text!("size", "大小"),
     child_count: text!("children", "子节点"),
+    next_sequence: text!("next sequence", "下一个序号"),
     was_changed,
     acl: text!("ACL", "权限 ACL"),
     acl_caption: |version| message!("Access control list, version {version}", "访问控制列表，版本 {version}"),

@@ -11,7 +11,7 @@ pub struct ExplanationMessages {
     /// A clue's member, source and time.
     pub origin: fn(&Clue, Timestamp) -> String,
     /// Replaces the text of a clue that the viewer may not read.
-    pub hidden: &'static str,
+    pub hidden: fn(ClueSource) -> &'static str,
     pub consequences: &'static str,
     pub unknown: &'static str,
     pub ruled_out: fn(&[RuledOut]) -> String,
@@ -41,8 +41,8 @@ impl FindingMessages {
     /// Returns the evidence and the notes as lines of plain text.
     pub fn details(&self, explanation: &Explanation, now: Timestamp) -> Vec<String> {
         let line = |clue: &Clue| {
-            let quote = if clue.text.is_empty() { self.explanation.hidden } else { &clue.text };
-            [&(self.explanation.origin)(clue, now), self.punctuation.colon, quote].concat()
+            let quote = if clue.text.is_empty() { (self.explanation.hidden)(clue.source).to_owned() } else { clue.quote() };
+            [&(self.explanation.origin)(clue, now), self.punctuation.colon, &quote].concat()
         };
         explanation.clues.iter().map(line).chain(self.notes(explanation, now)).collect()
     }

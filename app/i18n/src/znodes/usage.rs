@@ -28,4 +28,7 @@ pub struct ZnodeUsageMessages {
     /// Takes the path, the number of children, and the percentage of the packet limit that their list uses.
     pub many_children: fn(&str, u64, u64) -> String,
     pub many_children_advice: &'static str,
+    /// Takes the path, and the values of its sequence counter and its version.
+    pub high_counter: fn(&str, u32, u32) -> String,
+    pub high_counter_detail: &'static str,
 }

@@ -6,6 +6,7 @@ use super::ActionKind;
 use crate::{
     MyId,
     ensemble::{explanation::Explanation, finding::Finding, server_fault::Cure},
+    znodes::ZnodePath,
 };
 
 /// A finding's explanation and remedies, as far as one viewer may see and use them.
@@ -28,6 +29,10 @@ pub enum Remedy {
     /// The log of this pod, or of all members if it is empty.
     Logs(String),
     Clients,
+    /// The znode in the explorer.
+    Znode(ZnodePath),
+    /// The deletion of its children.
+    CleanUp(ZnodePath),
     Backups,
     Credentials,
     /// Lines for a POSIX shell.
@@ -47,7 +52,9 @@ impl Remedy {
             Self::ReplaceMember(_) => Some(ActionKind::Replace),
             Self::ScaleTo(_) => Some(ActionKind::Scale),
             Self::UpgradeTo(_) => Some(ActionKind::Upgrade),
-            Self::Logs(_) | Self::Clients | Self::Backups | Self::Credentials | Self::Command(..) => None,
+            Self::Logs(_) | Self::Clients | Self::Znode(_) | Self::CleanUp(_) | Self::Backups | Self::Credentials | Self::Command(..) => {
+                None
+            }
         }
     }
 }

@@ -3,7 +3,10 @@
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 
-use crate::{ensemble::gauge::Gauge, variants::variants};
+use crate::{
+    ensemble::{client_problem::ClientProblem, gauge::Gauge},
+    variants::variants,
+};
 
 /// An alert rule. Among the first five, the most severe supersedes the others.
 ///
@@ -30,6 +33,12 @@ pub enum Rule {
     VolumeFills,
     Certificate,
     Clock,
+    EphemeralPaths,
+    ChildList,
+    Counter,
+    Quota,
+    ClientsRefused,
+    Growth,
     ClusterSilent,
     Network,
     Database,
@@ -80,6 +89,12 @@ impl Rule {
             Self::VolumeFills => ("volume_fills", Warning, 900, Some((Gauge::VolumeLeft, 7))),
             Self::Certificate => ("certificate", Warning, 300, Some((Gauge::CertificateLeft, 14))),
             Self::Clock => ("clock", Warning, 900, Some((Gauge::ClockOffset, 5))),
+            Self::EphemeralPaths => ("ephemeral_paths", Critical, 15, Some((Gauge::EphemeralPaths, 50))),
+            Self::ChildList => ("child_list", Warning, 300, Some((Gauge::ChildList, 70))),
+            Self::Counter => ("counter", Warning, 60, Some((Gauge::Counter, 80))),
+            Self::Quota => ("quota", Warning, 15, Some((Gauge::Quota, 90))),
+            Self::ClientsRefused => ("clients_refused", Warning, 60, Some((Gauge::Refusals, 4))),
+            Self::Growth => ("growth", Warning, 300, Some((Gauge::HeapLeft, 7))),
             Self::ClusterSilent => ("cluster_silent", Warning, 60, None),
             Self::Network => ("network", Critical, 60, None),
             Self::Database => ("database", Warning, 60, None),
@@ -98,6 +113,12 @@ impl Rule {
 
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|rule| rule.key() == key)
+    }
+
+    /// Returns the rule that alerts on a problem of clients.
+    pub fn for_clients(problem: ClientProblem) -> Option<Self> {
+        let (gauge, _) = problem.measure()?;
+        Self::ALL.into_iter().find(|rule| rule.gauge() == Some(gauge))
     }
 
     pub const fn severity(self) -> Severity {

@@ -44,4 +44,16 @@ pub struct PathCounters {
     pub name: String,
     /// Only reads of existing znodes count, and there are no connects.
     pub activity: Activity,
+    /// The writes that a quota in it has rejected. Only the leader counts them, from 3.8 on.
+    pub quota_rejections: u64,
+}
+
+/// Counters whose change is a reason to look closer. They are 0 if the server doesn't report them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Signals {
+    /// The connections that were closed at once, as by `maxClientCnxns`.
+    pub rejected_connections: u64,
+    /// The writes below `/zookeeper`, where the quotas are.
+    pub quota_edits: u64,
+    pub quota_rejections: u64,
 }

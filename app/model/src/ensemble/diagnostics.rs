@@ -20,6 +20,18 @@ pub struct Diagnostics {
     pub heap_mb: Option<u32>,
     /// The effective settings, as reported by the member.
     pub settings: RunningSettings,
+    pub clients: ClientGauges,
+}
+
+/// The worst values of the [gauges](crate::ensemble::gauge::Gauge) about clients, in their units.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct ClientGauges {
+    pub ephemeral_paths: Option<f32>,
+    pub child_list: Option<f32>,
+    pub counter: Option<f32>,
+    pub quota: Option<f32>,
+    pub refusals: Option<f32>,
+    pub heap_left: Option<f32>,
 }
 
 /// The values of [`REPORTED_SETTINGS`].

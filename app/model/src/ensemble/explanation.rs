@@ -1,11 +1,16 @@
 //! A finding's evidence and consequences, or how far the search for its cause has got.
 //!
 //! Explanations quote logs, so they are never stored, and only receivers and users who may read logs get those quotes.
+//! The same holds for paths and clients.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::{MyId, Timestamp, ensemble::finding::Finding};
+use crate::{
+    MyId, Timestamp,
+    ensemble::finding::Finding,
+    znodes::{ZnodePath, escape_invisible},
+};
 
 /// One piece of evidence, in the words of its source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +20,17 @@ pub struct Clue {
     pub source: ClueSource,
     /// Empty if the viewer lacks permission to read it.
     pub text: String,
+}
+
+impl Clue {
+    pub fn path(&self) -> Option<ZnodePath> {
+        if self.source == ClueSource::Znode { ZnodePath::parse(&self.text).ok() } else { None }
+    }
+
+    /// Returns the text for display.
+    pub fn quote(&self) -> String {
+        if self.source == ClueSource::Znode { escape_invisible(&self.text) } else { self.text.clone() }
+    }
 }
 
 /// Where evidence comes from.
@@ -33,6 +49,10 @@ pub enum ClueSource {
     Poll,
     /// A comparison of the members' digests or trees.
     Comparison,
+    /// A znode that was read. The text is its path.
+    Znode,
+    /// A member's list of clients. The text names one.
+    Client,
 }
 
 impl ClueSource {
@@ -73,10 +93,10 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    /// Removes the text of the clues from logs, for a user who may not read logs. Their member and time stay.
+    /// Removes the text of the clues that a user may not read. Their member and time stay.
     #[must_use]
-    pub fn without_logs(mut self) -> Self {
-        self.clues.iter_mut().filter(|clue| clue.source == ClueSource::Log).for_each(|clue| clue.text.clear());
+    pub fn redacted(mut self, may_read: impl Fn(&Clue) -> bool) -> Self {
+        self.clues.iter_mut().filter(|clue| !may_read(clue)).for_each(|clue| clue.text.clear());
         self
     }
 }

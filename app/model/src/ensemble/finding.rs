@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     Health, MyId, ServerFault, Timestamp,
     ensemble::{
+        client_problem::ClientProblem,
         heap,
         operator_problem::OperatorProblem,
         release::{KnownIssue, vulnerabilities},
@@ -242,6 +243,10 @@ pub enum Finding {
         connections: u32,
         limit: u32,
     },
+    /// Clients approach a limit, or their load has jumped.
+    Clients {
+        problem: ClientProblem,
+    },
     /// The certificate that a member presents to clients has expired or will soon.
     #[serde(rename = "CertificateEnds")]
     CertificateExpiry {
@@ -417,6 +422,7 @@ impl Finding {
             | Finding::ZxidRollover { .. }
             | Finding::VolumeFills { .. }
             | Finding::ConnectionsNearLimit { .. }
+            | Finding::Clients { .. }
             | Finding::CertificateExpiry { .. }
             | Finding::ClockDiffers { .. }
             | Finding::AclsSkipped { .. }

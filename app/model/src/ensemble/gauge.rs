@@ -24,6 +24,13 @@ pub enum Gauge {
     VolumeLeft,
     CertificateLeft,
     ClockOffset,
+    /// This and the following are of the whole ensemble. Only the leader has them.
+    EphemeralPaths,
+    ChildList,
+    Counter,
+    Quota,
+    Refusals,
+    HeapLeft,
 }
 
 /// The unit in which a gauge is displayed and entered.
@@ -53,18 +60,19 @@ impl Gauge {
 
     pub const fn unit(self) -> Unit {
         match self {
-            Self::Serving | Self::Outstanding | Self::PendingSyncs | Self::Lag | Self::Connections => Unit::Count,
+            Self::Serving | Self::Outstanding | Self::PendingSyncs | Self::Lag | Self::Connections | Self::Refusals => Unit::Count,
+            Self::EphemeralPaths | Self::ChildList | Self::Counter | Self::Quota => Unit::Percent,
             Self::ConnectionLimit | Self::FileDescriptors | Self::Heap | Self::Epoch | Self::Volume | Self::Cpu | Self::Memory => {
                 Unit::Percent
             }
             Self::Latency => Unit::Milliseconds,
             Self::ResponseAge | Self::ClockOffset => Unit::Seconds,
-            Self::VolumeLeft | Self::CertificateLeft => Unit::Days,
+            Self::VolumeLeft | Self::CertificateLeft | Self::HeapLeft => Unit::Days,
         }
     }
 
     pub const fn is_lower_worse(self) -> bool {
-        matches!(self, Self::VolumeLeft | Self::CertificateLeft)
+        matches!(self, Self::VolumeLeft | Self::CertificateLeft | Self::HeapLeft)
     }
 
     /// Returns whether the value comes from Prometheus.
@@ -102,6 +110,12 @@ impl Gauge {
                 (diagnostics.certificate.filter(|certificate| certificate.is_overdue(now))?.until.ms() - now.ms()) as f64 / DAY as f64
             }
             Self::ClockOffset => diagnostics.clock_offset_s?.unsigned_abs().into(),
+            Self::EphemeralPaths => diagnostics.clients.ephemeral_paths?.into(),
+            Self::ChildList => diagnostics.clients.child_list?.into(),
+            Self::Counter => diagnostics.clients.counter?.into(),
+            Self::Quota => diagnostics.clients.quota?.into(),
+            Self::Refusals => diagnostics.clients.refusals?.into(),
+            Self::HeapLeft => diagnostics.clients.heap_left?.into(),
         })
     }
 

@@ -9,6 +9,11 @@ const MIB: u64 = 1024 * 1024;
 /// The heap that a znode takes beyond its path and data. Measured on the `DataTree` of 3.7.2 and 3.9.4 with Java 17: 304 to 373 bytes.
 const BYTES_PER_ZNODE: u64 = 300;
 
+/// Measured on 3.9.4 with Java 17: 146 bytes on a path that others watch too, and 285 on one of its own.
+pub const BYTES_PER_WATCH: u64 = 250;
+/// Measured likewise, without TLS: 3,314 bytes.
+pub const BYTES_PER_SESSION: u64 = 3_300;
+
 /// Estimates the bytes of heap that a tree takes, from `zk_approximate_data_size` and the number of znodes.
 pub const fn tree_size(data_size: u64, znodes: u64) -> u64 {
     data_size.saturating_add(znodes.saturating_mul(BYTES_PER_ZNODE))

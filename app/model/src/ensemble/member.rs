@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     Timestamp, Uid, VoterState, Zxid,
     ensemble::{
-        activity::{Activity, PathCounters},
+        activity::{Activity, PathCounters, Signals},
         diagnostics::Diagnostics,
         storage::Storage,
     },
@@ -156,6 +156,7 @@ pub struct Load {
     pub activity: Option<Activity>,
     /// The same since the previous response, in tenths per second.
     pub rates: Option<Activity>,
+    pub signals: Signals,
 }
 
 impl Load {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 
-use super::ZnodePath;
+use super::{Stat, ZnodePath};
 use crate::{Timestamp, variants::variants};
 
 /// The default `jute.maxbuffer`. A Java client rejects longer responses.
@@ -18,6 +18,9 @@ pub struct Usage {
     pub branches: Vec<Branch>,
     /// Parents whose child list exceeds half of the packet limit, the longest first.
     pub wide: Vec<WideParent>,
+    /// Znodes that have used more than half of a counter, the highest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub counters: Vec<HighCounter>,
     /// The number of znodes read.
     pub read: u64,
     /// Whether ACLs or the time limit left something out.
@@ -55,6 +58,31 @@ pub struct WideParent {
     pub children: u64,
     /// The size of the response that lists the children.
     pub list_bytes: u64,
+}
+
+/// A znode's counters. Both end at 2^31.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HighCounter {
+    pub path: ZnodePath,
+    /// The number of its next sequential child.
+    pub sequence: u32,
+    /// The version of its data, which goes on counting after it has turned negative.
+    pub version: u32,
+}
+
+impl HighCounter {
+    /// Returns `None` unless more than half of a counter is used.
+    pub fn new(path: &ZnodePath, stat: &Stat) -> Option<Self> {
+        let sequence = stat.next_sequence();
+        let version = stat.version.cast_unsigned();
+        // ZooKeeper gives its configuration the version -1.
+        let is_built_in = path.as_str() == "/zookeeper/config";
+        (sequence.max(version) > 1 << 30 && !is_built_in).then(|| Self { path: path.clone(), sequence, version })
+    }
+
+    pub fn highest(&self) -> u32 {
+        self.sequence.max(self.version)
+    }
 }
 
 /// A measure of a branch's size.

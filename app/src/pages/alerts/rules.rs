@@ -92,7 +92,15 @@ fn state_label(row: &RuleRow) -> Option<&'static str> {
 fn group_title(rule: Rule) -> &'static str {
     let [availability, load, forecasts, own] = messages().alert_rules.groups;
     match rule {
-        Rule::Epoch | Rule::VolumeFills | Rule::Certificate | Rule::Clock => forecasts,
+        Rule::Epoch
+        | Rule::VolumeFills
+        | Rule::Certificate
+        | Rule::Clock
+        | Rule::EphemeralPaths
+        | Rule::ChildList
+        | Rule::Counter
+        | Rule::Quota
+        | Rule::Growth => forecasts,
         _ if rule.is_health_rule() => availability,
         _ if rule.is_ensemble_rule() => load,
         _ => own,

@@ -45,6 +45,8 @@ pub fn StatPanel(stat: Stat, now: Timestamp) -> impl IntoView {
                     <dd>{stat.version.to_string()}</dd>
                     <dt>"cversion"</dt>
                     <dd>{stat.cversion.to_string()}</dd>
+                    <dt>{text.next_sequence}</dt>
+                    <dd>{thousands(stat.next_sequence().into())}</dd>
                     <dt>"aversion"</dt>
                     <dd>{stat.aversion.to_string()}</dd>
                     <dt>{text.child_count}</dt>

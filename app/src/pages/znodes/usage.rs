@@ -12,7 +12,7 @@ use menagerie_model::{
     EnsembleName,
     znodes::{
         ZnodePath, escape_invisible,
-        usage::{Branch, Measure, PACKET_LIMIT, WideParent},
+        usage::{Branch, HighCounter, Measure, PACKET_LIMIT, WideParent},
     },
 };
 use menagerie_routes as routes;
@@ -67,12 +67,19 @@ fn Body(mut page: UsagePage, by: Measure) -> impl IntoView {
             <a class="btn" href=routes::znode(name, path.as_str()).to_string()><Icon name=IconName::Tree/>{text.browse}</a>
         </div>
         {page.now.wide.iter().map(|znode| wide_znode_note(name, znode)).collect_view()}
+        {page.now.counters.iter().map(counter_note).collect_view()}
         {page.now.is_partial.then(|| view! { <Note shape=Shape::Unknown title=text.partial detail=text.partial_detail/> })}
         {totals}
         {(page.now.total.children == 0).then(|| view! { <p class="panel void">{text.no_children}</p> })}
         {treemap(&page, by)}
         <div class="cols"><div class="stack tight"><Branches page=page.clone() by/></div>{largest_znodes(&page)}</div>
     }
+}
+
+fn counter_note(counter: &HighCounter) -> AnyView {
+    let text = &messages().znode_usage;
+    let title = (text.high_counter)(&escape_invisible(counter.path.as_str()), counter.sequence, counter.version);
+    view! { <Note shape=Shape::Warn title detail=text.high_counter_detail/> }.into_any()
 }
 
 fn wide_znode_note(name: &EnsembleName, znode: &WideParent) -> AnyView {

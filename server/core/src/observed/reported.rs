@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Uid, Votes,
-    ensemble::{agreement::Difference, member::PeerType},
+    ensemble::{agreement::Difference, client_problem::ClientReport, member::PeerType},
 };
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +15,8 @@ pub struct ReportedConfig {
     pub voting_view: Option<(Timestamp, Vec<MyId>)>,
     /// The other ensemble whose servers the committed configuration lists, if it lists none of this one's.
     pub listed_ensemble: Option<String>,
+    /// What the survey of the clients has measured.
+    pub clients: Vec<ClientReport>,
 }
 
 impl ReportedConfig {

@@ -10,6 +10,7 @@ mod cache;
 mod counters;
 mod reading;
 mod source;
+pub mod survey;
 mod watches;
 mod workloads;
 
@@ -32,6 +33,7 @@ use menagerie_view::{
     znodes::page::{QueueEntry, SessionOwner},
 };
 use menagerie_zookeeper::clients::{PathsBySession, SessionPaths};
+use parking_lot::Mutex;
 use tokio::time::Instant;
 use tracing::{Instrument, info};
 
@@ -39,6 +41,7 @@ use self::{
     cache::FetchCache,
     counters::Counters,
     reading::Reading,
+    survey::Suspects,
     watches::{MemberWatches, RequestedCount},
 };
 use super::EnsembleService;
@@ -63,6 +66,8 @@ pub struct ClientCache {
     /// By the member's pod.
     watches: FetchCache<HashMap<String, MemberWatches>>,
     requested_watches: RequestedCounts,
+    /// What users and the daily measurement have found, until the survey takes it.
+    suspects: Mutex<HashMap<EnsembleName, Suspects>>,
 }
 
 struct RequestedCounts(FetchCache<RequestedCount>);

@@ -41,6 +41,15 @@ impl Default for OwnSessions {
     }
 }
 
+/// The stored credentials that an ensemble has refused lately, and can be read without. Its members log each failed login.
+pub(super) struct RefusedCredentials(Cache<(EnsembleName, Vec<CredentialId>), ()>);
+
+impl Default for RefusedCredentials {
+    fn default() -> Self {
+        Self(Cache::builder().time_to_live(Duration::from_secs(600)).build())
+    }
+}
+
 /// A credential with its password.
 pub(super) type Login = (Credential, SecretString);
 
@@ -86,13 +95,18 @@ impl ZnodeService {
                 password,
             )
         });
-        match self.session_with(&Sessions::default(), name, stored, super_user.as_ref(), Some(pod)).await {
-            // The stored credentials may be meant for other ensembles of their scope.
-            Err(error) if error.is_auth_failure() => {
-                Box::pin(self.session_with(&Sessions::default(), name, Vec::new(), super_user.as_ref(), Some(pod))).await
+        let key = (name.clone(), stored.iter().map(|encrypted| encrypted.credential.id.clone()).collect());
+        let refused = &self.znodes.refused_credentials.0;
+        if !refused.contains_key(&key) {
+            match self.session_with(&Sessions::default(), name, stored, super_user.as_ref(), Some(pod)).await {
+                // The stored credentials may be meant for other ensembles of their scope.
+                Err(error) if error.is_auth_failure() => {}
+                result => return result,
             }
-            result => result,
         }
+        let session = Box::pin(self.session_with(&Sessions::default(), name, Vec::new(), super_user.as_ref(), Some(pod))).await?;
+        refused.get_with(key, async {}).await;
+        Ok(session)
     }
 
     fn select_credentials<'a>(

@@ -30,6 +30,7 @@ impl ZnodeService {
         self.status_of(name)?;
         let session = self.require_session(cx, name, &path).await?;
         let (current, detail) = self.measure(&session, name, &path).await?;
+        self.ensembles().suspect(name, &current);
         let earlier = timeout(DATABASE_TIMEOUT, self.store.earlier_usage(name, &usage_key(&session, &path), current.at)).await;
         let earlier = earlier.ok().and_then(|read| read.ok()?).filter(|earlier| earlier.at >= self.ensembles().lifetime_start(name));
         let can_go_up = path.parent().is_some_and(|parent| cx.rights().may_at(Verb::ZnodeRead, name, &parent));
@@ -57,6 +58,7 @@ impl ZnodeService {
                 Some(usage) => usage,
                 None => self.measure(&session, name, &path).await?.0,
             };
+            self.ensembles().suspect(name, &usage);
             let Some(largest) = usage.branches.into_iter().find(|branch| branch.children > 0) else { break };
             path = largest.path;
         }

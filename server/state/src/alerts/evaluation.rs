@@ -6,7 +6,7 @@ use menagerie_model::{
     EnsembleStatus, Health, MemberState, Timestamp,
     alerts::{Evidence, Rule, RuleSettings},
     clusters::ClusterState,
-    ensemble::gauge::Gauge,
+    ensemble::{finding::Finding, gauge::Gauge},
 };
 
 /// The result of evaluating a rule once.
@@ -43,7 +43,7 @@ pub fn evaluate_ensemble(
     match rule.gauge().zip(settings.limit) {
         _ if status.health == Health::Stopped => Evaluation::Clear,
         _ if status.maintenance.is_some() => Evaluation::Undecided,
-        Some((gauge, limit)) => evaluate_gauge(gauge, limit, status, now),
+        Some((gauge, limit)) => with_client_finding(evaluate_gauge(gauge, limit, status, now), rule, status),
         None if status.health == Health::Unknown => match rule {
             Rule::Unreachable if has_cluster_alert => Evaluation::Inhibited,
             Rule::Unreachable => Evaluation::from_bool(true),
@@ -79,6 +79,15 @@ fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timest
         // A value over the limit hasn't recovered just because its member stopped reporting.
         None if status.health == Health::NoQuorum || status.health == Health::Unknown => Evaluation::Undecided,
         _ => Evaluation::Clear,
+    }
+}
+
+/// Gives an active rule about clients its finding as evidence, whose clues name the path or the client.
+fn with_client_finding(evaluation: Evaluation, rule: Rule, status: &EnsembleStatus) -> Evaluation {
+    let is_of_rule = |finding: &&Finding| matches!(finding, Finding::Clients { problem } if Rule::for_clients(*problem) == Some(rule));
+    match (evaluation, status.findings.iter().find(is_of_rule)) {
+        (Evaluation::Active(_), Some(finding)) => Evaluation::Active(Evidence::Finding(finding.clone())),
+        (evaluation, _) => evaluation,
     }
 }
 

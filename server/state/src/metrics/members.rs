@@ -24,6 +24,12 @@ pub(super) fn describe(gauge: Gauge) -> (String, &'static str) {
         Gauge::VolumeLeft => ("volume_left_seconds", "Time until a growing volume is full"),
         Gauge::CertificateLeft => ("certificate_left_seconds", "Time until a certificate in its last quarter expires"),
         Gauge::ClockOffset => ("clock_offset_seconds", "Difference of its clock to Menagerie's"),
+        Gauge::EphemeralPaths => ("ephemeral_paths_ratio", "On the leader: the most ephemeral paths of a session against jute.maxbuffer"),
+        Gauge::ChildList => ("child_list_ratio", "On the leader: the longest list of children against the default jute.maxbuffer"),
+        Gauge::Counter => ("counter_ratio", "On the leader: the highest sequence or version counter against 2^31"),
+        Gauge::Quota => ("quota_ratio", "On the leader: the used part of the fullest quota"),
+        Gauge::Refusals => ("refused_attempts", "On the leader: attempts of clients that keep being refused, in five minutes"),
+        Gauge::HeapLeft => ("heap_left_seconds", "On the leader: time until growing watches, sessions or znodes fill a heap"),
     };
     (format!("menagerie_member_{name}"), help)
 }

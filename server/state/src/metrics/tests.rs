@@ -8,7 +8,7 @@ use menagerie_model::{
     actions::ActionKind,
     clusters::ClusterState,
     ensemble::{
-        diagnostics::{ConnectionUsage, Diagnostics, Usage, Validity, VolumeGrowth},
+        diagnostics::{ClientGauges, ConnectionUsage, Diagnostics, Usage, Validity, VolumeGrowth},
         member::{Load, Mntr, Source},
     },
     operations::OperationState,
@@ -45,6 +45,14 @@ fn orders(health: Health, maintenance: Option<Maintenance>) -> Arc<EnsembleStatu
         certificate: Some(Validity { from: Timestamp::from_ms(0), until: NOW }),
         usage: Usage { cpu: Some(0.5), memory: Some(0.5), volume: Some(0.5), growth: Some(VolumeGrowth { free: 3, per_day: 2 }) },
         heap_mb: Some(8),
+        clients: ClientGauges {
+            ephemeral_paths: Some(25.0),
+            child_list: Some(50.0),
+            counter: Some(50.0),
+            quota: Some(50.0),
+            refusals: Some(5.0),
+            heap_left: Some(2.0),
+        },
         ..Diagnostics::default()
     };
     Arc::new(EnsembleStatus { health, maintenance, ..status })

@@ -414,7 +414,7 @@ impl EnsembleFixture {
     fn reported(&self) -> ReportedConfig {
         let participants = self.observed.members.iter().filter(|m| m.is_desired && m.peer_type == PeerType::Participant).map(|m| m.myid);
         let view = self.view.clone().unwrap_or_else(|| participants.collect());
-        ReportedConfig { config: self.config.clone(), voting_view: Some((NOON, view)), listed_ensemble: None }
+        ReportedConfig { config: self.config.clone(), voting_view: Some((NOON, view)), listed_ensemble: None, clients: Vec::new() }
     }
 
     fn pod(&self, myid: MyId) -> String {

@@ -50,11 +50,11 @@ impl Diagnosis {
 pub struct Clue {
     /// The member's `myid`.
     pub member: u8,
-    /// `log`, `event`, `pod`, `file`, `poll` or `comparison`.
+    /// `log`, `event`, `pod`, `file`, `poll`, `comparison`, `znode` or `client`.
     pub source: String,
     #[schema(format = DateTime)]
     pub at: String,
-    /// Null for a log line if the caller may not read logs.
+    /// Null for a log line, a path or a client that the caller may not read.
     pub text: Option<String>,
 }
 

@@ -1,6 +1,6 @@
 //! The sizes of subtrees.
 
-use menagerie_model::znodes::usage::{Branch, WideParent};
+use menagerie_model::znodes::usage::{Branch, HighCounter, WideParent};
 use menagerie_view::znodes::usage::UsagePage;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -9,13 +9,17 @@ use utoipa::ToSchema;
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"total": {"path": "/config", "bytes": 21, "znodes": 1, "children": 0, "estimated": false, "earlierBytes": 21, "earlierZnodes": 1},
-    "branches": [], "wide": [], "read": 1, "partial": false, "earlierAt": "2026-12-22T00:04:10Z"}))]
+    "branches": [], "wide": [], "counters": [], "read": 1, "partial": false, "earlierAt": "2026-12-22T00:04:10Z"}))]
 pub struct ZnodeUsage {
     pub total: ZnodeBranch,
     /// Up to 90 of its children: the largest by bytes, by znodes and by children.
     pub branches: Vec<ZnodeBranch>,
     /// Up to five parents whose list of children takes more than half of the default `jute.maxbuffer`.
     pub wide: Vec<WideZnode>,
+    /// Up to five znodes that have used more than half of their sequence counter or their version.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub counters: Vec<ZnodeCounters>,
     /// The number of znodes read.
     pub read: u64,
     /// Whether the result is incomplete because of ACLs or the time limit.
@@ -54,6 +58,17 @@ pub struct WideZnode {
     pub list_bytes: u64,
 }
 
+/// A znode's counters. Both end at 2,147,483,647.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"path": "/election", "sequence": 2147483601, "version": 0}))]
+pub struct ZnodeCounters {
+    pub path: String,
+    /// The number of its next sequential child.
+    pub sequence: u32,
+    /// The number of writes to its data.
+    pub version: u32,
+}
+
 impl From<UsagePage> for ZnodeUsage {
     fn from(UsagePage { now: current, earlier, .. }: UsagePage) -> Self {
         let branch = |Branch { path, bytes, znodes, children, is_estimate }| {
@@ -62,10 +77,12 @@ impl From<UsagePage> for ZnodeUsage {
             ZnodeBranch { path: path.into(), bytes, znodes, children, estimated: is_estimate, earlier_bytes, earlier_znodes }
         };
         let wide = |WideParent { path, children, list_bytes }| WideZnode { path: path.into(), children, list_bytes };
+        let counters = |HighCounter { path, sequence, version }| ZnodeCounters { path: path.into(), sequence, version };
         Self {
             total: branch(current.total),
             branches: current.branches.into_iter().map(branch).collect(),
             wide: current.wide.into_iter().map(wide).collect(),
+            counters: current.counters.into_iter().map(counters).collect(),
             read: current.read,
             partial: current.is_partial,
             earlier_at: earlier.map(|earlier| earlier.at.rfc3339()),

@@ -6,6 +6,7 @@ use menagerie_core::observed::{Directories, ProbeOutcome, RunningConfig};
 use menagerie_model::{
     MyId, Zxid,
     ensemble::member::{Mntr, Srvr},
+    znodes::usage::PACKET_LIMIT,
 };
 use serde::{
     Deserialize, Deserializer,
@@ -61,6 +62,23 @@ struct Configuration {
 #[derive(Deserialize)]
 struct Limits {
     max_client_cnxns: i32,
+}
+
+#[derive(Deserialize)]
+struct SystemProperties {
+    #[serde(rename = "jute.maxbuffer")]
+    max_buffer: Option<String>,
+}
+
+/// Parses `jute.maxbuffer`. Like the server, it takes the default in place of a value that is no number.
+pub fn max_buffer(body: &[u8]) -> Result<u64, AdminError> {
+    // The start of the body isn't quoted.
+    let properties: SystemProperties = serde_json::from_slice(body).map_err(|_| AdminError::UnexpectedResponse(String::new()))?;
+    let parse = |text: String| match text.to_ascii_lowercase().strip_prefix("0x") {
+        Some(hex) => u64::from_str_radix(hex, 16).ok(),
+        None => text.parse().ok(),
+    };
+    Ok(properties.max_buffer.and_then(parse).unwrap_or(PACKET_LIMIT))
 }
 
 /// Parses `maxClientCnxns`; 0 is unlimited.
@@ -200,6 +218,18 @@ mod tests {
         let heap = monitor(br#"{"jvm_memory_bytes_used{area=\"heap\"}": 2.5E8, "error": null}"#).unwrap().unwrap().load.heap;
         assert_eq!(heap, Some(250_000_000));
         assert!(matches!(monitor(br#"{"error": "Unknown command"}"#), Err(AdminError::Reported(_))));
+    }
+
+    #[test]
+    fn max_buffer_is_only_the_property_that_servers_read() {
+        for (json, expected) in [
+            (r#"{"jute.maxbuffer": "4194304"}"#, 4_194_304),
+            (r#"{"jute.maxbuffer": "0x400000"}"#, 4_194_304),
+            (r#"{"jute.maxbuffer": "4m"}"#, PACKET_LIMIT),
+            (r#"{"zookeeper.jute.maxbuffer": "4194304"}"#, PACKET_LIMIT),
+        ] {
+            assert_eq!(max_buffer(json.as_bytes()).unwrap(), expected, "{json}");
+        }
     }
 
     #[test]

@@ -5,12 +5,14 @@ use menagerie_model::znodes::{
     change::{Quota, QuotaLimit, QuotaLimits},
 };
 
-use super::{ReadError, StatResult};
+use super::{ReadError, StatResult, Step, Walk};
 use crate::session::Session;
 
 const QUOTA_ROOT: &str = "/zookeeper/quota";
 const LIMITS_NODE: &str = "zookeeper_limits";
 const STATS_NODE: &str = "zookeeper_stats";
+/// The znodes of the quota tree that are read to list all quotas. Each quota has at least three.
+const MAX_LISTED_ZNODES: usize = 6_000;
 
 /// Returns the path under which a znode's quota is stored.
 pub fn storage_path(path: &ZnodePath) -> ZnodePath {
@@ -73,6 +75,28 @@ fn quota_root() -> ZnodePath {
 }
 
 impl Session {
+    /// Lists the quotas, or the first of very many.
+    pub async fn quotas(&self) -> Result<Vec<Quota>, ReadError> {
+        let mut walk = Walk::new(&quota_root());
+        let mut quotas: Vec<Quota> = Vec::new();
+        for _ in 0..MAX_LISTED_ZNODES {
+            let record = match walk.next(self).await? {
+                Some(Step::Found(znode)) if is_record(&znode.path) => znode,
+                Some(_) => continue,
+                None => break,
+            };
+            let Some(path) = target_path(&record.path) else { continue };
+            let values = parse(record.bytes());
+            if is_limits_record(&record.path) {
+                quotas.push(Quota { path, limits: values, version: record.stat.version, znodes: None, bytes: None });
+            } else if let Some(quota) = quotas.last_mut().filter(|quota| quota.path == path) {
+                quota.znodes = values.get(&QuotaLimit::Znodes).copied();
+                quota.bytes = values.get(&QuotaLimit::Bytes).copied();
+            }
+        }
+        Ok(quotas)
+    }
+
     /// Returns the quota of the last of these znodes that has one. Checks them all in one batch.
     pub async fn quota(&self, paths: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
         let limits: Vec<ZnodePath> = paths.iter().map(|path| record_paths(path)[0].clone()).collect();

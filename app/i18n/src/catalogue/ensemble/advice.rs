@@ -128,6 +128,7 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
                 "在“客户端”页找到该地址；修复泄漏连接的客户端，或调大 maxClientCnxns。"
             )
         }
+        Finding::Clients { problem } => super::client_problem::advice(*problem),
         Finding::CertificateExpiry { .. } => text!(
             "renew the certificate, then restart the members unless they reload it.",
             "续签证书；若成员不会自动重新加载，请随后重启。"

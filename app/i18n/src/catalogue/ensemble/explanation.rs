@@ -7,7 +7,11 @@ use crate::ensemble::explanation::ExplanationMessages;
 
 pub const EXPLANATION: ExplanationMessages = ExplanationMessages {
     origin: |clue, now| message!("Member {}, {}, {}", "成员 {}，{}，{}", clue.myid, source(clue.source), (TIME.timestamp)(clue.at, now)),
-    hidden: text!("Reading this line needs the permission to read logs.", "查看这一行需要读取日志的权限。"),
+    hidden: |source| match source {
+        ClueSource::Znode => text!("Your roles don't cover this path.", "你的角色不包含此路径。"),
+        ClueSource::Client => text!("Seeing this client needs the permission to read znodes.", "查看此客户端需要读取 znode 的权限。"),
+        _ => text!("Reading this line needs the permission to read logs.", "查看这一行需要读取日志的权限。"),
+    },
     consequences: text!("As a result:", "后果："),
     unknown: text!("The cause is unknown.", "原因未知。"),
     ruled_out: |causes| {
@@ -30,6 +34,8 @@ const fn source(source: ClueSource) -> &'static str {
         ClueSource::Pod => text!("pod status", "Pod 状态"),
         ClueSource::File => text!("file", "文件"),
         ClueSource::Poll => text!("poll", "轮询"),
+        ClueSource::Znode => text!("znode", "znode"),
+        ClueSource::Client => text!("client", "客户端"),
         ClueSource::Comparison => text!("comparison of the members' data", "成员数据比对"),
     }
 }

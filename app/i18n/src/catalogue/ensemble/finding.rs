@@ -11,6 +11,7 @@ use super::{
         time::TIME,
     },
     advice::advice,
+    client_problem,
     explanation::EXPLANATION,
     owner::OWNER,
     release, remedy, server_fault,
@@ -136,6 +137,16 @@ fn kind(key: &str) -> &'static str {
         "epoch_ends" => text!("Transaction IDs run out", "事务 ID 即将用尽"),
         "volume_fills" => text!("Volume fills up", "存储卷即将写满"),
         "connections_near_limit" => text!("Connections near the limit", "连接数接近上限"),
+        "ephemeral_paths" => text!("Too many ephemeral paths in a session", "单个会话的临时路径过多"),
+        "child_list" => text!("Long list of children", "子节点列表过长"),
+        "sequence_ends" => text!("Sequence counter ends", "顺序计数器即将用尽"),
+        "version_ends" => text!("Version counter ends", "版本计数器即将用尽"),
+        "quota" => text!("Quota nearly used", "配额即将用尽"),
+        "client_ahead" => text!("Client has seen a later zxid", "客户端见过更新的 zxid"),
+        "logins_fail" => text!("Logins fail", "登录失败"),
+        "connections_refused" => text!("Connections refused", "连接被拒绝"),
+        "keeps_growing" => text!("Growth fills the heap", "持续增长将占满堆内存"),
+        "load_jump" => text!("Load has jumped", "负载骤增"),
         "certificate_ends" => text!("Certificate expires", "证书即将过期"),
         "clock_differs" => text!("Clock differs", "时钟不一致"),
         "acls_not_enforced" => text!("ACLs not enforced", "ACL 未生效"),
@@ -339,6 +350,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
                 "同一地址到 {pod} 的连接已有 {connections} 个，超过 {limit} 个（maxClientCnxns）会被拒绝。"
             )
         }
+        Finding::Clients { problem } => client_problem::fact(*problem),
         Finding::CertificateExpiry { pod, at } => {
             message!("The TLS certificate of {pod} is valid only until {}.", "{pod} 的 TLS 证书有效期仅到 {}。", at.format_utc())
         }

@@ -16,6 +16,8 @@ pub fn label(remedy: &Remedy) -> String {
         Remedy::UpgradeTo(version) => message!("Upgrade to {version}", "升级到 {version}"),
         Remedy::Logs(_) => message!("Show log", "查看日志"),
         Remedy::Clients => message!("Show connections", "查看连接"),
+        Remedy::Znode(_) => message!("Open the znode", "打开该 znode"),
+        Remedy::CleanUp(_) => message!("Clean up its children", "清理其子节点"),
         Remedy::Backups => message!("Back up the data", "备份数据"),
         Remedy::Credentials => message!("Add a credential", "添加凭据"),
         Remedy::Action(action) => (OVERVIEW.excerpts.action_title)(*action).into(),

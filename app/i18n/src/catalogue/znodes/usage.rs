@@ -1,7 +1,7 @@
 use menagerie_model::znodes::usage::Measure;
 
 use super::super::count;
-use crate::znodes::usage::ZnodeUsageMessages;
+use crate::{number::thousands, znodes::usage::ZnodeUsageMessages};
 
 pub const ZNODE_USAGE: ZnodeUsageMessages = ZnodeUsageMessages {
     open: text!("Usage", "用量"),
@@ -37,6 +37,17 @@ pub const ZNODE_USAGE: ZnodeUsageMessages = ZnodeUsageMessages {
             count::children(children)
         )
     },
+    high_counter: |path, sequence, version| {
+        let [sequence, version] = [sequence, version].map(|value| thousands(u64::from(value)));
+        message!(
+            "{path} has had {sequence} children, and {version} writes.",
+            "{path} 累计创建过 {sequence} 个子节点，被写入过 {version} 次。"
+        )
+    },
+    high_counter_detail: text!(
+        "Both counters end at 2,147,483,647. Only deleting the znode and creating it again resets them.",
+        "两个计数器的上限都是 2,147,483,647。只有删除并重新创建该 znode 才能重置。"
+    ),
     many_children_advice: text!(
         "Above it, Java clients that list them lose their connection. Delete children, or raise jute.maxbuffer in the clients.",
         "超过上限后，列出子节点的 Java 客户端会断开连接。请删除子节点，或调大客户端的 jute.maxbuffer。"

@@ -1,6 +1,7 @@
 //! The key of each kind of finding, used in storage, URLs and the API. A released key must not change.
 
 use super::Finding;
+use crate::ensemble::client_problem::ClientProblem;
 
 impl Finding {
     /// Returns the key of this kind of finding.
@@ -45,6 +46,7 @@ impl Finding {
             Finding::ZxidRollover { .. } => "epoch_ends",
             Finding::VolumeFills { .. } => "volume_fills",
             Finding::ConnectionsNearLimit { .. } => "connections_near_limit",
+            Finding::Clients { problem } => problem.kind(),
             Finding::CertificateExpiry { .. } => "certificate_ends",
             Finding::ClockDiffers { .. } => "clock_differs",
             Finding::AclsSkipped { .. } => "acls_not_enforced",
@@ -75,6 +77,13 @@ impl Finding {
                 | Finding::HeapAboveLimit { .. }
                 | Finding::VolumeFills { .. }
                 | Finding::ConnectionsNearLimit { .. }
+                | Finding::Clients {
+                    problem: ClientProblem::ChildList { .. }
+                        | ClientProblem::VersionEnds { .. }
+                        | ClientProblem::Quota { is_rejecting: false, .. }
+                        | ClientProblem::Growth { .. }
+                        | ClientProblem::Jump { .. }
+                }
                 | Finding::CertificateExpiry { .. }
                 | Finding::ClockDiffers { .. }
                 | Finding::AclsSkipped { .. }

@@ -5,9 +5,11 @@ use std::{collections::HashSet, mem::discriminant};
 use menagerie_model::{
     ServerFault, Timestamp,
     ensemble::{
+        client_problem::{ClientProblem, Growing, LoadKind, Refusal},
         finding::{DownCause, Finding, SkippedBy},
         operator_problem::{OperatorProblem, UnappliedChange},
     },
+    znodes::change::QuotaLimit,
 };
 use strum::EnumCount;
 
@@ -76,7 +78,21 @@ pub fn findings() -> Vec<Finding> {
     ];
     findings.extend(faults().into_iter().map(|fault| Finding::Faulty { members: vec![3], fault }));
     findings.extend(problems().into_iter().map(|problem| Finding::Owner { problem, since: AT }));
+    findings.extend(client_problems().into_iter().map(|problem| Finding::Clients { problem }));
     complete(findings)
+}
+
+fn client_problems() -> Vec<ClientProblem> {
+    complete(vec![
+        ClientProblem::EphemeralPaths { znodes: 3, bytes: 3, max_buffer: 3 },
+        ClientProblem::ChildList { children: 3, bytes: 3 },
+        ClientProblem::SequenceEnds { value: 3 },
+        ClientProblem::VersionEnds { value: 3 },
+        ClientProblem::Quota { kind: QuotaLimit::Znodes, used: 3, limit: 3, is_rejecting: false },
+        ClientProblem::Refused { reason: Refusal::Login, attempts: 3 },
+        ClientProblem::Growth { of: Growing::Tree, per_hour: 3, hours_left: 3 },
+        ClientProblem::Jump { of: LoadKind::Writes, from: 3, to: 3 },
+    ])
 }
 
 fn faults() -> Vec<ServerFault> {

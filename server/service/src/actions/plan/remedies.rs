@@ -8,7 +8,10 @@ use menagerie_model::{
         remedy::{Diagnosis, Purpose, Remedy},
     },
     alerts::{Alert, Evidence},
-    ensemble::finding::Finding,
+    ensemble::{
+        explanation::{Clue, ClueSource},
+        finding::Finding,
+    },
 };
 use menagerie_planner::{context::PlanContext, remedy, replace::MemberResources};
 
@@ -24,9 +27,8 @@ impl ActionService {
     /// Returns a finding's explanation and remedies. Without `rights`, they are for a receiver, whose readers may have any role.
     pub(crate) fn diagnose_finding(&self, rights: Option<&Rights>, status: &EnsembleStatus, finding: &Finding) -> Diagnosis {
         let explanation = status.explanation_of(finding).cloned().unwrap_or_default();
-        let can_read_logs = rights.is_none_or(|rights| rights.may(Verb::LogRead, &status.name));
         Diagnosis {
-            explanation: if can_read_logs { explanation } else { explanation.without_logs() },
+            explanation: explanation.redacted(|clue| rights.is_none_or(|rights| may_read(rights, &status.name, clue))),
             remedies: self.finding_remedies(rights, &status.name, finding),
         }
     }
@@ -36,9 +38,9 @@ impl ActionService {
         let mut alert = alert.clone();
         if let (Scope::Ensemble(name), Evidence::Finding(finding), None) = (&alert.scope, &alert.evidence, alert.resolved_at)
             && let Ok(status) = self.status_of(name)
-            && status.findings.contains(finding)
+            && let Some(current) = status.findings.iter().find(|current| is_same(current, finding))
         {
-            alert.diagnosis = Some(Box::new(self.diagnose_finding(rights, &status, finding)));
+            alert.diagnosis = Some(Box::new(self.diagnose_finding(rights, &status, current)));
         }
         alert
     }
@@ -84,6 +86,8 @@ impl ActionService {
             Remedy::UpgradeTo(_) => rights.is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none()),
             Remedy::Logs(_) => may(Verb::LogRead),
             Remedy::Clients => may(Verb::ZnodeRead),
+            Remedy::Znode(path) => rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path)),
+            Remedy::CleanUp(path) => path.depth() > 0 && rights.is_none_or(|rights| rights.may_at(Verb::ZnodeDelete, name, path)),
             Remedy::Backups => rights.is_some_and(|rights| self.backups().backup_summary(rights, name).is_some()),
             Remedy::Credentials => may(Verb::Admin),
             Remedy::Command(Purpose::ExpandVolume, _) => {
@@ -94,4 +98,18 @@ impl ActionService {
         let running = self.running_operation(name);
         choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available)
     }
+}
+
+fn may_read(rights: &Rights, name: &EnsembleName, clue: &Clue) -> bool {
+    match clue.source {
+        ClueSource::Log => rights.may(Verb::LogRead, name),
+        ClueSource::Znode => clue.path().is_some_and(|path| rights.may_at(Verb::ZnodeRead, name, &path)),
+        ClueSource::Client => rights.may(Verb::ZnodeRead, name),
+        ClueSource::Event | ClueSource::Pod | ClueSource::File | ClueSource::Poll | ClueSource::Comparison => true,
+    }
+}
+
+/// Returns whether a finding is still the one that fired an alert. The figures of one about clients change while it lasts.
+fn is_same(current: &Finding, fired: &Finding) -> bool {
+    current == fired || (matches!(current, Finding::Clients { .. }) && current.kind() == fired.kind())
 }

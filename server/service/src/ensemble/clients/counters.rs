@@ -83,6 +83,7 @@ mod tests {
             let counters = |&(name, reads, writes): &(&str, u64, u64)| PathCounters {
                 name: name.into(),
                 activity: Activity { reads, writes, written_bytes: 100 * writes, connects: 0 },
+                quota_rejections: 0,
             };
             let member = || MemberCounters { at: start + Duration::from_secs(seconds), paths: paths.iter().map(counters).collect() };
             HashMap::from([("zk-0".to_owned(), member()), ("zk-1".to_owned(), member())])

@@ -68,7 +68,7 @@ impl Reading {
     }
 }
 
-fn format_session_id(session: i64) -> String {
+pub fn format_session_id(session: i64) -> String {
     format!("{:#x}", session.cast_unsigned())
 }
 

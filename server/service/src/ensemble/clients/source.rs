@@ -61,6 +61,10 @@ impl MemberSource {
         admin_server::max_client_connections(self.open_admin().await?, QUERY_TIMEOUT).await.ok_or_debug("could not read `maxClientCnxns`")
     }
 
+    pub async fn max_buffer(&self) -> Option<u64> {
+        admin_server::max_buffer(self.open_admin().await?, QUERY_TIMEOUT).await.ok_or_debug("could not read `jute.maxbuffer`")
+    }
+
     pub async fn counters(&self) -> Option<Mntr> {
         if let Some(stream) = self.open_admin().await
             && let Some(mntr) = admin_server::monitor(stream, QUERY_TIMEOUT).await.ok_or_debug("could not query `monitor`")

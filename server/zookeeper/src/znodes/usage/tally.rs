@@ -6,15 +6,16 @@ use menagerie_model::{
     Timestamp,
     znodes::{
         Stat, ZnodePath,
-        usage::{Branch, Measure, PACKET_LIMIT, Usage, WideParent},
+        usage::{Branch, HighCounter, Measure, PACKET_LIMIT, Usage, WideParent},
     },
 };
 
 use super::sample::{SampledZnode, Sampler};
 
-/// The number of branches reported per measure, and the number of wide parents reported.
+/// The number of branches reported per measure, and the number of wide parents and of high counters reported.
 const MAX_BRANCHES: usize = 30;
 const MAX_WIDE_PARENTS: usize = 5;
+const MAX_COUNTERS: usize = 5;
 /// The overhead of a `getChildren` reply: the header with the list's length, and each name's length prefix.
 const LIST_HEADER_BYTES: u64 = 20;
 const NAME_PREFIX_BYTES: u64 = 4;
@@ -23,6 +24,7 @@ pub struct Tally {
     total: Sum,
     branches: Vec<Sum>,
     wide: Vec<WideParent>,
+    counters: Vec<HighCounter>,
     znodes_read: u64,
     pub is_partial: bool,
 }
@@ -38,13 +40,25 @@ pub struct Sum {
 
 impl Tally {
     pub fn new(root: &ZnodePath, stat: &Stat) -> Self {
-        Self { total: Sum::new(&SampledZnode::root(root), stat), branches: Vec::new(), wide: Vec::new(), znodes_read: 1, is_partial: false }
+        Self {
+            total: Sum::new(&SampledZnode::root(root), stat),
+            branches: Vec::new(),
+            wide: Vec::new(),
+            counters: Vec::from_iter(HighCounter::new(root, stat)),
+            znodes_read: 1,
+            is_partial: false,
+        }
     }
 
     /// Counts a znode, and returns it with its branch set.
     pub fn count(&mut self, mut znode: SampledZnode, stat: &Stat) -> SampledZnode {
         self.znodes_read += 1;
         self.total.add(&znode, stat);
+        if let Some(counter) = HighCounter::new(&znode.path, stat) {
+            self.counters.push(counter);
+            self.counters.sort_by_key(|counter| Reverse(counter.highest()));
+            self.counters.truncate(MAX_COUNTERS);
+        }
         match znode.branch {
             Some(branch) => self.branches[branch].add(&znode, stat),
             None => {
@@ -74,7 +88,15 @@ impl Tally {
         branches.sort_by_key(|branch| Reverse(branch.bytes));
         self.wide.sort_by_key(|wide| Reverse(wide.list_bytes));
         self.wide.truncate(MAX_WIDE_PARENTS);
-        Usage { total: self.total.into_branch(), branches, wide: self.wide, read: self.znodes_read, is_partial: self.is_partial, at }
+        Usage {
+            total: self.total.into_branch(),
+            branches,
+            wide: self.wide,
+            counters: self.counters,
+            read: self.znodes_read,
+            is_partial: self.is_partial,
+            at,
+        }
     }
 }
 

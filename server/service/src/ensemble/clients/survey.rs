@@ -1,0 +1,161 @@
+//! Watches what the clients of one ensemble do to it, while no user looks.
+//!
+//! Each check runs only when the regular polls show a reason, so an ensemble at rest costs next to nothing. The results are in memory.
+
+mod ephemerals;
+mod refusals;
+mod tree;
+mod trends;
+
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Member, Timestamp,
+    ensemble::{
+        client::ClientPod,
+        client_problem::ClientReport,
+        explanation::{Clue, ClueSource},
+        member::Mntr,
+    },
+    znodes::{ZnodePath, usage::Usage},
+};
+
+pub(super) use self::tree::Suspects;
+use self::{ephemerals::EphemeralCheck, refusals::RefusalCheck, tree::TreeCheck, trends::TrendCheck};
+use crate::ensemble::EnsembleService;
+
+/// The shortest time between two runs of a check.
+const MIN_INTERVAL_MS: i64 = 10_000;
+/// The number of paths or clients that a finding names.
+const MAX_CLUES: usize = 3;
+
+/// The state of one ensemble's checks.
+#[derive(Default)]
+pub struct Survey {
+    ephemerals: EphemeralCheck,
+    refusals: RefusalCheck,
+    tree: TreeCheck,
+    trends: TrendCheck,
+}
+
+/// An ensemble at one moment.
+struct Scene<'a> {
+    services: &'a EnsembleService,
+    status: &'a EnsembleStatus,
+    leader: &'a Member,
+    /// `probe.survey_interval_s`. It paces the checks of members that report no counters.
+    interval_ms: i64,
+    now: Timestamp,
+}
+
+impl<'a> Scene<'a> {
+    /// Returns `None` without a leader, and during planned work, when clients and counters are unsteady.
+    fn new(services: &'a EnsembleService, status: &'a EnsembleStatus) -> Option<Self> {
+        if status.maintenance.is_some() || services.running_operation(&status.name).is_some() {
+            return None;
+        }
+        let interval_ms = i64::try_from(services.config.probe.survey_interval_s).unwrap_or(i64::MAX).saturating_mul(1_000).max(1);
+        Some(Self { services, status, leader: status.members.get(usize::from(status.leader?))?, interval_ms, now: services.clock.now() })
+    }
+
+    const fn name(&self) -> &EnsembleName {
+        &self.status.name
+    }
+
+    fn leader_mntr(&self) -> Option<&Mntr> {
+        self.leader.mntr.as_ref().map(|mntr| &mntr.value)
+    }
+
+    /// Returns whether something was never done, or at least this long ago. A clock that goes back ends the wait too.
+    fn has_waited(&self, last: Option<Timestamp>, ms: i64) -> bool {
+        last.is_none_or(|last| !(0..ms.min(self.interval_ms)).contains(&(self.now.ms() - last.ms())))
+    }
+
+    fn clue(&self, source: ClueSource, text: String) -> Clue {
+        Clue { myid: self.leader.myid, at: self.now, source, text }
+    }
+
+    fn znode_clue(&self, path: &ZnodePath) -> Clue {
+        self.clue(ClueSource::Znode, path.to_string())
+    }
+
+    /// Names the client at an address, as far as Kubernetes knows it.
+    async fn describe_host(&self, host: &str) -> String {
+        let pod = match self.services.clusters.find(&self.name().cluster) {
+            Some(cluster) => cluster.pods_at(vec![host.to_owned()]).await.pop().flatten(),
+            None => None,
+        };
+        match pod {
+            Some(ClientPod { namespace, name, workload: Some(workload), .. }) => format!("{namespace}/{workload}, Pod {name}, {host}"),
+            Some(ClientPod { namespace, name, .. }) => format!("{namespace}/Pod {name}, {host}"),
+            None => host.to_owned(),
+        }
+    }
+
+    /// Names a session and, if it is connected, its client.
+    async fn session_clue(&self, id: i64) -> Clue {
+        let session = super::reading::format_session_id(id);
+        let reading = self.services.read_sessions(self.name(), super::MAX_AGE).await;
+        let text = match reading.sessions.get(&id) {
+            Some(client) => format!("{}, {session}", self.describe_host(client.host()).await),
+            None => session,
+        };
+        self.clue(ClueSource::Client, text)
+    }
+}
+
+impl Survey {
+    fn reports(&self, now: Timestamp) -> Vec<ClientReport> {
+        let reports = self.ephemerals.report().into_iter().chain(self.refusals.reports(now)).chain(self.tree.reports(now));
+        reports.chain(self.trends.reports(self.tree.growing_branch())).collect()
+    }
+}
+
+impl EnsembleService {
+    /// Follows the polls, and publishes what is known. Returns whether [`Self::run_survey`] has work. Makes no requests.
+    pub fn update_survey(&self, survey: &mut Survey, status: &EnsembleStatus) -> bool {
+        let Some(scene) = Scene::new(self, status) else {
+            let now = self.clock.now();
+            survey.trends.pause();
+            self.state.set_client_reports(&status.name, &status.uid, survey.reports(now), now);
+            return false;
+        };
+        if let Some(suspects) = self.ensemble.client_cache.suspects.lock().remove(&status.name) {
+            survey.tree.add_suspects(suspects);
+        }
+        survey.trends.update(&scene);
+        self.state.set_client_reports(&status.name, &status.uid, survey.reports(scene.now), scene.now);
+        survey.ephemerals.is_due(&scene)
+            || survey.refusals.is_due(&scene)
+            || survey.trends.is_due()
+            || survey.tree.is_due(&scene, survey.trends.is_tree_growing())
+    }
+
+    /// Runs the checks that are due, the most urgent first.
+    pub async fn run_survey(&self, survey: &mut Survey, status: &EnsembleStatus) {
+        let Some(scene) = Scene::new(self, status) else { return };
+        let publish =
+            |survey: &Survey| self.state.set_client_reports(&status.name, &status.uid, survey.reports(scene.now), self.clock.now());
+        if survey.ephemerals.is_due(&scene) {
+            Box::pin(survey.ephemerals.run(&scene)).await;
+            publish(survey);
+        }
+        if survey.trends.is_due() {
+            Box::pin(survey.trends.run(&scene)).await;
+        }
+        if survey.refusals.is_due(&scene) {
+            Box::pin(survey.refusals.run(&scene)).await;
+        }
+        let is_tree_growing = survey.trends.is_tree_growing();
+        if survey.tree.is_due(&scene, is_tree_growing) {
+            publish(survey);
+            Box::pin(survey.tree.run(&scene, is_tree_growing)).await;
+        }
+        publish(survey);
+    }
+
+    /// Has the survey keep an eye on the wide parents and high counters that a measurement has found.
+    pub(crate) fn suspect(&self, name: &EnsembleName, usage: &Usage) {
+        if !usage.wide.is_empty() || !usage.counters.is_empty() {
+            self.ensemble.client_cache.suspects.lock().entry(name.clone()).or_default().add(&usage.wide, &usage.counters);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! Finds clients that keep being refused. Only the members' logs tell, so they are read after several attempts to connect.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, HashMap},
+    io,
+    net::IpAddr,
+    time::Duration,
+};
+
+use futures::TryStreamExt;
+use menagerie_core::error::LogError;
+use menagerie_kubernetes::{Cluster, LogRequest, READ_LOG};
+use menagerie_model::{
+    Member, MyId, Timestamp,
+    ensemble::{
+        client_problem::{ClientProblem, ClientReport, Refusal},
+        explanation::{Clue, ClueSource},
+        log::LogEntry,
+    },
+    timestamp::MINUTE,
+};
+use menagerie_zookeeper::log::{EntryParser, find_refusal, quote};
+use tokio::time::timeout;
+
+use super::{MAX_CLUES, Scene};
+
+/// The time through which attempts are counted.
+const WINDOW_MS: i64 = 5 * MINUTE;
+/// The time between two reads. It doubles while they find no refusal, because clients that are served connect too.
+const READ_INTERVAL_MS: i64 = 30_000;
+const MAX_DOUBLINGS: u8 = 3;
+/// A client that meets a lagging member, or starts before its password is valid, is refused only briefly.
+const MIN_ATTEMPTS: u32 = 5;
+const MIN_DURATION_MS: i64 = 10_000;
+/// The lines that are read at most. A failed login takes about 15.
+const TAIL_LINES: u32 = 2_000;
+const LOG_TIMEOUT: Duration = Duration::from_secs(15);
+
+#[derive(Default)]
+pub struct RefusalCheck {
+    /// The attempts to connect that the members had counted at the last run.
+    connects: Option<u64>,
+    at: Option<Timestamp>,
+    empty_reads: u8,
+    /// Each with the time of its last attempt.
+    reports: Vec<(Timestamp, ClientReport)>,
+}
+
+impl RefusalCheck {
+    pub fn reports(&self, now: Timestamp) -> impl Iterator<Item = ClientReport> {
+        self.reports.iter().filter(move |(last_at, _)| last_at.plus_ms(WINDOW_MS) > now).map(|(_, report)| report.clone())
+    }
+
+    pub fn is_due(&self, scene: &Scene<'_>) -> bool {
+        match connects(scene) {
+            Some(count) => {
+                count.abs_diff(self.connects.unwrap_or_default()) >= MIN_ATTEMPTS.into()
+                    && scene.has_waited(self.at, READ_INTERVAL_MS << self.empty_reads)
+            }
+            None => scene.has_waited(self.at, scene.interval_ms),
+        }
+    }
+
+    pub async fn run(&mut self, scene: &Scene<'_>) {
+        self.connects = connects(scene);
+        self.at = Some(scene.now);
+        let name = scene.name();
+        let Some(cluster) = scene.services.clusters.find(&name.cluster) else { return };
+        if !cluster.has_permissions(&[READ_LOG], &name.namespace) {
+            return;
+        }
+        let mut tally = Tally::default();
+        for member in scene.status.members.iter().filter(|member| member.state.is_serving()) {
+            let read = read_log(&cluster, &name.namespace, member, scene.now, &mut tally);
+            timeout(LOG_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(elapsed.into())).ok_or_debug("could not read a log for refusals");
+        }
+        self.empty_reads = if tally.0.is_empty() { MAX_DOUBLINGS.min(self.empty_reads + 1) } else { 0 };
+        self.reports.clear();
+        for (reason, clients) in tally.into_lasting() {
+            self.reports.extend(to_report(scene, reason, clients).await);
+        }
+    }
+}
+
+/// Returns the attempts to connect that all members have counted, unless none counts them.
+fn connects(scene: &Scene<'_>) -> Option<u64> {
+    let count = |member: &Member| {
+        let load = member.mntr.as_ref()?.value.load;
+        Some(load.activity?.connects.saturating_add(load.signals.rejected_connections))
+    };
+    scene.status.members.iter().filter_map(count).reduce(u64::saturating_add)
+}
+
+async fn read_log(cluster: &Cluster, namespace: &str, member: &Member, now: Timestamp, tally: &mut Tally) -> io::Result<()> {
+    let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
+    let request = LogRequest { pod: &member.pod, image, previous: false, tail: TAIL_LINES, since: Some(now.plus_ms(-WINDOW_MS)) };
+    let mut lines = cluster.log_lines(namespace, &request).await.map_err(io::Error::other)?;
+    let mut parser = EntryParser::new(member.myid, &member.pod, false);
+    while let Some(line) = lines.try_next().await? {
+        parser.push(&line).inspect(|entry| tally.add(entry));
+    }
+    parser.flush().inspect(|entry| tally.add(entry));
+    Ok(())
+}
+
+/// The refused attempts of one client for one reason.
+struct Attempts {
+    host: IpAddr,
+    count: u32,
+    first_at: Timestamp,
+    last_at: Timestamp,
+    /// The member and the line of one attempt.
+    myid: MyId,
+    line: String,
+}
+
+#[derive(Default)]
+struct Tally(HashMap<(Refusal, IpAddr), Attempts>);
+
+impl Tally {
+    fn add(&mut self, entry: &LogEntry) {
+        let Some(refused) = find_refusal(&entry.text) else { return };
+        let at = Timestamp::from_ms(entry.at_ns / 1_000_000);
+        let first = || Attempts { host: refused.host, count: 0, first_at: at, last_at: at, myid: entry.myid, line: String::new() };
+        let attempts = self.0.entry((refused.reason, refused.host)).or_insert_with(first);
+        attempts.count = attempts.count.saturating_add(refused.attempts);
+        attempts.first_at = attempts.first_at.min(at);
+        if at >= attempts.last_at {
+            attempts.last_at = at;
+            attempts.myid = entry.myid;
+            attempts.line = quote(entry.text.lines().next().unwrap_or_default());
+        }
+    }
+
+    /// Returns the clients that keep being refused, by reason, those with the most attempts first.
+    fn into_lasting(self) -> BTreeMap<Refusal, Vec<Attempts>> {
+        let mut lasting: BTreeMap<Refusal, Vec<Attempts>> = BTreeMap::new();
+        for ((reason, _), attempts) in self.0 {
+            if attempts.count >= MIN_ATTEMPTS && attempts.first_at.plus_ms(MIN_DURATION_MS) <= attempts.last_at {
+                lasting.entry(reason).or_default().push(attempts);
+            }
+        }
+        lasting.values_mut().for_each(|clients| clients.sort_by_key(|attempts| (Reverse(attempts.count), attempts.host)));
+        lasting
+    }
+}
+
+async fn to_report(scene: &Scene<'_>, reason: Refusal, clients: Vec<Attempts>) -> Option<(Timestamp, ClientReport)> {
+    let worst = clients.first()?;
+    let clue = |attempts: &Attempts, source: ClueSource, text: String| Clue { myid: attempts.myid, at: attempts.last_at, source, text };
+    let mut clues = Vec::new();
+    for attempts in clients.iter().take(MAX_CLUES) {
+        clues.push(clue(attempts, ClueSource::Client, scene.describe_host(&attempts.host.to_string()).await));
+    }
+    clues.push(clue(worst, ClueSource::Log, worst.line.clone()));
+    let last_at = clients.iter().map(|attempts| attempts.last_at).max()?;
+    Some((last_at, ClientReport { problem: ClientProblem::Refused { reason, attempts: worst.count }, clues }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_client_that_is_refused_often_and_for_a_while_counts() {
+        let mut tally = Tally::default();
+        let mut parser = EntryParser::new(1, "zk-0", false);
+        for (host, seconds) in [("10.0.0.1", &[0, 3, 6, 9, 12][..]), ("10.0.0.2", &[0, 1, 1, 2, 2, 3]), ("10.0.0.3", &[0, 20, 40])] {
+            for second in seconds {
+                parser.push(&format!("2026-12-21T14:02:{second:02}Z WARN Client /{host}:4000 failed to SASL authenticate: {{}}"));
+                tally.add(&parser.flush().unwrap());
+            }
+        }
+        let lasting = tally.into_lasting();
+        let found: Vec<_> = lasting[&Refusal::Login].iter().map(|attempts| (attempts.host.to_string(), attempts.count)).collect();
+        assert_eq!(found, [("10.0.0.1".to_owned(), 5)]);
+    }
+}
