@@ -2,7 +2,7 @@
 
 pub mod agreement;
 pub mod certificates;
-pub mod client_survey;
+pub mod client_checks;
 pub mod committed_config;
 pub mod crash_log;
 pub mod default_password;
