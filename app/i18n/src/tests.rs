@@ -38,8 +38,8 @@ fn fleet_headline_names_worst_health_first() {
         let tally = Tally { all: counts.iter().sum(), by_health: counts, changing: 0 };
         (ENGLISH.fleet.headline)(&tally)
     };
-    assert_eq!(headline([1, 2, 3, 2, 38, 1]), "1 ensemble has no quorum; 2 can't lose another voter");
-    assert_eq!(headline([0, 1, 0, 0, 3, 0]), "1 ensemble can't lose another voter");
+    assert_eq!(headline([1, 2, 3, 2, 38, 1]), "1 ensemble has no quorum; 2 at risk");
+    assert_eq!(headline([0, 1, 0, 0, 3, 0]), "1 ensemble is at risk");
     assert_eq!(headline([0, 0, 2, 0, 3, 0]), "2 ensembles are degraded; none is at risk");
     assert_eq!(headline([0, 0, 0, 0, 5, 0]), "All 5 ensembles are healthy");
     assert_eq!(headline([0, 0, 0, 5, 0, 0]), "All 5 ensembles are unknown");

@@ -38,6 +38,7 @@ pub enum Runbook {
     ClientsRefused,
     Growth,
     LoadJump,
+    Unserved,
 }
 
 impl Runbook {
@@ -71,6 +72,7 @@ impl Runbook {
             Self::ClientsRefused => "runbooks/client-limits.md#clients-are-refused",
             Self::Growth => "runbooks/client-limits.md#something-keeps-growing",
             Self::LoadJump => "monitoring/clients.md",
+            Self::Unserved => "runbooks/client-limits.md#a-member-serves-no-new-client",
         }
     }
 
@@ -170,6 +172,7 @@ impl Runbook {
             ClientProblem::Refused { .. } => Self::ClientsRefused,
             ClientProblem::Growth { .. } => Self::Growth,
             ClientProblem::Jump { .. } => Self::LoadJump,
+            ClientProblem::Unserved { .. } => Self::Unserved,
         }
     }
 

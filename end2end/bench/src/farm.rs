@@ -18,7 +18,9 @@ use crate::{
     fleet::{ADMIN_PORT, CLIENT_PORT, Member},
 };
 
+const EXISTS: [u8; 4] = 3_i32.to_be_bytes();
 const GET_DATA: [u8; 4] = 4_i32.to_be_bytes();
+const SYNC: [u8; 4] = 9_i32.to_be_bytes();
 const STAT: [u8; 68] = [0; 68];
 
 /// Serves until the process is killed.
@@ -73,7 +75,7 @@ async fn serve_admin(responses: &Responses, member: Member, mut stream: TcpStrea
     Ok(())
 }
 
-/// Serves just enough of ZooKeeper's protocol for a client to read the configuration and disconnect.
+/// Serves just enough of ZooKeeper's protocol for the canary, and for a client that reads the configuration.
 ///
 /// `length` is the size of the client's connect request. Every `getData` returns `text`.
 async fn serve_session(mut stream: TcpStream, length: u32, text: &str) -> io::Result<()> {
@@ -90,7 +92,12 @@ async fn serve_session(mut stream: TcpStream, length: u32, text: &str) -> io::Re
         let Some((xid, rest)) = request.split_at_checked(4) else { return Ok(()) };
         let zxid = 1_i64.to_be_bytes();
         let error = [0; 4];
-        let body = if rest.starts_with(&GET_DATA) { [&frame(text.as_bytes())[..], &STAT].concat() } else { Vec::new() };
+        let body = match rest.first_chunk() {
+            Some(&EXISTS) => STAT.to_vec(),
+            Some(&GET_DATA) => [&frame(text.as_bytes())[..], &STAT].concat(),
+            Some(&SYNC) => frame(b"/"),
+            _ => Vec::new(),
+        };
         stream.write_all(&frame(&[xid, &zxid, &error, &body].concat())).await?;
     }
 }

@@ -232,6 +232,9 @@ pub struct ProbeConfig {
     /// Interval between checks of a member's connection limit, certificate and clock. 0 disables them, and also routine [comparisons of
     /// members](../monitoring/agreement.md) and the [findings about clients](../monitoring/clients.md#findings-about-clients).
     pub survey_interval_s: u64,
+    /// Interval between the sessions with which each replica [checks that clients are served](../monitoring/health.md#the-canary), per
+    /// ensemble. 0 disables them.
+    pub canary_interval_s: u32,
     /// Timeout of one request.
     pub timeout_ms: u64,
     /// Maximum concurrent requests across all members.

@@ -1,6 +1,7 @@
 //! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to the fleet state, which evaluates it.
 //! Performs no I/O.
 
+pub mod canary;
 mod inspection;
 pub mod join;
 mod mismatches;
@@ -239,6 +240,7 @@ pub struct ProbeState {
     pub polled_at: Option<Instant>,
     /// Facts gathered outside the regular polls.
     pub diagnostics: Diagnostics,
+    pub canary: canary::CanaryState,
 }
 
 impl ProbeState {
@@ -310,6 +312,7 @@ impl ProbeState {
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
         // They would take memory for every member of the fleet.
         mntr.value.paths = Vec::new();
+        mntr.value.load.activity = mntr.value.load.activity.map(|total| self.canary.leave_out(total));
         if let Some(earlier) = &self.mntr {
             mntr.value.load = mntr.value.load.with_means_since(earlier.value.load, mntr.at.ms() - earlier.at.ms());
         }

@@ -60,6 +60,10 @@ fn client_pages(cx: &PlanContext<'_>, finding: &Finding, is_available: &dyn Fn(&
         }
         ClientProblem::SequenceEnds { .. } | ClientProblem::VersionEnds { .. } => [path.map(Remedy::Znode), None],
         ClientProblem::Refused { reason: Refusal::LaterZxid | Refusal::Login, .. } => [Some(Remedy::Logs(String::new())), None],
+        ClientProblem::Unserved { member } => {
+            let pod = cx.status.members.iter().find(|other| Some(other.myid) == *member).map(|member| member.pod.clone());
+            [Some(Remedy::Logs(pod.unwrap_or_default())), None]
+        }
         ClientProblem::EphemeralPaths { .. }
         | ClientProblem::Refused { .. }
         | ClientProblem::Growth { .. }
@@ -102,7 +106,9 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         }
         Finding::Faulty { members, fault } => fault_actions(cx, members, fault),
         Finding::VolumeFills { .. } => action(ActionKind::ExpandVolumes),
-        Finding::MemberCannotJoin { myid, .. } | Finding::VolumeDeleted { myid, last: false, .. } => vec![Remedy::RestartMember(*myid)],
+        Finding::MemberCannotJoin { myid, .. }
+        | Finding::VolumeDeleted { myid, last: false, .. }
+        | Finding::Clients { problem: ClientProblem::Unserved { member: Some(myid) } } => vec![Remedy::RestartMember(*myid)],
         Finding::ZxidRollover { .. } => cx.leader().map(Remedy::RestartMember).into_iter().collect(),
         Finding::SingleMember | Finding::VolumeDeleted { last: true, .. } | Finding::DataInPods { last: true, .. } => {
             vec![Remedy::ScaleTo(3)]

@@ -2,6 +2,7 @@
 
 pub(crate) mod agreement;
 mod buttons;
+pub mod canary;
 mod client_access;
 pub mod clients;
 mod logs;

@@ -63,7 +63,8 @@ pub(super) fn collect(
 ) -> (Vec<Finding>, Vec<(Finding, Explanation)>) {
     let mut findings: Vec<Finding> = Vec::new();
     // They come first among the warnings, because clients may be failing already.
-    let of_clients = if leader.is_some() { clients::check(&reported.clients) } else { Vec::new() };
+    let of_clients =
+        if leader.is_some() { [clients::check_canary(views, now), clients::check(&reported.clients)].concat() } else { Vec::new() };
     findings.extend(of_clients.iter().map(|(finding, _)| finding.clone()));
     findings.extend(if has_unseen_leader { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));

@@ -21,7 +21,7 @@ pub fn health(is_stopped: bool, status: &QuorumStatus, findings: &[Finding]) -> 
     let is_voter_missing = status.quorum.serving < status.quorum.voters;
     // `None` means that the quorum depends on terminating members, which keep it only briefly.
     let next_loss_stops_writes = is_voter_missing && status.fault_tolerance.unwrap_or(0) == 0;
-    if is_inconsistent || next_loss_stops_writes {
+    if is_inconsistent || next_loss_stops_writes || findings.iter().any(Finding::leaves_clients_unserved) {
         return Health::AtRisk;
     }
     let worst = findings.iter().map(Finding::severity).min();

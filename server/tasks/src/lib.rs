@@ -53,7 +53,8 @@ pub fn start(services: &Services, denials: mpsc::Receiver<Denial>, tasks: &TaskT
     tasks.spawn(access::cache::run(services.clone(), stop.clone()));
     tasks.spawn(access::cache::audit_denials(services.clone(), denials, stop.clone()));
     tasks.spawn(ensemble::diagnostics::run(services.clone(), stop.clone()));
-    tasks.spawn(ensemble::client_checks::run(services.clone(), stop.clone()));
+    tasks.spawn(ensemble::client_checks::run_surveys(services.clone(), stop.clone()));
+    tasks.spawn(ensemble::client_checks::run_canaries(services.clone(), stop.clone()));
     tasks.spawn(ensemble::pod_usage::run(services.clone(), stop.clone()));
     tasks.spawn(alerts::run(services.clone(), stop.clone()));
     tasks.spawn(sweep::run(services.clone(), stop.clone()));

@@ -1,6 +1,7 @@
 //! Tests of one ensemble.
 
 mod agreement;
+mod canary;
 mod candidates;
 mod client_limits;
 mod client_load;

@@ -37,6 +37,8 @@ pub struct EnsembleOptions {
     pub jaas: &'static str,
     /// The servers' `jute.maxbuffer`.
     pub max_buffer: Option<u32>,
+    /// Further flags of the servers' JVM.
+    pub jvm_flags: &'static str,
     /// A larger heap than the usual 160 MB. Only servers without a kubelet get it.
     pub heap_mb: Option<u32>,
     /// The TLS client port. If it is 2181, there is no plaintext port.
@@ -132,6 +134,7 @@ impl TestEnsemble {
             (!options.jaas.is_empty()).then(|| "-Djava.security.auth.login.config=/conf/jaas.conf".to_owned()),
             options.heap_mb.map(|megabytes| format!("-Xmx{megabytes}m")),
             options.max_buffer.map(|bytes| format!("-Djute.maxbuffer={bytes}")),
+            (!options.jvm_flags.is_empty()).then(|| options.jvm_flags.to_owned()),
         ];
         let jvm_flags = jvm_flags.into_iter().flatten().collect::<Vec<_>>().join(" ");
         if !jvm_flags.is_empty() {

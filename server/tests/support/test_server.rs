@@ -76,7 +76,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),
         oidc: None,
         session: menagerie_core::config::SessionConfig { secure_cookie: false, ..Default::default() },
-        probe: menagerie_core::config::ProbeConfig { survey_interval_s: 0, ..Default::default() },
+        probe: menagerie_core::config::ProbeConfig { survey_interval_s: 0, canary_interval_s: 0, ..Default::default() },
         operation: menagerie_core::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
         versions: vec![menagerie_model::actions::create::VersionOffer {
             version: "3.9.7".into(),

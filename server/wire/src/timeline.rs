@@ -52,7 +52,7 @@ pub struct Series {
 #[schema(example = json!({"myid": 1, "metric": "latency", "values": [0.4, null, 12.5]}))]
 pub struct SeriesLine {
     pub myid: u8,
-    /// `latency` and `fsync` in milliseconds, `bytes` and `heap` in bytes, `outstanding`, `lag`, `connections`, `znodes`,
+    /// `latency`, `fsync` and `canary` in milliseconds, `bytes` and `heap` in bytes, `outstanding`, `lag`, `connections`, `znodes`,
     /// `watches`, `ephemerals`, and per second `reads`, `writes`, `written_bytes` and `new_sessions`.
     pub metric: String,
     /// One value per step; null if nothing was measured.

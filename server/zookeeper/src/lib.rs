@@ -4,6 +4,7 @@
 //! nor Postgres.
 
 pub mod admin_server;
+pub mod canary;
 pub mod certificates;
 pub mod clients;
 pub mod conf;

@@ -163,14 +163,11 @@ fn headline(tally: &Tally) -> String {
         ),
         Headline::AllHealthy(1) => message!("Your ensemble is healthy", "唯一的集群正常服务"),
         Headline::AllHealthy(n) => message!("All {} are healthy", "全部 {}正常服务", ensembles(n)),
-        Headline::AtRisk(n) => message!("{} can't lose another voter", "{}再有一次故障就会停止服务", ensembles(n)),
+        Headline::AtRisk(n) => plural!(n, ["{} is at risk", "{} are at risk"], ["{}有风险"], ensembles(n)),
         Headline::NoQuorum(n) => plural!(n, ["{} has no quorum", "{} have no quorum"], ["{}失去法定人数"], ensembles(n)),
-        Headline::NoQuorumAndAtRisk(n, m) => plural!(
-            n,
-            ["{} has no quorum; {m} can't lose another voter", "{} have no quorum; {m} can't lose another voter"],
-            ["{}失去法定人数；{m} 个再有一次故障就会停止服务"],
-            ensembles(n)
-        ),
+        Headline::NoQuorumAndAtRisk(n, m) => {
+            plural!(n, ["{} has no quorum; {m} at risk", "{} have no quorum; {m} at risk"], ["{}失去法定人数；{m} 个有风险"], ensembles(n))
+        }
     }
 }
 

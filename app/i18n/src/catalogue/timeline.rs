@@ -63,6 +63,7 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
         text!("Watches", "监听数"),
         text!("Ephemeral znodes", "临时 znode"),
         text!("New sessions", "新会话"),
+        text!("Canary session", "探测会话耗时"),
     ],
     roles: [
         text!("stopped", "已停止"),

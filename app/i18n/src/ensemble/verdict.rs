@@ -12,6 +12,8 @@ pub enum Headline<'a> {
     Maintenance(Maintenance),
     TwoLeaders(&'a [MyId]),
     SeparateServers,
+    /// The members have a quorum, but none serves a new client.
+    Unserved,
     NoQuorum,
     ReadOnly,
     LeaderUnreachable,
@@ -47,6 +49,7 @@ impl<'a> Headline<'a> {
                 });
                 recorded.unwrap_or(Self::Stopped { since: None, by: None })
             }
+            _ if status.findings.iter().any(Finding::leaves_clients_unserved) => Self::Unserved,
             (Health::Healthy, _) if status.quorum.voters == 1 => Self::SingleMember,
             (_, Some(0) | None) if !status.critical_voters().is_empty() && status.weights.is_some() => {
                 Self::CriticalVoters(status.critical_voters())
@@ -124,8 +127,8 @@ impl<'a> Advice<'a> {
     }
 
     fn while_all_serve(status: &'a EnsembleStatus) -> Self {
-        match status.findings.iter().find(|finding| finding.is_data_difference()) {
-            Some(divergence) => Self::FixRootCause(divergence),
+        match status.findings.iter().find(|finding| finding.is_data_difference() || finding.leaves_clients_unserved()) {
+            Some(cause) => Self::FixRootCause(cause),
             None if status.is_low_on_heap() => Self::RaiseHeap,
             None if status.findings.iter().any(|finding| matches!(finding, Finding::MemberLags { .. })) => Self::AwaitSync,
             None => Self::ReadFindings,
@@ -151,6 +154,7 @@ impl Avoid {
                 Self::DeletingVolumes
             }
             Health::NoQuorum => Self::AnyDisruption,
+            Health::AtRisk if status.findings.iter().any(Finding::leaves_clients_unserved) => Self::DeletingVolumes,
             Health::AtRisk => Self::Restarting(voter_ids(status, Member::keeps_serving)),
             Health::Degraded if status.is_low_on_heap() => Self::HeapPressure,
             Health::Degraded => Self::LosingAnotherVoter,

@@ -1,4 +1,4 @@
-//! What clients do to an ensemble whose members are well: a limit that they approach, or a jump of their load.
+//! The trouble of clients whose ensemble answers its polls: a limit that they approach, a jump of their load, or failing sessions.
 //!
 //! These are stored, and shown to everyone who can view the ensemble. So paths and clients are named only in their clues.
 
@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use strum::VariantArray;
 
 use crate::{
+    MyId,
     ensemble::{explanation::Clue, gauge::Gauge},
     variants::variants,
     znodes::{change::QuotaLimit, usage::PACKET_LIMIT},
@@ -55,6 +56,10 @@ pub enum ClientProblem {
         of: LoadKind,
         from: u32,
         to: u32,
+    },
+    /// A member answers polls, but the canary's sessions with it keep failing. `None` stands for every member that answers.
+    Unserved {
+        member: Option<MyId>,
     },
 }
 
@@ -107,10 +112,11 @@ impl ClientProblem {
             Self::Refused { reason: Refusal::TooManyConnections, .. } => "connections_refused",
             Self::Growth { .. } => "keeps_growing",
             Self::Jump { .. } => "load_jump",
+            Self::Unserved { .. } => "clients_unserved",
         }
     }
 
-    /// Returns the gauge that measures it, and the value. A jump has none, because it is no reason for an alert.
+    /// Returns the gauge that measures it, and the value. A jump is no reason for an alert, and failing sessions change the health.
     pub fn measure(self) -> Option<(Gauge, f64)> {
         let percent = |part: u64, whole: u64| part as f64 * 100.0 / whole.max(1) as f64;
         Some(match self {
@@ -122,7 +128,7 @@ impl ClientProblem {
             Self::Quota { used, limit, .. } => (Gauge::Quota, percent(used, limit)),
             Self::Refused { attempts, .. } => (Gauge::Refusals, attempts.into()),
             Self::Growth { hours_left, .. } => (Gauge::HeapLeft, f64::from(hours_left) / 24.0),
-            Self::Jump { .. } => return None,
+            Self::Jump { .. } | Self::Unserved { .. } => return None,
         })
     }
 }

@@ -21,6 +21,8 @@ pub struct Diagnostics {
     /// The effective settings, as reported by the member.
     pub settings: RunningSettings,
     pub clients: ClientGauges,
+    /// How long the canary's last session took, in tenths of a millisecond.
+    pub canary_latency: Option<u32>,
 }
 
 /// The worst values of the [gauges](crate::ensemble::gauge::Gauge) about clients, in their units.

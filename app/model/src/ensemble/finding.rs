@@ -348,6 +348,11 @@ impl Finding {
         if let Finding::Faulty { fault, .. } = self { Some(fault) } else { None }
     }
 
+    /// Returns whether it says that no member serves a new client, although they answer polls.
+    pub const fn leaves_clients_unserved(&self) -> bool {
+        matches!(self, Finding::Clients { problem: ClientProblem::Unserved { member: None } })
+    }
+
     /// Returns whether several members accept writes without each other.
     pub const fn is_split(&self) -> bool {
         matches!(self, Finding::TwoLeaders { .. } | Finding::Faulty { fault: ServerFault::RunsStandalone, .. })
@@ -405,6 +410,8 @@ impl Finding {
             | Finding::TlsOnly { .. }
             | Finding::ExternalMembers { in_sync: false, .. }
             | Finding::KubernetesUnreachable { .. } => Health::Unknown,
+            Finding::Clients { problem: ClientProblem::Unserved { member: None } } => Health::AtRisk,
+            Finding::Clients { problem: ClientProblem::Unserved { .. } } => Health::Degraded,
             Finding::HeapPressure { data_mb, heap_mb } if heap::is_half_full(*data_mb, *heap_mb) => Health::Degraded,
             Finding::SingleMember
             | Finding::EvenVoters { .. }

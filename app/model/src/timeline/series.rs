@@ -40,6 +40,8 @@ pub enum Metric {
     Ephemerals = 13,
     /// Requests for a new or resumed session, in tenths per second.
     NewSessions = 14,
+    /// The time to open a session, sync and read, in tenths of a millisecond.
+    Canary = 15,
 }
 
 /// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes are stored, so the order must not
@@ -67,7 +69,7 @@ impl Metric {
     /// Converts a value to milliseconds, bytes, a count, or one of the last two per second.
     pub fn in_base_unit(self, value: u32) -> f64 {
         match self {
-            Self::Latency | Self::Fsync | Self::Reads | Self::Writes | Self::NewSessions => f64::from(value) / 10.0,
+            Self::Latency | Self::Fsync | Self::Reads | Self::Writes | Self::NewSessions | Self::Canary => f64::from(value) / 10.0,
             Self::Bytes => f64::from(value) * 1e3,
             Self::Heap => f64::from(value) * 1e6,
             _ => value.into(),

@@ -19,6 +19,7 @@ impl Default for ProbeConfig {
             mntr_interval_ms: 15_000,
             calm_interval_ms: 8_000,
             survey_interval_s: 600,
+            canary_interval_s: 60,
             timeout_ms: 2_000,
             concurrency: 64,
         }

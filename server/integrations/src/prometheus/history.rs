@@ -61,7 +61,7 @@ fn build_query(metric: Metric, matchers: &str, step: i64) -> Option<String> {
     };
     let rate = |name: &str| with_prefixes(&|prefix| format!("sum by (pod) (rate({prefix}{name}{{{matchers}}}[{step}s]))"));
     Some(match metric {
-        Metric::Role | Metric::Lag => return None,
+        Metric::Role | Metric::Lag | Metric::Canary => return None,
         Metric::Latency => mean(&["readlatency", "updatelatency"]),
         Metric::Fsync => mean(&["fsynctime"]),
         Metric::Outstanding => peak("outstanding_requests", ""),

@@ -18,7 +18,7 @@ use menagerie_model::{
 use menagerie_store::EncryptedCredential;
 use menagerie_zookeeper::{
     login,
-    session::{Host, Hosts, Session, SessionError, SessionParams, Sessions},
+    session::{Host, Hosts, SaslLogin, Session, SessionError, SessionParams, Sessions},
 };
 use moka::future::Cache;
 use secrecy::SecretString;
@@ -32,12 +32,20 @@ use super::ZnodeService;
 const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The sessions that this replica has used lately, by ensemble and ID.
-pub(super) struct OwnSessions(Cache<(EnsembleName, i64), ()>);
+pub(super) struct OwnSessions {
+    pooled: Cache<(EnsembleName, i64), ()>,
+    /// Apart, because a fleet's canaries would push the others out.
+    brief: Cache<(EnsembleName, i64), ()>,
+}
 
 impl Default for OwnSessions {
     fn default() -> Self {
-        // A backup or a comparison uses its session for long without asking for it again.
-        Self(Cache::builder().max_capacity(2_000).time_to_idle(Duration::from_secs(3_600)).build())
+        Self {
+            // A backup or a comparison uses its session for long without asking for it again.
+            pooled: Cache::builder().max_capacity(2_000).time_to_idle(Duration::from_secs(3_600)).build(),
+            // For as long as the survey may find them in a log.
+            brief: Cache::builder().time_to_live(Duration::from_secs(660)).build(),
+        }
     }
 }
 
@@ -180,13 +188,19 @@ impl ZnodeService {
             SessionParams { hosts, logins }
         };
         let session = sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))?;
-        self.znodes.own_sessions.0.get_with((name.clone(), session.id()), async {}).await;
+        self.znodes.own_sessions.pooled.get_with((name.clone(), session.id()), async {}).await;
         Ok(session)
     }
 
     /// Returns whether this replica has used the session lately.
     pub(crate) fn is_own_session(&self, name: &EnsembleName, id: i64) -> bool {
-        self.znodes.own_sessions.0.contains_key(&(name.clone(), id))
+        let key = (name.clone(), id);
+        self.znodes.own_sessions.pooled.contains_key(&key) || self.znodes.own_sessions.brief.contains_key(&key)
+    }
+
+    /// Labels a session that ends within seconds.
+    pub(crate) async fn add_brief_session(&self, name: &EnsembleName, id: i64) {
+        self.znodes.own_sessions.brief.insert((name.clone(), id), ()).await;
     }
 
     /// Returns the user names of the digest credentials that also cover ensembles which the caller has no permission to change.
@@ -265,6 +279,28 @@ impl ZnodeService {
     /// Returns the members to try, in order, with the handles that keep them reachable.
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
         self.hosts(name, &TlsPolicy::default(), None).await
+    }
+
+    /// Returns the routes to one member for a session that only reads the root. The last is the one that asks least of the client.
+    ///
+    /// Stored credentials are used only if asked for, or if the member needs TLS, because they may be meant for other ensembles.
+    pub(crate) async fn routes_to(&self, name: &EnsembleName, member: &Member, with_credentials: bool) -> Hosts {
+        let usable = self.access().usable_credentials(name);
+        let mut stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
+        stored.retain(|encrypted| match encrypted.credential.scheme {
+            Scheme::Tls => with_credentials || self.is_tls_only(name, member),
+            Scheme::Sasl => with_credentials,
+            Scheme::Digest | Scheme::Super => false,
+        });
+        let mut routes = self.hosts(name, &self.tls_policy(name, &stored), Some(&member.pod)).await;
+        stored.retain(|encrypted| encrypted.credential.scheme == Scheme::Sasl);
+        if let Some((credential, password)) = self.logins(name, &stored).await.pop() {
+            let login = SaslLogin { user: credential.user, password };
+            for host in &mut routes.hosts {
+                host.sasl.get_or_insert_with(|| login.clone());
+            }
+        }
+        routes
     }
 
     async fn hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy, pod: Option<&str>) -> Hosts {

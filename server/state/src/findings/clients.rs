@@ -1,15 +1,37 @@
 //! Turns what was measured about clients into gauges, and into findings where it passes the default limit of an alert rule.
 
 use menagerie_model::{
+    MemberState, Timestamp,
     alerts::Rule,
     ensemble::{
         client_problem::{ClientProblem, ClientReport},
         diagnostics::ClientGauges,
-        explanation::Explanation,
+        explanation::{Clue, ClueSource, Explanation},
         finding::Finding,
         gauge::Gauge,
     },
 };
+
+use crate::projection::MemberView;
+
+/// Reports the members with which the canary keeps failing: each by itself, or all as one finding.
+pub fn check_canary(views: &[MemberView<'_>], now: Timestamp) -> Vec<(Finding, Explanation)> {
+    let to_clue = |view: &MemberView<'_>| {
+        let failures = view.probe.canary.failures(view.probe.serving_since, now).filter(|failures| failures.is_lasting())?;
+        let text = format!("{}: {}", failures.last.request, if failures.last.is_timeout { "timed out" } else { "refused" });
+        Some(Clue { myid: view.member.myid, at: failures.last_at, source: ClueSource::Poll, text })
+    };
+    let to_finding =
+        |member, clues| (Finding::Clients { problem: ClientProblem::Unserved { member } }, Explanation { clues, ..Explanation::default() });
+    let serving = || views.iter().filter(|view| view.member.state.is_serving());
+    let clues: Vec<Clue> = serving().filter_map(to_clue).collect();
+    // A member that can't be polled may well serve.
+    let has_unseen = views.iter().any(|view| view.member.state == MemberState::Unknown);
+    if !clues.is_empty() && clues.len() == serving().count() && !has_unseen {
+        return vec![to_finding(None, clues)];
+    }
+    clues.into_iter().map(|clue| to_finding(Some(clue.myid), vec![clue])).collect()
+}
 
 pub fn check(reports: &[ClientReport]) -> Vec<(Finding, Explanation)> {
     let to_finding = |report: &ClientReport| {

@@ -43,6 +43,7 @@ pub fn project(observed: &ObservedMember, probe: Option<&ProbeState>, heap_mb: O
             settings,
             dropouts: probe.map_or(0, |probe| probe.dropouts),
             stalled_at: probe.and_then(|probe| probe.stalled_at),
+            canary_latency: probe.and_then(|probe| probe.canary.latency(now)),
             ..probe.map(|probe| probe.diagnostics).unwrap_or_default()
         },
     }

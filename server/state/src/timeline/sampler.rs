@@ -87,17 +87,18 @@ fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>
         Metric::Bytes => mntr?.value.data_size?.div_ceil(1_000),
         Metric::Fsync => mntr?.value.load.fsync?,
         Metric::Heap => mntr?.value.load.heap?.div_ceil(1_000_000),
-        Metric::Reads => round_rate(mntr?.value.load.rates?.reads),
-        Metric::Writes => round_rate(on_leader?.value.load.rates?.writes),
-        Metric::WrittenBytes => round_rate(on_leader?.value.load.rates?.written_bytes.div_ceil(10)),
+        Metric::Reads => to_two_digits(mntr?.value.load.rates?.reads),
+        Metric::Writes => to_two_digits(on_leader?.value.load.rates?.writes),
+        Metric::WrittenBytes => to_two_digits(on_leader?.value.load.rates?.written_bytes.div_ceil(10)),
         Metric::Watches => mntr?.value.watches?,
         Metric::Ephemerals => on_leader?.value.ephemerals?,
-        Metric::NewSessions => round_rate(mntr?.value.load.rates?.connects),
+        Metric::NewSessions => to_two_digits(mntr?.value.load.rates?.connects),
+        Metric::Canary => to_two_digits(member.current_srvr().and(member.diagnostics.canary_latency)?.into()),
     })
 }
 
 /// Rounds to two significant digits. The others are noise, which would take most of the history's space.
-fn round_rate(rate: u64) -> u64 {
-    let step = 10_u64.pow(rate.checked_ilog10().unwrap_or(0).saturating_sub(1));
-    rate.saturating_add(step / 2) / step * step
+fn to_two_digits(value: u64) -> u64 {
+    let step = 10_u64.pow(value.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    value.saturating_add(step / 2) / step * step
 }

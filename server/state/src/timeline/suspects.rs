@@ -60,7 +60,7 @@ fn find_spike(series: &Series, line: &Line) -> Option<Entry> {
         Metric::Latency | Metric::Fsync => 200,
         Metric::NewSessions => 50,
         Metric::Lag | Metric::Znodes | Metric::Bytes | Metric::Writes | Metric::Ephemerals => 1_000,
-        Metric::Reads | Metric::Watches => 10_000,
+        Metric::Reads | Metric::Watches | Metric::Canary => 10_000,
         Metric::WrittenBytes => 100_000,
     };
     let (before, recent) = line.values.split_at(series.point(series.span().end.plus_ms(-RECENT_MS))?);

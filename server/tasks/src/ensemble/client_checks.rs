@@ -1,4 +1,4 @@
-//! Runs the survey of each ensemble's clients, a few ensembles at a time.
+//! Runs the survey of each ensemble's clients and its canary, a few ensembles at a time.
 
 use std::{
     collections::{HashMap, HashSet, VecDeque},
@@ -6,36 +6,78 @@ use std::{
 };
 
 use futures::{StreamExt, stream::FuturesUnordered};
-use menagerie_model::{EnsembleName, Uid};
-use menagerie_service::{Services, ensemble::clients::survey::Survey};
+use menagerie_model::{EnsembleName, EnsembleStatus, Uid};
+use menagerie_service::{
+    Services,
+    ensemble::{canary::Canary, clients::survey::Survey},
+};
 use tokio::time::{MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
 
 const UPDATE_INTERVAL: Duration = Duration::from_secs(5);
-const MAX_CONCURRENT_RUNS: usize = 4;
 
 type Key = (EnsembleName, Uid);
 
-/// Surveys until cancelled.
-pub(crate) async fn run(services: Services, stop: CancellationToken) {
-    if services.config.probe.survey_interval_s > 0 {
-        stop.run_until_cancelled(survey(&services)).await;
+/// Recurring work on one ensemble, with its state.
+trait Check: Default {
+    const MAX_CONCURRENT_RUNS: usize;
+
+    /// Returns whether a run is due. Makes no requests.
+    fn update(&mut self, services: &Services, status: &EnsembleStatus) -> bool;
+
+    async fn run(&mut self, services: &Services, status: &EnsembleStatus);
+}
+
+impl Check for Survey {
+    const MAX_CONCURRENT_RUNS: usize = 4;
+
+    fn update(&mut self, services: &Services, status: &EnsembleStatus) -> bool {
+        services.ensembles().update_survey(self, status)
+    }
+
+    async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
+        services.ensembles().run_survey(self, status).await;
     }
 }
 
-async fn survey(services: &Services) {
-    // A survey is in one of these three places.
-    let mut idle: HashMap<Key, Box<Survey>> = HashMap::new();
-    let mut waiting: VecDeque<(Key, Box<Survey>)> = VecDeque::new();
+impl Check for Canary {
+    /// A session that fails takes seconds.
+    const MAX_CONCURRENT_RUNS: usize = 32;
+
+    fn update(&mut self, services: &Services, status: &EnsembleStatus) -> bool {
+        services.ensembles().is_canary_due(self, status)
+    }
+
+    async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
+        services.ensembles().run_canary(self, status).await;
+    }
+}
+
+pub(crate) async fn run_surveys(services: Services, stop: CancellationToken) {
+    stop.run_until_cancelled(repeat::<Survey>(&services, services.config.probe.survey_interval_s)).await;
+}
+
+pub(crate) async fn run_canaries(services: Services, stop: CancellationToken) {
+    stop.run_until_cancelled(repeat::<Canary>(&services, services.config.probe.canary_interval_s.into())).await;
+}
+
+/// Returns at once if the configured interval is 0.
+async fn repeat<C: Check>(services: &Services, interval_s: u64) {
+    if interval_s == 0 {
+        return;
+    }
+    // A check is in one of these three places.
+    let mut idle: HashMap<Key, Box<C>> = HashMap::new();
+    let mut waiting: VecDeque<(Key, Box<C>)> = VecDeque::new();
     let mut running = FuturesUnordered::new();
     let mut busy: HashSet<Key> = HashSet::new();
-    let mut ticks = interval(UPDATE_INTERVAL.min(Duration::from_secs(services.config.probe.survey_interval_s)));
+    let mut ticks = interval(UPDATE_INTERVAL.min(Duration::from_secs(interval_s)));
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         tokio::select! {
-            Some((key, survey)) = running.next() => {
+            Some((key, check)) = running.next() => {
                 busy.remove(&key);
-                idle.insert(key, survey);
+                idle.insert(key, check);
             }
             _ = ticks.tick() => {
                 let mut previous = std::mem::take(&mut idle);
@@ -44,28 +86,28 @@ async fn survey(services: &Services) {
                     if busy.contains(&key) {
                         continue;
                     }
-                    let mut survey = previous.remove(&key).unwrap_or_default();
-                    if services.ensembles().update_survey(&mut survey, &status) {
+                    let mut check = previous.remove(&key).unwrap_or_default();
+                    if check.update(services, &status) {
                         busy.insert(key.clone());
-                        waiting.push_back((key, survey));
+                        waiting.push_back((key, check));
                     } else {
-                        idle.insert(key, survey);
+                        idle.insert(key, check);
                     }
                 }
             }
         }
-        while running.len() < MAX_CONCURRENT_RUNS
-            && let Some((key, survey)) = waiting.pop_front()
+        while running.len() < C::MAX_CONCURRENT_RUNS
+            && let Some((key, check)) = waiting.pop_front()
         {
-            running.push(run_one(services, key, survey));
+            running.push(run_one(services, key, check));
         }
     }
 }
 
-async fn run_one(services: &Services, key: Key, mut survey: Box<Survey>) -> (Key, Box<Survey>) {
+async fn run_one<C: Check>(services: &Services, key: Key, mut check: Box<C>) -> (Key, Box<C>) {
     let (name, uid) = &key;
     if let Some(row) = services.state.statuses.find(name).filter(|row| row.status.uid == *uid) {
-        services.ensembles().run_survey(&mut survey, &row.status).await;
+        check.run(services, &row.status).await;
     }
-    (key, survey)
+    (key, check)
 }

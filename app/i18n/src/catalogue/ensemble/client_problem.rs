@@ -77,6 +77,14 @@ pub fn fact(problem: ClientProblem) -> String {
             });
             message!("{} have jumped to {to}, from at most {from}.", "{}已从最高 {from} 跃升至 {to}。", load(of))
         }
+        ClientProblem::Unserved { member: Some(myid) } => message!(
+            "Member {myid} answers polls, but serves no new client. Menagerie's last three sessions with it have failed.",
+            "成员 {myid} 能应答轮询，但无法为新客户端提供服务。Menagerie 最近三次与它建立的会话都失败了。"
+        ),
+        ClientProblem::Unserved { member: None } => message!(
+            "The members answer polls, but none serves a new client. Menagerie's last three sessions with each have failed.",
+            "各成员能应答轮询，但都无法为新客户端提供服务。Menagerie 最近三次与每个成员建立的会话都失败了。"
+        ),
     }
 }
 
@@ -129,5 +137,11 @@ pub const fn advice(problem: ClientProblem) -> &'static str {
             text!("find the holder under Clients. Restarting it frees them.", "在“客户端”页找到持有者；重启它即可释放。")
         }
         ClientProblem::Jump { .. } => text!("check under Clients whether that is intended.", "在“客户端”页确认这是否符合预期。"),
+        ClientProblem::Unserved { member: Some(_) } => {
+            text!("read the member's log, and restart it if that shows no cause.", "查看该成员的日志；若找不到原因，请重启它。")
+        }
+        ClientProblem::Unserved { member: None } => {
+            text!("read the leader's log, and check the members' disks.", "查看 Leader 的日志，并检查各成员的磁盘。")
+        }
     }
 }

@@ -31,6 +31,7 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
         Headline::SeparateServers => {
             message!("Separate servers since {since}; clients see different data", "自 {since} 起各服务器独立运行；客户端看到的数据不同")
         }
+        Headline::Unserved => message!("{health}; no member serves a new client", "{health}；没有成员能为新客户端提供服务"),
         Headline::ReadOnly => {
             message!("No quorum since {since}; only read-only clients are served", "自 {since} 起失去法定人数；仅为只读客户端服务")
         }

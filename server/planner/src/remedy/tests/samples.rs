@@ -92,6 +92,7 @@ fn client_problems() -> Vec<ClientProblem> {
         ClientProblem::Refused { reason: Refusal::Login, attempts: 3 },
         ClientProblem::Growth { of: Growing::Tree, per_hour: 3, hours_left: 3 },
         ClientProblem::Jump { of: LoadKind::Writes, from: 3, to: 3 },
+        ClientProblem::Unserved { member: Some(3) },
     ])
 }
 

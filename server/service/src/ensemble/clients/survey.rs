@@ -122,6 +122,7 @@ impl EnsembleService {
             survey.tree.add_suspects(suspects);
         }
         survey.trends.update(&scene);
+        survey.refusals.update(&scene);
         self.state.set_client_reports(&status.name, &status.uid, survey.reports(scene.now), scene.now);
         survey.ephemerals.is_due(&scene)
             || survey.refusals.is_due(&scene)

@@ -33,6 +33,8 @@ const MAX_DOUBLINGS: u8 = 3;
 /// A client that meets a lagging member, or starts before its password is valid, is refused only briefly.
 const MIN_ATTEMPTS: u32 = 5;
 const MIN_DURATION_MS: i64 = 10_000;
+/// The canaries of other replicas connect too, so this many attempts a minute are no reason to read.
+const USUAL_ATTEMPTS: u64 = 2;
 /// The lines that are read at most. A failed login takes about 15.
 const TAIL_LINES: u32 = 2_000;
 const LOG_TIMEOUT: Duration = Duration::from_secs(15);
@@ -43,6 +45,8 @@ pub struct RefusalCheck {
     connects: Option<u64>,
     at: Option<Timestamp>,
     empty_reads: u8,
+    /// When the usual attempts were last added to `connects`.
+    discounted_at: Option<Timestamp>,
     /// Each with the time of its last attempt.
     reports: Vec<(Timestamp, ClientReport)>,
 }
@@ -50,6 +54,17 @@ pub struct RefusalCheck {
 impl RefusalCheck {
     pub fn reports(&self, now: Timestamp) -> impl Iterator<Item = ClientReport> {
         self.reports.iter().filter(move |(last_at, _)| last_at.plus_ms(WINDOW_MS) > now).map(|(_, report)| report.clone())
+    }
+
+    pub fn update(&mut self, scene: &Scene<'_>) {
+        if self.discounted_at.is_some_and(|at| (0..MINUTE).contains(&(scene.now.ms() - at.ms()))) {
+            return;
+        }
+        self.discounted_at = Some(scene.now);
+        let before = self.connects.unwrap_or_default();
+        if let Some(count) = connects(scene).filter(|count| *count > before) {
+            self.connects = Some(count.min(before + USUAL_ATTEMPTS));
+        }
     }
 
     pub fn is_due(&self, scene: &Scene<'_>) -> bool {
