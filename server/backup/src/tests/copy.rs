@@ -119,3 +119,33 @@ fn unencrypted_backup_opens_with_tar_and_sha256sum() {
     assert!(output.status.success(), "{output:?}");
     assert_eq!(DataDir::find(folder.path()).unwrap().unwrap().load(u64::MAX).unwrap().tree, history("3.9.4")[0x90 - 1].1);
 }
+
+#[test]
+fn sessions_count_as_idle_only_if_the_recorded_tree_stays_the_same() {
+    for name in RECORDINGS {
+        let history = history(name);
+        let mut volume = FakeVolume::recorded(name);
+        let mut idle = 0;
+        for pair in history.windows(2) {
+            let [(before, earlier_tree), (transaction, tree)] = pair else { continue };
+            let from = volume.ship(&position(0), before.zxid.0).unwrap().1.last;
+            let mut member = volume.clone();
+            member.files.retain(|file, _| Some(file) == from.record.as_ref().map(|(log, _)| log));
+            if has_only_sessions(&mut member, &from, transaction.zxid).unwrap() {
+                assert_eq!(tree.znodes(), earlier_tree.znodes(), "{name} {}", transaction.zxid);
+                idle += 1;
+            }
+        }
+        assert!(idle > 0, "{name}");
+    }
+}
+
+#[test]
+fn sessions_are_shipped_once_their_log_could_be_purged() {
+    let mut member = volume(&[0], &[log(1..=5)]);
+    let from = member.ship(&position(1), 2).unwrap().1.last;
+    for (committed, is_idle) in [(5, true), (6, false), (EPOCH_1, false)] {
+        assert_eq!(has_only_sessions(&mut member, &from, Zxid(committed)).unwrap(), is_idle, "{committed}");
+    }
+    assert!(!has_only_sessions(&mut volume(&[0], &[log(1..=5), log([6])]), &from, Zxid(5)).unwrap());
+}

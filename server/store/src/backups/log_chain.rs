@@ -20,8 +20,17 @@ pub struct LogChain {
     /// The pod that it was read from, with the log's name and the offset in it.
     pub last_member: String,
     pub last_record: Option<(String, u64)>,
+    /// If it is later than `last_zxid`, the transactions up to it change no znode, and aren't shipped.
+    pub idle_zxid: Zxid,
     pub is_open: bool,
     pub error: Option<String>,
+}
+
+impl LogChain {
+    /// Returns the last zxid whose data the chain has.
+    pub fn covered_zxid(&self) -> Zxid {
+        self.last_zxid.max(self.idle_zxid)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +74,7 @@ impl Store {
              where id = (select id from log_chain where is_open and claimed_at <= $2 and id <> all($3)
                          order by claimed_at limit 1 for update skip locked)
              returning id, cluster, namespace, ensemble, ensemble_uid, began_at, covered_until, last_zxid, last_at, last_member, last_file,
-                 last_offset, is_open, error",
+                 last_offset, idle_zxid, is_open, error",
             now.to_datetime(),
             due.to_datetime(),
             busy,
@@ -79,7 +88,7 @@ impl Store {
         let query = sqlx::query_scalar!(
             r#"with extended as (
                    update log_chain set covered_until = greatest(covered_until, $3), last_zxid = $4, last_at = $5, last_member = $6,
-                       last_file = $7, last_offset = $8, error = null
+                       last_file = $7, last_offset = $8, idle_zxid = greatest(idle_zxid, $12), error = null
                    where id = $1 and is_open and last_zxid = $2 returning id
                ), added as (
                    insert into log_segment (chain, last_zxid, shipped_at, is_encrypted, first_at)
@@ -97,6 +106,7 @@ impl Store {
             segment.map(|segment| segment.shipped_at.to_datetime()),
             segment.map(|segment| segment.is_encrypted),
             segment.map(|segment| segment.first_at.to_datetime()),
+            chain.idle_zxid.0.cast_signed(),
         );
         run_query("record shipped logs", query.fetch_one(&self.pool)).await
     }
@@ -164,7 +174,7 @@ impl Store {
         let query = sqlx::query_as!(
             Row,
             "select id, cluster, namespace, ensemble, ensemble_uid, began_at, covered_until, last_zxid, last_at, last_member, last_file,
-                 last_offset, is_open, error
+                 last_offset, idle_zxid, is_open, error
              from log_chain where cluster = $1 and namespace = $2 and ensemble = $3 order by id desc",
             name.cluster,
             name.namespace,
@@ -228,6 +238,7 @@ struct Row {
     last_member: String,
     last_file: Option<String>,
     last_offset: Option<i64>,
+    idle_zxid: i64,
     is_open: bool,
     error: Option<String>,
 }
@@ -244,6 +255,7 @@ impl From<Row> for LogChain {
             last_at: row.last_at.map(Timestamp::from),
             last_member: row.last_member,
             last_record: row.last_file.zip(row.last_offset.map(i64::cast_unsigned)),
+            idle_zxid: Zxid(row.idle_zxid.cast_unsigned()),
             is_open: row.is_open,
             error: row.error,
         }

@@ -38,3 +38,30 @@ async fn loser_of_a_race_removes_its_segment_only_if_no_chain_lists_it() {
     let added: Vec<String> = files().into_iter().filter(|file| !before.contains(file)).collect();
     assert!(matches!(&added[..], [file] if segments.iter().any(|segment| *file == file_name(segment.shipped_at, true))), "{added:?}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn sessions_without_writes_cause_no_segment_and_their_zxid_can_be_restored() {
+    let fixture = Fixture::new(1).await;
+    let (services, name) = (fixture.services(), fixture.name());
+    back_up(&fixture.server, &name).await;
+    fixture.run(&["zk.create('/kept')"]).await;
+    fixture.wait_until_shipped(next_second().await).await;
+    let expected = fixture.dump().await;
+    let chain = async || services.store.log_chains(&name).await.unwrap().remove(0);
+    let shipped = chain().await.last_zxid;
+
+    fixture.run(&["zk.exists('/')"]).await;
+    fixture.wait_until_shipped(next_second().await).await;
+    let idle = chain().await;
+    assert!(idle.last_zxid == shipped && idle.idle_zxid > shipped, "{idle:?}");
+
+    let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
+    let plan = succeed(&shell, &["plan", "restore", &name.to_string(), "--to", &idle.idle_zxid.to_string()]).await;
+    assert!(plan.contains(&shipped.to_string()), "{plan}");
+    fixture.run(&["zk.delete('/kept')"]).await;
+    fixture.wait_until_shipped(next_second().await).await;
+    assert!(chain().await.last_zxid > idle.idle_zxid);
+    let at = idle.covered_until.floor_to_second().rfc3339();
+    succeed(&shell, &["restore", &name.to_string(), "--to", &at, "--outage", "--reason", "INC-1", "--wait"]).await;
+    assert_eq!(fixture.dump().await, expected);
+}

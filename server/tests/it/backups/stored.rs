@@ -187,6 +187,7 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
         last_at: last.at,
         last_member: "zk-0".into(),
         last_record: None,
+        idle_zxid: Zxid(0),
         is_open: true,
         error: None,
     };

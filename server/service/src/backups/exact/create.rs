@@ -275,6 +275,7 @@ fn first_link(name: &EnsembleName, backup: &ExactBackup, copied: Copied) -> LogC
         last_at: copied.last.at,
         last_member: backup.member.clone(),
         last_record: copied.last.record,
+        idle_zxid: Zxid(0),
         is_open: true,
         error: None,
     }

@@ -87,10 +87,13 @@ impl BackupService {
     ) -> Result<StoredPoint> {
         let chains = self.store.log_chains(name).await?;
         let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(|blocker| {
-            let unshipped = self.shipping_chain(backups, &chains).filter(|chain| chain.last_zxid < zxid && self.has_applied(name, zxid));
+            let unshipped =
+                self.shipping_chain(backups, &chains).filter(|chain| chain.covered_zxid() < zxid && self.has_applied(name, zxid));
             blocked(unshipped.map_or(blocker, |chain| BackupBlocker::NotShippedYet { wait_s: self.next_segment_s(chain) }))
         })?;
-        let Some(chain) = chain else { return Ok(StoredPoint::at_backup(name, backup)) };
+        let Some(chain) = chain.filter(|chain| chain.last_zxid > backup.zxid) else { return Ok(StoredPoint::at_backup(name, backup)) };
+        // The transactions after the last shipped one have changed no znode.
+        let zxid = zxid.min(chain.last_zxid);
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         segments.truncate(count_needed(&segments, Until::Zxid(zxid)));
         let last = LastWrite { zxid, at: segments.last().map(|segment| segment.first_at) };
@@ -141,8 +144,8 @@ impl BackupService {
         let point = StoredPoint::at_backup(name, backup);
         let Some(chain) = chain else { return Ok(Some(point)) };
         let segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
-        let last = LastWrite { zxid: chain.last_zxid, at: Some(chain.covered_until) };
-        Ok(Some(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(chain.last_zxid), last, ..point }))
+        let last = LastWrite { zxid: chain.last_zxid.max(backup.zxid), at: Some(chain.covered_until) };
+        Ok(Some(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(last.zxid), last, ..point }))
     }
 
     /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the newest backup.
@@ -186,7 +189,7 @@ pub(super) fn count_needed(segments: &[LogSegment], until: Until) -> usize {
 
 /// Returns the newest backup that was taken while the ensemble served, with its chain if it has one. `backups` is newest first.
 fn find_latest_start<'a>(backups: &'a [ExactBackup], chains: &'a [LogChain]) -> Option<(&'a ExactBackup, Option<&'a LogChain>)> {
-    let chain_of = |backup: &ExactBackup| chains.iter().find(|chain| continues(chain, backup) && chain.last_zxid >= backup.zxid);
+    let chain_of = |backup: &ExactBackup| chains.iter().find(|chain| continues(chain, backup) && chain.covered_zxid() >= backup.zxid);
     let mut starts = backups.iter().filter(|backup| backup.is_committed()).map(|backup| (backup, chain_of(backup)));
     let (newest, chain) = starts.next()?;
     if chain.is_some() || newest.cause != BackupCause::Found {
@@ -214,7 +217,7 @@ fn find_zxid_start<'a>(
     let candidates = backups.iter().filter(|backup| backup.is_done() && chosen.is_none_or(|of| of.ensemble_uid == backup.ensemble_uid));
     let mut starts = candidates.filter_map(|backup| match backup.zxid.cmp(&zxid) {
         Ordering::Equal => Some((backup, None)),
-        Ordering::Less => Some((backup, Some(chains.iter().find(|chain| zxid <= chain.last_zxid && continues(chain, backup))?))),
+        Ordering::Less => Some((backup, Some(chains.iter().find(|chain| zxid <= chain.covered_zxid() && continues(chain, backup))?))),
         Ordering::Greater => None,
     });
     let start = starts.next().ok_or(BackupBlocker::NotCovered)?;
@@ -262,6 +265,7 @@ mod tests {
             last_at: None,
             last_member: String::new(),
             last_record: None,
+            idle_zxid: Zxid(0),
             is_open: false,
             error: None,
         }

@@ -374,6 +374,7 @@ fn to_chain(name: &EnsembleName, run: &[Segment], backups: &[ExactBackup], chain
         last_at: Some(last.last_at),
         last_member: String::new(),
         last_record: None,
+        idle_zxid: Zxid(0),
         is_open: false,
         error: None,
     };

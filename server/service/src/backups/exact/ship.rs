@@ -2,8 +2,8 @@
 //!
 //! A chain ends only if every voter's logs prove that it can't be continued. A new backup then begins the next one.
 
-use menagerie_backup::{Error as FileError, LogPosition, Manifest, write_segment};
-use menagerie_core::error::Result;
+use menagerie_backup::{Error as FileError, LogPosition, Manifest, has_only_sessions, write_segment};
+use menagerie_core::error::{LogError, Result};
 use menagerie_datadir::has_reached;
 use menagerie_model::{EnsembleName, Timestamp, Zxid};
 use menagerie_store::{LogChain, LogSegment};
@@ -91,11 +91,15 @@ impl BackupService {
         let on_leader = self.leader_zxid(&chain.ensemble).await;
         let (committed, _) = self.committed_zxid(&chain.ensemble, &pod).await.map_err(|error| WriteFailure::Source(error.into()))?;
         let mut extended = chain.clone();
-        let is_idle = committed == chain.last_zxid;
         if committed < chain.last_zxid {
             return Err(WriteFailure::Source(FileError::EndsEarly { reached: committed, needed: chain.last_zxid }));
         }
-        let segment = if is_idle { None } else { self.store_segment(member, committed, shipped_at, &mut extended).await? };
+        let segment = if is_idle(member, chain, committed).await {
+            extended.idle_zxid = committed;
+            None
+        } else {
+            self.store_segment(member, committed, shipped_at, &mut extended).await?
+        };
         extended.covered_until = covered_until(&extended, asked_at, committed, on_leader);
         let failed = |error: menagerie_store::Error| WriteFailure::Store(std::io::Error::other(error));
         let is_extended = self.store.extend_log_chain(&extended, chain.last_zxid, segment).await.map_err(failed)?;
@@ -147,8 +151,7 @@ impl BackupService {
         let is_encrypted = !keys.is_empty();
         let key = segment_key(&chain.ensemble, shipped_at, is_encrypted);
         let pod = member.container.pod.clone();
-        let record = if pod == chain.last_member { chain.last_record.clone() } else { None };
-        let from = LogPosition { zxid: chain.last_zxid, at: chain.last_at, record };
+        let from = end_of(chain, member);
         let manifest = Manifest::new(chain.ensemble.to_string(), chain.ensemble_uid.clone(), pod.clone(), shipped_at);
         let member = member.clone();
         let copied = blocking::put(&*archive, &key, Size::up_to(self.config.backup.max_mib), move |runtime, target| {
@@ -164,6 +167,22 @@ impl BackupService {
             None => archive.remove(&key).await.map(|()| None).map_err(WriteFailure::Store),
         }
     }
+}
+
+fn end_of(chain: &LogChain, member: &MemberFiles) -> LogPosition {
+    let record = if member.container.pod == chain.last_member { chain.last_record.clone() } else { None };
+    LogPosition { zxid: chain.last_zxid, at: chain.last_at, record }
+}
+
+/// Returns whether no znode has changed since the chain's end. If the log doesn't show that, the attempt to ship it reports why.
+async fn is_idle(member: &MemberFiles, chain: &LogChain, committed: Zxid) -> bool {
+    if committed == chain.last_zxid {
+        return true;
+    }
+    let from = end_of(chain, member);
+    let member = member.clone();
+    let check = blocking::run(move |runtime| has_only_sessions(&mut member.into_volume(runtime), &from, committed));
+    check.await.ok_or_debug("could not check whether a log has changes") == Some(true)
 }
 
 /// Returns the time before which `chain` has every write. A follower that is cut off keeps serving for `syncLimit` ticks, so only the
@@ -192,6 +211,7 @@ mod tests {
             last_at: Some(at(15)),
             last_member: String::new(),
             last_record: None,
+            idle_zxid: Zxid(0),
             is_open: true,
             error: None,
         };
