@@ -28,7 +28,7 @@ test('a deletion is found in the history, and undone by a restore to just before
   await page.getByLabel('Path', { exact: true }).fill(path);
   await page.getByLabel('Time', { exact: true }).fill('');
   await main.getByRole('button', { name: 'Show' }).click();
-  const deletion = main.getByRole('listitem').filter({ hasText: 'Deleted by session 0x' });
+  const deletion = main.getByRole('listitem').filter({ hasText: /^Deleted by / });
   await expect(async () => {
     await expect(page).toHaveURL(/prices/);
     await page.reload();
@@ -56,7 +56,7 @@ test('a deletion is found in the history, and undone by a restore to just before
 
   await page.goto(`${backups}/znode?path=${encodeURIComponent(path)}`);
   const series = page.getByRole('region', { name: 'Changes to this subtree' }).getByRole('listitem');
-  await series.filter({ hasText: 'deleted 1 znode' }).getByRole('link', { name: 'Restore to just before' }).click();
+  await series.filter({ hasText: '1 znode deleted by' }).getByRole('link', { name: 'Restore to just before' }).click();
   await main.getByRole('link', { name: 'This ensemble' }).click();
   await main.getByRole('button', { name: 'Review' }).click();
   await expect(main).toContainText('to zxid 0x');

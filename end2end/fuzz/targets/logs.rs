@@ -26,6 +26,8 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
         assert!(entry.text.len() <= FULL_ENTRY_BYTES + MAX_GROWTH * longest_line);
         assert!(!entry.text.contains(|c: char| c.is_control() && c != '\n' && c != '\t'), "{:?}", entry.text);
         log::is_from_probe(&entry.text);
+        log::find_refusal(&entry.text);
+        log::find_session(&entry.text);
     }
 
     // A password must be masked whatever precedes it.

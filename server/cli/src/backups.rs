@@ -17,7 +17,7 @@ use crate::{
     client::{ApiClient, Reply},
     progress,
     run::{ensemble_path, fetch_all, print, print_lines, show, show_list},
-    table::{or_dash, table, yes_no},
+    table::{client_name, or_dash, table, yes_no},
     words, zone,
 };
 
@@ -226,7 +226,7 @@ fn comparison(PastComparison { same, changed, deleted, created, denied, differen
 }
 
 fn history(znode: &PastZnode) -> String {
-    let mut writes = table(&["AT", "ZXID", "SESSION", "BEFORE", "AFTER", "ACL"]);
+    let mut writes = table(&["AT", "ZXID", "SESSION", "BEFORE", "AFTER", "ACL", "CLIENT"]);
     for write in &znode.writes {
         let acl = write.after.as_ref().map(|after| escape_invisible(&after.acl.join(" ")));
         let before = describe(write.before.as_ref());
@@ -237,22 +237,32 @@ fn history(znode: &PastZnode) -> String {
             before,
             describe(write.after.as_ref()),
             or_dash(acl),
+            write.session.as_ref().map_or_else(|| "ZooKeeper".to_owned(), |session| client_name(znode.clients.get(session))),
         ]);
     }
     let earlier = znode.earlier.as_ref().map(|at| format!("\nfor earlier writes: --at {at}")).unwrap_or_default();
     let state =
         format!("{} at {}: {}, {} children", escape_invisible(&znode.path), znode.at, describe(znode.version.as_ref()), znode.child_count);
     let mut lines = vec![format!("{state}\nwrites since {}:\n{}{earlier}", znode.writes_since, writes.trim_fmt())];
-    lines.extend((!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(&znode.series))));
+    lines.extend((!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(znode))));
     lines
         .extend(znode.next_segment_seconds.map(|wait_s| format!("later writes aren't shipped yet: the next segment is due in {wait_s} s")));
     lines.join("\n")
 }
 
-fn series(all: &[ChangeSeries]) -> String {
-    let mut table = table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT"]);
-    for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in all {
-        table.add_row([began_at, ended_at, session, &changes.to_string(), &deletes.to_string(), &format!("restore --to {before}")]);
+fn series(znode: &PastZnode) -> String {
+    let mut table = table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT", "CLIENT"]);
+    for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in &znode.series {
+        let client = client_name(znode.clients.get(session));
+        table.add_row([
+            began_at,
+            ended_at,
+            session,
+            &changes.to_string(),
+            &deletes.to_string(),
+            &format!("restore --to {before}"),
+            &client,
+        ]);
     }
     table.trim_fmt()
 }

@@ -3,8 +3,8 @@
 use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::{ensemble::explanation::ClueSource, znodes::escape_invisible};
 use menagerie_wire::{
-    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, Znode, ZnodeChangeResult,
-    ZnodeChangeRow, ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
+    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, SessionClient, Znode,
+    ZnodeChangeResult, ZnodeChangeRow, ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
 };
 
 use crate::words::{self, ago, label};
@@ -17,6 +17,12 @@ pub(super) fn table(header: &[&str]) -> Table {
 
 pub(super) fn or_dash(value: Option<impl ToString>) -> String {
     value.map_or_else(|| "-".into(), |value| value.to_string())
+}
+
+/// Names the client behind a session, with its user.
+pub(super) fn client_name(client: Option<&SessionClient>) -> String {
+    let Some(SessionClient { name, user, .. }) = client else { return "(never seen)".to_owned() };
+    escape_invisible(&user.as_ref().filter(|user| *user != name).map_or_else(|| name.clone(), |user| format!("{name} (user {user})")))
 }
 
 pub(super) fn yes_no(flag: bool) -> String {

@@ -1,4 +1,4 @@
-//! Looks up pods by IP address, one request each, when a user views an ensemble's clients.
+//! Looks up pods by IP address, one request each, to name an ensemble's clients.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use menagerie_core::error::LogError;
 use menagerie_model::ensemble::client::ClientPod;
 use moka::future::Cache;
 
-use super::{Cluster, owners::controller, write::with_timeout};
+use super::{Cluster, driver::created_at, owners::controller, write::with_timeout};
 
 const MAX_CONCURRENT_LOOKUPS: usize = 8;
 /// Maximum uncached lookups per request. Later requests fill in the rest.
@@ -47,7 +47,8 @@ impl Cluster {
             Some(namespace) => Api::namespaced(self.client.clone(), namespace),
             None => Api::all(self.client.clone()),
         };
-        let params = ListParams::default().fields(&format!("status.podIP={address}")).limit(2);
+        // The field has no index, so the API server's cache should answer instead of etcd. It ignores a limit.
+        let params = ListParams::default().fields(&format!("status.podIP={address}")).match_any();
         let matching =
             with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok_or_debug("could not find a client's pod")?.items;
         let [pod] = <[Pod; 1]>::try_from(matching).ok()?;
@@ -57,6 +58,7 @@ impl Cluster {
             kind => format!("{kind} {}", owner.name),
         });
         Some(ClientPod {
+            created_at: created_at(&pod.metadata),
             namespace: pod.metadata.namespace?,
             name: pod.metadata.name?,
             node: pod.spec.and_then(|spec| spec.node_name),

@@ -1,5 +1,6 @@
 //! The queries for one ensemble.
 
+mod client_session;
 mod configuration;
 mod confirmed_workload;
 mod data_difference;

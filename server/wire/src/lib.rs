@@ -55,7 +55,7 @@ pub use backups::stored::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, St
 pub use backups::{Backup, NewRestore, Restore};
 pub use clusters::connection::{ClusterConnection, SaveClusterConnection};
 pub use clusters::{Cluster, Offer, OfferedCluster};
-pub use ensemble::client::Client;
+pub use ensemble::client::{Client, SessionClient};
 pub use ensemble::client_load::{ClientFigures, ClientLoad};
 pub use ensemble::diagnosis::{Clue, Diagnosis, Remedy, report_text};
 pub use ensemble::log::{LogEntry, Logs};

@@ -6,6 +6,7 @@ mod json;
 mod known;
 mod refusals;
 mod secrets;
+mod sessions;
 mod signs;
 
 pub use self::{
@@ -13,5 +14,6 @@ pub use self::{
     known::{classify, is_from_probe},
     refusals::{RefusedClient, find_refusal},
     secrets::{MASK, mask_secrets},
+    sessions::{LoggedSession, find_session},
     signs::{LogScanner, quote},
 };

@@ -54,11 +54,13 @@ pub struct ExactBackupMessages {
     pub writes_since: fn(Timestamp) -> String,
     pub no_writes: &'static str,
     pub earlier: &'static str,
-    pub write: fn(&PastWrite) -> String,
+    /// Takes the name of the client, unless ZooKeeper itself has written.
+    pub write: fn(&PastWrite, Option<&str>) -> String,
     /// Takes the seconds until the next segment.
     pub unshipped: fn(u32) -> String,
     pub series_title: &'static str,
-    pub series: fn(&ChangeSeries) -> String,
+    /// Takes the name of the client.
+    pub series: fn(&ChangeSeries, &str) -> String,
     pub restore_before: &'static str,
     pub before: &'static str,
     pub after: &'static str,

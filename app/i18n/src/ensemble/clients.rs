@@ -1,6 +1,6 @@
 //! Messages about an ensemble's clients and the owners of ephemeral znodes.
 
-use menagerie_model::Timestamp;
+use menagerie_model::{Timestamp, ensemble::client::KnownClient};
 
 pub struct ClientMessages {
     pub title: &'static str,
@@ -44,6 +44,10 @@ pub struct ClientMessages {
     pub client: &'static str,
     pub pod: &'static str,
     pub workload: &'static str,
+    pub user: &'static str,
+    pub last_seen: &'static str,
+    /// Names the client behind a session, or says that it was never seen. Takes the session's ID.
+    pub known_client: fn(&str, Option<&KnownClient>) -> String,
     pub connected_to: fn(&str) -> String,
     pub on_node: fn(&str) -> String,
     pub session_timeout: fn(u32) -> String,

@@ -148,7 +148,7 @@ fn series(page: &PastPage) -> Option<AnyView> {
         let detail = format!(" · {}", series.began_at.format_utc());
         erased(view! {
             <li class="row">
-                <p>{(text.series)(series)}<span class="dim">{detail}</span></p>
+                <p>{(text.series)(series, &client_name(page, &series.session))}<span class="dim">{detail}</span></p>
                 <a class="btn s" href=restore>{text.restore_before}</a>
             </li>
         })
@@ -159,7 +159,7 @@ fn series(page: &PastPage) -> Option<AnyView> {
 
 fn writes(page: &PastPage) -> AnyView {
     let text = &messages().exact_backups;
-    let rows: Vec<AnyView> = page.writes.iter().map(write_row).collect();
+    let rows: Vec<AnyView> = page.writes.iter().map(|write| write_row(page, write)).collect();
     let none = rows.is_empty().then(|| view! { <span class="soft">{text.no_writes}</span> });
     let earlier = page.earlier.map(|at| view! { <a class="btn s" href=link(page, &page.path, at)>{text.earlier}</a> });
     let footer = (none.is_some() || earlier.is_some()).then(|| view! { <div class="body row">{none}{earlier}</div> });
@@ -167,14 +167,22 @@ fn writes(page: &PastPage) -> AnyView {
     erased(view! { <Panel id="writes" title=text.writes note><ul>{rows}</ul>{footer}</Panel> })
 }
 
-fn write_row(write: &PastWrite) -> AnyView {
+fn client_name(page: &PastPage, session: &str) -> String {
+    (messages().clients.known_client)(session, page.clients.get(session))
+}
+
+fn write_row(page: &PastPage, write: &PastWrite) -> AnyView {
     let text = &messages().exact_backups;
+    let client = write.session.as_deref().map(|session| client_name(page, session));
+    // One pod or address may have several. The name of an unknown client is its session already.
+    let known = write.session.as_ref().filter(|session| page.clients.contains_key(*session));
+    let session = known.map(|session| format!(" · {session}")).unwrap_or_default();
     let side = |label: &'static str, side: &Option<PastVersion>| {
         side.as_ref().map(|side| view! { <div><p class="dim">{label}</p>{version(side)}</div> })
     };
     erased(view! {
         <li>
-            <p>{(text.write)(write)}<span class="dim">{format!(" · {} · zxid {}", write.at.format_utc(), write.zxid)}</span></p>
+            <p>{(text.write)(write, client.as_deref())}<span class="dim">{format!(" · {} · zxid {}{session}", write.at.format_utc(), write.zxid)}</span></p>
             <div class="sides">{side(text.before, &write.before)}{side(text.after, &write.after)}</div>
         </li>
     })

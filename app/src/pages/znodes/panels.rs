@@ -94,13 +94,13 @@ pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl Into
     let more = queue.total.saturating_sub(queue.entries.len() as u64);
     let row = move |(index, entry): (usize, QueueEntry)| {
         let href = routes::znode(&name, entry.path.as_str()).to_string();
-        let client = entry.client.map(|client| client.pod.map_or(client.address, |pod| format!("{}/{}", pod.namespace, pod.name)));
+        let client = (messages().clients.known_client)(&entry.session, entry.client.as_ref());
         view! {
             <li>
                 <div>
                     <strong>{if index == 0 { first } else { text.waiting }}</strong>
                     " "
-                    <a class="mono" href=href data-noscroll="">{client.unwrap_or(entry.session)}</a>
+                    <a class="mono" href=href data-noscroll="">{client}</a>
                     <p class="soft">{text.joined}" "<Ago at=entry.since now/></p>
                 </div>
             </li>
@@ -130,12 +130,18 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
     };
     let (rows, footer) = match page.ephemeral_owner {
         SessionOwner::Unknown => (vec![row(text.session, session, created_by)], None),
-        SessionOwner::Disconnected => (vec![row(text.session, session, created_by)], Some(client_text.disconnected.to_owned())),
+        SessionOwner::Unlisted { is_disconnected, last_seen } => {
+            let mut rows = vec![row(text.session, session.clone(), created_by)];
+            let seen = last_seen.map(|client| (client_text.known_client)(&session, Some(&client)));
+            rows.extend(seen.map(|client| row(client_text.client, client, Some(client_text.last_seen.to_owned()))));
+            (rows, is_disconnected.then(|| client_text.disconnected.to_owned()))
+        }
         SessionOwner::Client { client, znodes } => {
             let mut rows = vec![
                 row(text.session, session, Some((client_text.session_timeout)(client.timeout_ms))),
                 row(client_text.client, client.address.clone(), Some((client_text.connected_to)(&client.member))),
             ];
+            rows.extend(client.user.as_deref().map(|user| row(client_text.user, escape_invisible(user), None)));
             if let Some(pod) = &client.pod {
                 rows.push(row(client_text.pod, format!("{}/{}", pod.namespace, pod.name), pod.node.as_deref().map(client_text.on_node)));
                 rows.extend(pod.workload.clone().map(|workload| row(client_text.workload, workload, None)));

@@ -1,8 +1,11 @@
 //! The page of a znode's past, which is read from backups and shipped logs.
 
-use crate::{checkbox, znodes::compare::Difference};
-use menagerie_model::{EnsembleName, Timestamp, Zxid, backups::past::ChangeSeries, znodes::ZnodePath};
+use std::collections::BTreeMap;
+
+use menagerie_model::{EnsembleName, Timestamp, Zxid, backups::past::ChangeSeries, ensemble::client::KnownClient, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
+
+use crate::{checkbox, znodes::compare::Difference};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -55,6 +58,8 @@ pub struct PastPage {
     pub child_count: u64,
     /// The writes of any client, newest first.
     pub writes: Vec<PastWrite>,
+    /// The clients of the sessions in `writes` and `series`, as far as Menagerie has seen them.
+    pub clients: BTreeMap<String, KnownClient>,
     /// The time from which `writes` is complete.
     pub writes_since: Timestamp,
     /// The time to ask for to see earlier writes, if the logs cover it.

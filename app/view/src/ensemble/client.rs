@@ -27,6 +27,9 @@ pub struct ClientSession {
     /// Whether Menagerie opened the session.
     #[serde(default)]
     pub is_own: bool,
+    /// The names that it has logged in with, if a member has logged them.
+    #[serde(default)]
+    pub user: Option<String>,
     /// Number of queued requests.
     pub outstanding: u64,
     /// Average response time.

@@ -3,6 +3,7 @@
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::znode_change::ZnodeChangeRecord,
+    ensemble::client::KnownClient,
     error::AppError,
     self_service::policy::PolicyDecision,
     znodes::{
@@ -63,11 +64,14 @@ pub struct ZnodePage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SessionOwner {
-    /// The members don't report the owner, or the znode isn't ephemeral.
+    /// The members couldn't be asked, or the znode isn't ephemeral.
     Unknown,
-    /// No client is connected with the owning session.
-    #[serde(rename = "by_nobody")]
-    Disconnected,
+    /// No member lists the owning session.
+    Unlisted {
+        /// Whether every member has listed its sessions.
+        is_disconnected: bool,
+        last_seen: Option<Box<KnownClient>>,
+    },
     /// A client, and the number of ephemeral znodes across all its sessions.
     #[serde(rename = "by")]
     Client { client: Box<ClientSession>, znodes: u64 },
@@ -100,8 +104,8 @@ pub struct QueueEntry {
     pub since: Timestamp,
     /// The owning session.
     pub session: String,
-    /// The session's client, if a member reports it.
-    pub client: Option<ClientSession>,
+    /// `None` if Menagerie has never seen the session.
+    pub client: Option<KnownClient>,
 }
 
 /// The data of the page for changing a znode.

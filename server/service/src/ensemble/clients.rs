@@ -8,6 +8,7 @@
 
 mod cache;
 mod counters;
+mod owners;
 mod reading;
 mod source;
 pub mod survey;
@@ -21,20 +22,13 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_kubernetes::PodPort;
-use menagerie_model::{
-    EnsembleName, Member, Timestamp, Verb,
-    znodes::{Stat, ZnodePath},
-};
-use menagerie_view::{
-    ensemble::{
-        client::{ClientSession, Clients},
-        client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
-    },
-    znodes::page::{QueueEntry, SessionOwner},
+use menagerie_model::{EnsembleName, Member, Timestamp, Verb, znodes::ZnodePath};
+use menagerie_view::ensemble::{
+    client::{ClientSession, Clients},
+    client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
 };
 use menagerie_zookeeper::clients::{PathsBySession, SessionPaths};
 use parking_lot::Mutex;
-use tokio::time::Instant;
 use tracing::{Instrument, info};
 
 use self::{
@@ -184,7 +178,7 @@ impl EnsembleService {
                 Some(MemberWatches::Unlisted) | None => None,
             };
         });
-        self.resolve_client_pods(name, &mut clients.sessions).await;
+        self.describe_sessions(name, &mut clients.sessions).await;
         let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
         Ok((clients, describe_watches(&listed, requested.as_deref(), can_count)))
     }
@@ -274,51 +268,6 @@ impl EnsembleService {
             .watches
             .get(name, max_age, |_| async move { watches::list_if_few(&self.client_sources(name)).await })
             .await
-    }
-
-    /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
-    pub(crate) async fn find_ephemeral_owner(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        stat: &Stat,
-        is_refresh: bool,
-    ) -> SessionOwner {
-        let Some(owner) = &stat.ephemeral_owner else { return SessionOwner::Unknown };
-        let requested_at = Instant::now();
-        let Ok(mut clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return SessionOwner::Unknown };
-        // The owner may have connected since.
-        if clients.sessions.iter().all(|session| session.session != *owner) {
-            let Ok(newer) = self.connected_clients(cx, name, requested_at.elapsed()).await else { return SessionOwner::Unknown };
-            clients = newer;
-        }
-        match clients.sessions.iter().find(|session| session.session == *owner).cloned() {
-            Some(mut client) => {
-                let same_host = clients.sessions.iter().filter(|session| session.host() == client.host());
-                let znodes = same_host.filter_map(|session| session.ephemerals).sum();
-                self.resolve_client_pods(name, std::slice::from_mut(&mut client)).await;
-                SessionOwner::Client { client: Box::new(client), znodes }
-            }
-            None if clients.unreachable.is_empty() => SessionOwner::Disconnected,
-            None => SessionOwner::Unknown,
-        }
-    }
-
-    /// Fills in the client of each queue entry whose session a member reports.
-    pub(crate) async fn resolve_queue_clients(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        entries: &mut [QueueEntry],
-        is_refresh: bool,
-    ) {
-        let Ok(clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return };
-        let is_queued = |client: &ClientSession| entries.iter().any(|entry| entry.session == client.session);
-        let mut queued: Vec<ClientSession> = clients.sessions.into_iter().filter(is_queued).collect();
-        self.resolve_client_pods(name, &mut queued).await;
-        for entry in entries {
-            entry.client = queued.iter().find(|client| client.session == entry.session).cloned();
-        }
     }
 
     pub(crate) fn member_ports(&self, name: &EnsembleName, members: &[Member]) -> Vec<(PodPort, Option<u16>)> {

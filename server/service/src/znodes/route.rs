@@ -198,6 +198,11 @@ impl ZnodeService {
         self.znodes.own_sessions.pooled.contains_key(&key) || self.znodes.own_sessions.brief.contains_key(&key)
     }
 
+    /// Lists the sessions that this replica has used lately, but for the brief ones.
+    pub(crate) fn own_sessions(&self, name: &EnsembleName) -> Vec<i64> {
+        self.znodes.own_sessions.pooled.iter().filter(|(key, ())| key.0 == *name).map(|(key, ())| key.1).collect()
+    }
+
     /// Labels a session that ends within seconds.
     pub(crate) async fn add_brief_session(&self, name: &EnsembleName, id: i64) {
         self.znodes.own_sessions.brief.insert((name.clone(), id), ()).await;

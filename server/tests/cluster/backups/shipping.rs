@@ -62,6 +62,6 @@ async fn sessions_without_writes_cause_no_segment_and_their_zxid_can_be_restored
     fixture.wait_until_shipped(next_second().await).await;
     assert!(chain().await.last_zxid > idle.idle_zxid);
     let at = idle.covered_until.floor_to_second().rfc3339();
-    succeed(&shell, &["restore", &name.to_string(), "--to", &at, "--outage", "--reason", "INC-1", "--wait"]).await;
+    succeed(&shell, &["restore", &name.to_string(), "--to", &at, "--reason", "INC-1", "--wait"]).await;
     assert_eq!(fixture.dump().await, expected);
 }

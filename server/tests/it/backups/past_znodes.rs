@@ -2,18 +2,24 @@
 
 use std::{fs, io, path::PathBuf};
 
-use menagerie_backup::{BLOCK_BYTES, Files, Keys, Manifest, RemoteFile, Volume, write_backup};
-use menagerie_core::{config::BackupConfig, context::RequestContext};
+use menagerie_backup::{BLOCK_BYTES, Files, Keys, LogPosition, Manifest, RemoteFile, Volume, write_backup, write_segment};
+use menagerie_core::{
+    config::{BackupConfig, Config},
+    context::RequestContext,
+};
 use menagerie_model::{
-    EnsembleName, Zxid,
+    EnsembleName, Timestamp, Zxid,
     access::Scope,
     backups::{
         BackupBlocker, BackupState,
         exact::{BackupCause, ExactBackup, file_name},
     },
+    ensemble::client::{ClientPod, KnownClient},
     error::AppError,
     self_service::policy::{Policy, PolicyAction, Rule},
+    timestamp::DAY,
 };
+use menagerie_store::{LogChain, LogSegment};
 use menagerie_view::backups::past::PastQuery;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -22,7 +28,7 @@ use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
 use crate::support::{
     loopback,
     members::{Members, connector},
-    operations::{admin, wait_until_healthy},
+    operations::{admin, wait_until, wait_until_healthy},
     postgres::TestDatabase,
     shell::Shell,
     test_server::{TestServer, config},
@@ -36,7 +42,7 @@ struct Fixture {
     /// Has an identity that Menagerie lacks.
     owner: Client,
     folder: TempDir,
-    _members: Members,
+    members: Members,
 }
 
 /// The data folder of a server on loopback.
@@ -66,18 +72,22 @@ impl Volume for LocalVolume {
 impl Fixture {
     /// Starts an ensemble. Only those in `scheduled` get exact backups by themselves, which fail.
     async fn start(scheduled: Vec<Scope>) -> Self {
+        Self::start_with(|config| config.backup.exact.ensembles = scheduled).await
+    }
+
+    async fn start_with(configure: impl FnOnce(&mut Config)) -> Self {
         let members = Members::start("past", 1, "3.9.7").await;
         let database = TestDatabase::new().await;
         let folder = tempfile::tempdir().unwrap();
         let mut config = config(&database.url(), vec![members.cluster()]);
         config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles: Vec::new(), ..BackupConfig::default() };
-        config.backup.exact.ensembles = scheduled;
+        configure(&mut config);
         let server = TestServer::start(config).await;
         server.sign_in().await;
         let name = EnsembleName::new("test", members.namespace.clone(), "zk");
         wait_until_healthy(&server.app.services, &name).await;
         let owner = connector().with_auth("digest", b"app:open-sesame").connect(&members.addresses[0].to_string()).await.unwrap();
-        Self { server, database, name, owner, folder, _members: members }
+        Self { server, database, name, owner, folder, members }
     }
 
     async fn create(&self, path: &str, data: &[u8], acl: Acls<'_>) {
@@ -100,6 +110,39 @@ impl Fixture {
         assert!(services.store.begin_exact_backup(&self.name, &started, None).await.unwrap());
         let done = ExactBackup { state: BackupState::Done, zxid, ..started };
         assert!(services.store.update_exact_backup(&self.name, &done, services.clock.now()).await.unwrap());
+    }
+
+    /// Ships what `write` does after the backup, as one segment of a closed chain.
+    async fn ship_after(&self, write: impl AsyncFnOnce()) {
+        let services = &self.server.app.services;
+        let backup = services.store.exact_backups(&self.name).await.unwrap().remove(0);
+        write().await;
+        let last_zxid = Zxid(self.owner.set_data("/", b"", None).await.unwrap().mzxid.cast_unsigned());
+        let shipped_at = services.clock.now().floor_to_second().plus_ms(1_000);
+        let folder = self.folder.path().join(format!("{}/exact/logs", self.name));
+        fs::create_dir_all(&folder).unwrap();
+        let file = fs::File::create(folder.join(file_name(shipped_at, false))).unwrap();
+        let mut volume = LocalVolume(loopback::folder(&self.name.namespace).join("zk-0/data"));
+        let from = LogPosition { zxid: backup.zxid, at: None, record: None };
+        let manifest = Manifest::new(self.name.to_string(), backup.ensemble_uid.clone(), "zk-0".into(), shipped_at);
+        let copied = write_segment(&mut volume, from, last_zxid, manifest, &Keys::default(), file).unwrap();
+        let chain = LogChain {
+            id: 0,
+            ensemble: self.name.clone(),
+            ensemble_uid: backup.ensemble_uid,
+            began_at: backup.at,
+            covered_until: shipped_at,
+            last_zxid,
+            last_at: copied.last.at,
+            last_member: String::new(),
+            last_record: None,
+            idle_zxid: Zxid(0),
+            is_open: false,
+            error: None,
+        };
+        let segment = LogSegment { last_zxid, shipped_at, is_encrypted: false, first_at: copied.first_at.unwrap() };
+        assert!(services.store.add_found_logs(&chain, None, &[segment]).await.unwrap());
+        wait_until("the segment's second has passed", 5, async || services.clock.now() > shipped_at).await;
     }
 
     async fn history(&self, client: &ApiClient, path: &str) -> (u16, Value) {
@@ -233,4 +276,55 @@ async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets(
         let error = services.backups().rehearse(&admin(), &fixture.name, "").await.unwrap_err();
         assert_eq!(error.kind, AppError::BackupBlocked { blocker }, "{action:?}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn recorded_sessions_keep_their_first_address_and_end_with_their_retention() {
+    let database = TestDatabase::new().await;
+    let (store, uid) = (&database.store, "uid".into());
+    let client = |address: &str, user: Option<&str>| KnownClient {
+        address: Some(address.into()),
+        user: user.map(Into::into),
+        ..KnownClient::default()
+    };
+    let day = |n| Timestamp::from_ms(n * DAY);
+    store.save_client_sessions(&uid, &[(-1, client("10.0.0.1", None)), (2, client("10.0.0.2", None))].into(), day(1)).await.unwrap();
+    store.save_client_sessions(&uid, &[(-1, client("10.0.0.9", Some("app")))].into(), day(5)).await.unwrap();
+    store.sweep_client_sessions(day(32)).await.unwrap();
+    assert_eq!(store.client_sessions(&uid, &[-1, 2]).await.unwrap(), [(-1, client("10.0.0.1", Some("app")))].into());
+    assert!(store.client_sessions(&"other".into(), &[-1]).await.unwrap().is_empty());
+
+    store.save_client_sessions(&uid, &(10..20_010).map(|id| (id, client("10.0.0.3", None))).collect(), day(6)).await.unwrap();
+    store.trim_client_sessions(&uid).await.unwrap();
+    assert_eq!(store.client_sessions(&uid, &[-1, 10]).await.unwrap().into_keys().collect::<Vec<_>>(), [10]);
+
+    let pod = ClientPod { namespace: "shop".into(), name: "api-0".into(), node: None, workload: None, created_at: None };
+    let in_pod = |address| KnownClient { pod: Some(pod.clone()), ..client(address, None) };
+    store.save_client_sessions(&uid, &[(10, in_pod("10.0.0.3")), (11, in_pod("10.0.0.4"))].into(), day(7)).await.unwrap();
+    assert_eq!(store.touch_client_sessions(&uid, &[10, 11], day(7)).await.unwrap(), [10]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn history_names_the_client_of_a_session_that_has_ended() {
+    let fixture = Fixture::start_with(|config| {
+        config.probe.survey_interval_s = 1;
+        config.probe.mntr_interval_ms = 500;
+    })
+    .await;
+    let services = &fixture.server.app.services;
+    let uid = services.status_of(&fixture.name).unwrap().uid.clone();
+    let admin = api_client(&fixture.server, "admin", "*").await;
+    let writer = connector().connect(&fixture.members.addresses[0].to_string()).await.unwrap();
+    let session = writer.session_id();
+    writer.create("/lock", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+    let is_recorded = async || !services.store.client_sessions(&uid, &[session.0]).await.unwrap().is_empty();
+    wait_until("the session is recorded", 60, is_recorded).await;
+    fixture.back_up().await;
+    fixture.ship_after(async || assert_eq!(writer.set_data("/lock", b"1", None).await.unwrap().version, 1)).await;
+    drop(writer);
+
+    let (_, history) = fixture.history(&admin, "/lock").await;
+    assert_eq!(history["writes"][0]["session"], session.to_string(), "{history}");
+    let client = &history["clients"][session.to_string()];
+    assert!(client["address"].as_str().unwrap().starts_with("127.") && client["own"] == false, "{history}");
 }

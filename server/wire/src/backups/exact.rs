@@ -1,5 +1,7 @@
 //! Exact backups, what can be read from them, and the requests to restore and to recover.
 
+use std::collections::BTreeMap;
+
 use menagerie_model::backups::{exact, past};
 use menagerie_view::backups::{
     page, past as view,
@@ -7,6 +9,8 @@ use menagerie_view::backups::{
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::SessionClient;
 
 /// ZooKeeper's own snapshot and transaction logs, up to one transaction.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -96,7 +100,7 @@ impl From<page::RestoreRange> for RestoreRange {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"path": "/orders/config", "at": "2027-01-01T09:14:02Z", "zxid": "0x300001a2f", "version": null, "children": [],
-    "childCount": 0, "writes": [], "writesSince": "2027-01-01T00:00:33Z", "earlier": null, "series": [], "nextSegmentSeconds": 41}))]
+    "childCount": 0, "writes": [], "clients": {}, "writesSince": "2027-01-01T00:00:33Z", "earlier": null, "series": [], "nextSegmentSeconds": 41}))]
 pub struct PastZnode {
     pub path: String,
     #[schema(format = DateTime)]
@@ -110,6 +114,9 @@ pub struct PastZnode {
     pub child_count: u64,
     /// The last 50 writes by any client, newest first.
     pub writes: Vec<PastWrite>,
+    /// The clients of the sessions in `writes` and `series`, by session. It lacks those that Menagerie never saw.
+    #[serde(default)]
+    pub clients: BTreeMap<String, SessionClient>,
     /// The time from which `writes` is complete.
     #[schema(format = DateTime)]
     pub writes_since: String,
@@ -158,6 +165,7 @@ impl From<PastPage> for PastZnode {
             children: page.children,
             child_count: page.child_count,
             writes: page.writes.into_iter().map(PastWrite::from).collect(),
+            clients: page.clients.into_iter().map(|(session, client)| (session, client.into())).collect(),
             writes_since: page.writes_since.rfc3339(),
             earlier: page.earlier.map(|at| at.rfc3339()),
             series: page.series.into_iter().map(ChangeSeries::from).collect(),

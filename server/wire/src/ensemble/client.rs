@@ -1,5 +1,6 @@
 //! The clients connected to an ensemble.
 
+use menagerie_model::ensemble::client::KnownClient;
 use menagerie_view::ensemble::client::ClientSession;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -8,7 +9,7 @@ use utoipa::ToSchema;
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"session": "0x300004f1a2b0007", "member": "zk-orders-2", "address": "10.20.4.18:51522", "timeoutMs": 18000, "since": "2026-12-21T14:02:17Z",
-    "requests": 51234, "rate": 12.5, "reconnects": 0, "own": false, "ephemerals": 1, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
+    "requests": 51234, "rate": 12.5, "reconnects": 0, "own": false, "user": null, "ephemerals": 1, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
     "znodes": ["/brokers/ids/2"]}))]
 pub struct Client {
     pub session: String,
@@ -28,6 +29,8 @@ pub struct Client {
     pub reconnects: u32,
     /// Whether Menagerie opened the session.
     pub own: bool,
+    /// The names that it has logged in with; null unless a member has logged them.
+    pub user: Option<String>,
     /// The number of queued requests.
     pub outstanding: u64,
     /// The average response time.
@@ -59,6 +62,7 @@ impl From<ClientSession> for Client {
             rate: session.rate,
             reconnects: session.reconnects,
             own: session.is_own,
+            user: session.user,
             ephemerals: session.ephemerals,
             outstanding: session.outstanding,
             latency_ms: session.latency_ms,
@@ -67,6 +71,36 @@ impl From<ClientSession> for Client {
             workload,
             node,
             znodes: session.znodes.iter().map(ToString::to_string).collect(),
+        }
+    }
+}
+
+/// What Menagerie has seen of the client behind a session.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"name": "shop/api-7d9f8b6c5-x2x4z", "address": "10.20.4.18", "pod": "shop/api-7d9f8b6c5-x2x4z",
+    "workload": "Deployment api", "user": "api", "own": false}))]
+pub struct SessionClient {
+    /// `Menagerie`, or the first that is known of pod, address and user.
+    pub name: String,
+    pub address: Option<String>,
+    /// `namespace/name`.
+    pub pod: Option<String>,
+    pub workload: Option<String>,
+    /// The names that it has logged in with.
+    pub user: Option<String>,
+    /// Whether Menagerie opened the session.
+    pub own: bool,
+}
+
+impl From<KnownClient> for SessionClient {
+    fn from(client: KnownClient) -> Self {
+        Self {
+            name: client.name(),
+            address: client.address,
+            pod: client.pod.as_ref().map(|pod| format!("{}/{}", pod.namespace, pod.name)),
+            workload: client.pod.and_then(|pod| pod.workload),
+            user: client.user,
+            own: client.is_own,
         }
     }
 }

@@ -16,11 +16,10 @@ pub struct RefusedClient {
 pub fn find_refusal(entry: &str) -> Option<RefusedClient> {
     let line = entry.lines().next()?;
     let between = |start: &str, end: &str| Some(line.split_once(start)?.1.split_once(end)?.0);
-    let with_port = |address: &str| parse_host(address.rsplit_once(':')?.0);
     let (reason, host) = if let Some(address) = between("request for client ", " as it has seen zxid ") {
-        (Refusal::LaterZxid, with_port(address)?)
+        (Refusal::LaterZxid, parse_host_with_port(address)?)
     } else if let Some(address) = between("Client ", " failed to SASL authenticate") {
-        (Refusal::Login, with_port(address)?)
+        (Refusal::Login, parse_host_with_port(address)?)
     } else {
         (Refusal::TooManyConnections, parse_host(between("Too many connections from ", " - max is ")?)?)
     };
@@ -28,8 +27,12 @@ pub fn find_refusal(entry: &str) -> Option<RefusedClient> {
     Some(RefusedClient { reason, host, attempts: repeated.unwrap_or(1) })
 }
 
+pub(super) fn parse_host_with_port(text: &str) -> Option<IpAddr> {
+    parse_host(text.rsplit_once(':')?.0)
+}
+
 /// Parses an address as Java prints it: `/10.0.0.7`, `name/10.0.0.7` or `/[fd00:0:0:0:0:0:0:7%2]`.
-fn parse_host(text: &str) -> Option<IpAddr> {
+pub(super) fn parse_host(text: &str) -> Option<IpAddr> {
     text.rsplit('/').next()?.trim_matches(['[', ']']).split('%').next()?.parse().ok()
 }
 

@@ -131,30 +131,29 @@ fn summary(backup: &ExactBackup) -> String {
     )
 }
 
-fn write(write: &PastWrite) -> String {
+fn write(write: &PastWrite, client: Option<&str>) -> String {
     let done = match WriteKind::choose(write) {
         WriteKind::Created => text!("Created", "创建"),
         WriteKind::Deleted => text!("Deleted", "删除"),
         WriteKind::AclSet => text!("ACL changed", "修改 ACL"),
         WriteKind::Written => text!("Written", "写入"),
     };
-    write.session.as_ref().map_or_else(
+    client.map_or_else(
         || message!("{done} by ZooKeeper", "由 ZooKeeper {done}"),
-        |session| message!("{done} by session {session}", "由会话 {session} {done}"),
+        |client| message!("{done} by {client}", "由 {client} {done}"),
     )
 }
 
-fn series(series: &ChangeSeries) -> String {
-    let session = &series.session;
+fn series(series: &ChangeSeries, client: &str) -> String {
     match series.deletes {
-        0 => message!("Session {session} made {}", "会话 {session} 做了 {}", count!(series.changes, ["change", "changes"], ["次变更"])),
+        0 => message!("{} by {client}", "{client} 做了 {}", count!(series.changes, ["change", "changes"], ["次变更"])),
         deletes if deletes == series.changes => {
-            message!("Session {session} deleted {}", "会话 {session} 删除了 {}", count::znodes(deletes))
+            message!("{} deleted by {client}", "{client} 删除了 {}", count::znodes(deletes))
         }
         deletes => {
             message!(
-                "Session {session} made {}, with {}",
-                "会话 {session} 做了 {}，其中 {}",
+                "{} by {client}, with {}",
+                "{client} 做了 {}，其中 {}",
                 count!(series.changes, ["change", "changes"], ["次变更"]),
                 count!(deletes, ["deletion", "deletions"], ["次是删除"])
             )

@@ -1,3 +1,5 @@
+use menagerie_model::{ensemble::client::KnownClient, znodes::escape_invisible};
+
 use super::super::{count, list};
 use crate::{ensemble::clients::ClientMessages, number::thousands};
 
@@ -84,6 +86,9 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     client: text!("Client", "客户端"),
     pod: text!("Pod", "Pod"),
     workload: text!("Workload", "工作负载"),
+    user: text!("User", "用户"),
+    last_seen: text!("as last seen", "最后一次见到时"),
+    known_client,
     connected_to: |member| message!("connected to {member}", "连接到 {member}"),
     on_node: |node| message!("on {node}", "位于 {node}"),
     session_timeout: |ms| message!("{} s timeout", "超时 {} 秒", ms / 1000),
@@ -100,3 +105,14 @@ pub const CLIENTS: ClientMessages = ClientMessages {
         )
     },
 };
+
+pub fn known_client(session: &str, client: Option<&KnownClient>) -> String {
+    let Some(client) = client else {
+        return message!("session {session} (Menagerie never saw its client)", "会话 {session}（Menagerie 未见过其客户端）");
+    };
+    let name = escape_invisible(&client.name());
+    match client.user.as_deref().map(escape_invisible).filter(|user| *user != name) {
+        Some(user) => message!("{name} (user {user})", "{name}（用户 {user}）"),
+        None => name,
+    }
+}

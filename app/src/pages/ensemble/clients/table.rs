@@ -75,7 +75,8 @@ fn host_row(host: &ClientHost, limit: Option<u32>) -> AnyView {
 
 fn session_row(name: &EnsembleName, session: &ClientSession) -> AnyView {
     let text = &messages().clients;
-    let details = format!("{} · {}", (text.connected_to)(&session.member), (text.session_timeout)(session.timeout_ms));
+    let user = session.user.as_deref().map(|user| format!("{} · ", escape_invisible(user))).unwrap_or_default();
+    let details = format!("{user}{} · {}", (text.connected_to)(&session.member), (text.session_timeout)(session.timeout_ms));
     let heading = view! { <span class="mono">{session.session.clone()}</span><span class="why">{details}</span> };
     row("session", erased(heading), &LoadFigures::sum([session].into_iter()), ephemerals(name, session))
 }

@@ -108,18 +108,23 @@ impl BackupService {
                 after: write.after.map(convert),
             }
         });
+        let writes: Vec<PastWrite> = writes.collect();
+        // They tell of znodes below, whose ACLs aren't checked.
+        let series: Vec<_> = if is_admin { series.into_iter().rev().collect() } else { Vec::new() };
+        let writers = writes.iter().filter_map(|write| write.session.as_deref());
+        let sessions: Vec<&str> = writers.chain(series.iter().map(|series| series.session.as_str())).collect();
         Ok(PastPage {
+            clients: self.ensembles().known_clients(&stored.backup.ensemble_uid, &sessions).await?,
             ensemble: name.clone(),
             at,
             zxid,
-            writes: writes.collect(),
+            writes,
             version: version.map(|version| to_version(&version, can_read, is_secret)),
             children: if can_read { children } else { Vec::new() },
             child_count: if can_read { child_count } else { 0 },
             writes_since,
             earlier: find_start(&backups, &chains, earlier).map(|_| earlier),
-            // They tell of znodes below, whose ACLs aren't checked.
-            series: if is_admin { series.into_iter().rev().collect() } else { Vec::new() },
+            series,
             backup_at: stored.backup.at,
             next_segment_s: self
                 .shipping_chain(&backups, &chains)

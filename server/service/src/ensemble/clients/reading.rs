@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use futures::future::join_all;
-use menagerie_model::Timestamp;
+use menagerie_model::{Timestamp, ensemble::client::format_session_id};
 use menagerie_view::ensemble::client::ClientSession;
 use menagerie_zookeeper::clients::Connection;
 use tokio::time::Instant;
@@ -68,10 +68,6 @@ impl Reading {
     }
 }
 
-pub fn format_session_id(session: i64) -> String {
-    format!("{:#x}", session.cast_unsigned())
-}
-
 fn to_session(member: &str, connection: Connection) -> ClientSession {
     ClientSession {
         session: format_session_id(connection.session),
@@ -83,6 +79,7 @@ fn to_session(member: &str, connection: Connection) -> ClientSession {
         rate: None,
         reconnects: 0,
         is_own: false,
+        user: None,
         outstanding: connection.outstanding,
         latency_ms: connection.latency_ms,
         ephemerals: None,

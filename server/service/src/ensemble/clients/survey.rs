@@ -1,37 +1,50 @@
 //! Watches what the clients of one ensemble do to it, while no user looks.
 //!
-//! Each check runs only when the regular polls show a reason, so an ensemble at rest costs next to nothing. The results are in memory.
+//! Each check runs only when the regular polls show a reason, so an ensemble at rest costs next to nothing. The findings are in memory.
 
 mod ephemerals;
 mod refusals;
+mod sessions;
 mod tree;
 mod trends;
 
+use std::{io, time::Duration};
+
+use futures::TryStreamExt;
+use menagerie_core::error::LogError;
+use menagerie_kubernetes::{LogRequest, READ_LOG};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, Timestamp,
     ensemble::{
-        client::ClientPod,
+        client::{ClientPod, format_session_id},
         client_problem::ClientReport,
         explanation::{Clue, ClueSource},
+        log::LogEntry,
         member::Mntr,
     },
     znodes::{ZnodePath, usage::Usage},
 };
+use menagerie_zookeeper::log::EntryParser;
+use tokio::time::timeout;
 
 pub(super) use self::tree::Suspects;
-use self::{ephemerals::EphemeralCheck, refusals::RefusalCheck, tree::TreeCheck, trends::TrendCheck};
+use self::{ephemerals::EphemeralCheck, refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck, trends::TrendCheck};
 use crate::ensemble::EnsembleService;
 
 /// The shortest time between two runs of a check.
 const MIN_INTERVAL_MS: i64 = 10_000;
 /// The number of paths or clients that a finding names.
 const MAX_CLUES: usize = 3;
+/// The lines of a log that are read at most. A failed login takes about 15.
+const TAIL_LINES: u32 = 2_000;
+const LOG_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The state of one ensemble's checks.
 #[derive(Default)]
 pub struct Survey {
     ephemerals: EphemeralCheck,
     refusals: RefusalCheck,
+    sessions: SessionCheck,
     tree: TreeCheck,
     trends: TrendCheck,
 }
@@ -77,6 +90,27 @@ impl<'a> Scene<'a> {
         self.clue(ClueSource::Znode, path.to_string())
     }
 
+    /// Visits the last entries of each serving member's log, if Menagerie may read them.
+    async fn read_logs(&self, since: Timestamp, mut visit: impl FnMut(&LogEntry) + Send) {
+        let namespace = &self.name().namespace;
+        let cluster = self.services.clusters.find(&self.name().cluster);
+        let Some(cluster) = cluster.filter(|cluster| cluster.has_permissions(&[READ_LOG], namespace)) else { return };
+        for member in self.status.members.iter().filter(|member| member.state.is_serving()) {
+            let read = async {
+                let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
+                let request = LogRequest { pod: &member.pod, image, previous: false, tail: TAIL_LINES, since: Some(since) };
+                let mut lines = cluster.log_lines(namespace, &request).await.map_err(io::Error::other)?;
+                let mut parser = EntryParser::new(member.myid, &member.pod, false);
+                while let Some(line) = lines.try_next().await? {
+                    parser.push(&line).inspect(&mut visit);
+                }
+                parser.flush().inspect(&mut visit);
+                io::Result::Ok(())
+            };
+            timeout(LOG_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(elapsed.into())).ok_or_debug("could not read a log for clients");
+        }
+    }
+
     /// Names the client at an address, as far as Kubernetes knows it.
     async fn describe_host(&self, host: &str) -> String {
         let pod = match self.services.clusters.find(&self.name().cluster) {
@@ -92,7 +126,7 @@ impl<'a> Scene<'a> {
 
     /// Names a session and, if it is connected, its client.
     async fn session_clue(&self, id: i64) -> Clue {
-        let session = super::reading::format_session_id(id);
+        let session = format_session_id(id);
         let reading = self.services.read_sessions(self.name(), super::MAX_AGE).await;
         let text = match reading.sessions.get(&id) {
             Some(client) => format!("{}, {session}", self.describe_host(client.host()).await),
@@ -125,6 +159,7 @@ impl EnsembleService {
         survey.refusals.update(&scene);
         self.state.set_client_reports(&status.name, &status.uid, survey.reports(scene.now), scene.now);
         survey.ephemerals.is_due(&scene)
+            || survey.sessions.is_due(&scene)
             || survey.refusals.is_due(&scene)
             || survey.trends.is_due()
             || survey.tree.is_due(&scene, survey.trends.is_tree_growing())
@@ -138,6 +173,9 @@ impl EnsembleService {
         if survey.ephemerals.is_due(&scene) {
             Box::pin(survey.ephemerals.run(&scene)).await;
             publish(survey);
+        }
+        if survey.sessions.is_due(&scene) {
+            Box::pin(survey.sessions.run(&scene)).await;
         }
         if survey.trends.is_due() {
             Box::pin(survey.trends.run(&scene)).await;

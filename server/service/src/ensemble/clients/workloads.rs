@@ -101,6 +101,7 @@ mod tests {
             name: format!("pod-{address}"),
             node: None,
             workload: Some(workload.into()),
+            created_at: None,
         };
         ClientSession {
             session: "0x1".into(),
@@ -112,6 +113,7 @@ mod tests {
             rate: Some(rate),
             reconnects: 0,
             is_own: false,
+            user: None,
             outstanding: 0,
             latency_ms: 0.0,
             watches: Some(0),

@@ -3,14 +3,9 @@
 use std::{
     cmp::Reverse,
     collections::{BTreeMap, HashMap},
-    io,
     net::IpAddr,
-    time::Duration,
 };
 
-use futures::TryStreamExt;
-use menagerie_core::error::LogError;
-use menagerie_kubernetes::{Cluster, LogRequest, READ_LOG};
 use menagerie_model::{
     Member, MyId, Timestamp,
     ensemble::{
@@ -20,8 +15,7 @@ use menagerie_model::{
     },
     timestamp::MINUTE,
 };
-use menagerie_zookeeper::log::{EntryParser, find_refusal, quote};
-use tokio::time::timeout;
+use menagerie_zookeeper::log::{find_refusal, quote};
 
 use super::{MAX_CLUES, Scene};
 
@@ -35,9 +29,6 @@ const MIN_ATTEMPTS: u32 = 5;
 const MIN_DURATION_MS: i64 = 10_000;
 /// The canaries of other replicas connect too, so this many attempts a minute are no reason to read.
 const USUAL_ATTEMPTS: u64 = 2;
-/// The lines that are read at most. A failed login takes about 15.
-const TAIL_LINES: u32 = 2_000;
-const LOG_TIMEOUT: Duration = Duration::from_secs(15);
 
 #[derive(Default)]
 pub struct RefusalCheck {
@@ -80,16 +71,8 @@ impl RefusalCheck {
     pub async fn run(&mut self, scene: &Scene<'_>) {
         self.connects = connects(scene);
         self.at = Some(scene.now);
-        let name = scene.name();
-        let Some(cluster) = scene.services.clusters.find(&name.cluster) else { return };
-        if !cluster.has_permissions(&[READ_LOG], &name.namespace) {
-            return;
-        }
         let mut tally = Tally::default();
-        for member in scene.status.members.iter().filter(|member| member.state.is_serving()) {
-            let read = read_log(&cluster, &name.namespace, member, scene.now, &mut tally);
-            timeout(LOG_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(elapsed.into())).ok_or_debug("could not read a log for refusals");
-        }
+        scene.read_logs(scene.now.plus_ms(-WINDOW_MS), |entry| tally.add(entry)).await;
         self.empty_reads = if tally.0.is_empty() { MAX_DOUBLINGS.min(self.empty_reads + 1) } else { 0 };
         self.reports.clear();
         for (reason, clients) in tally.into_lasting() {
@@ -105,18 +88,6 @@ fn connects(scene: &Scene<'_>) -> Option<u64> {
         Some(load.activity?.connects.saturating_add(load.signals.rejected_connections))
     };
     scene.status.members.iter().filter_map(count).reduce(u64::saturating_add)
-}
-
-async fn read_log(cluster: &Cluster, namespace: &str, member: &Member, now: Timestamp, tally: &mut Tally) -> io::Result<()> {
-    let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
-    let request = LogRequest { pod: &member.pod, image, previous: false, tail: TAIL_LINES, since: Some(now.plus_ms(-WINDOW_MS)) };
-    let mut lines = cluster.log_lines(namespace, &request).await.map_err(io::Error::other)?;
-    let mut parser = EntryParser::new(member.myid, &member.pod, false);
-    while let Some(line) = lines.try_next().await? {
-        parser.push(&line).inspect(|entry| tally.add(entry));
-    }
-    parser.flush().inspect(|entry| tally.add(entry));
-    Ok(())
 }
 
 /// The refused attempts of one client for one reason.
@@ -175,6 +146,8 @@ async fn to_report(scene: &Scene<'_>, reason: Refusal, clients: Vec<Attempts>) -
 
 #[cfg(test)]
 mod tests {
+    use menagerie_zookeeper::log::EntryParser;
+
     use super::*;
 
     #[test]

@@ -1,0 +1,99 @@
+//! Names the client behind a session: from the members' lists while it is connected, and otherwise from what the survey has recorded.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use menagerie_core::{context::RequestContext, error::LogError};
+use menagerie_model::{
+    EnsembleName, Uid,
+    ensemble::client::{KnownClient, format_session_id, parse_session_id},
+    znodes::Stat,
+};
+use menagerie_view::{
+    ensemble::client::ClientSession,
+    znodes::page::{QueueEntry, SessionOwner},
+};
+use tokio::time::{Instant, timeout};
+
+use super::accepted_age;
+use crate::ensemble::EnsembleService;
+
+/// The live views also work without Postgres.
+const RECALL_TIMEOUT: Duration = Duration::from_secs(1);
+
+impl EnsembleService {
+    /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
+    pub(crate) async fn find_ephemeral_owner(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        stat: &Stat,
+        is_refresh: bool,
+    ) -> SessionOwner {
+        let Some(owner) = &stat.ephemeral_owner else { return SessionOwner::Unknown };
+        let requested_at = Instant::now();
+        let Ok(mut clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return SessionOwner::Unknown };
+        // The owner may have connected since.
+        if clients.sessions.iter().all(|session| session.session != *owner) {
+            let Ok(newer) = self.connected_clients(cx, name, requested_at.elapsed()).await else { return SessionOwner::Unknown };
+            clients = newer;
+        }
+        if let Some(mut client) = clients.sessions.iter().find(|session| session.session == *owner).cloned() {
+            let same_host = clients.sessions.iter().filter(|session| session.host() == client.host());
+            let znodes = same_host.filter_map(|session| session.ephemerals).sum();
+            self.describe_sessions(name, std::slice::from_mut(&mut client)).await;
+            return SessionOwner::Client { client: Box::new(client), znodes };
+        }
+        let last_seen = self.recall(name, &[owner.as_str()]).await.remove(owner).map(Box::new);
+        SessionOwner::Unlisted { is_disconnected: clients.unreachable.is_empty(), last_seen }
+    }
+
+    /// Fills in the client of each queue entry.
+    pub(crate) async fn resolve_queue_clients(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        entries: &mut [QueueEntry],
+        is_refresh: bool,
+    ) {
+        let Ok(clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return };
+        let is_queued = |client: &ClientSession| entries.iter().any(|entry| entry.session == client.session);
+        let mut queued: Vec<ClientSession> = clients.sessions.into_iter().filter(is_queued).collect();
+        self.resolve_client_pods(name, &mut queued).await;
+        let mut known = self.recall(name, &entries.iter().map(|entry| entry.session.as_str()).collect::<Vec<_>>()).await;
+        for session in queued {
+            let client = known.entry(session.session.clone()).or_default();
+            client.address = Some(session.host().to_owned());
+            client.is_own |= session.is_own;
+            client.pod = session.pod;
+        }
+        for entry in entries {
+            entry.client = known.get(&entry.session).cloned();
+        }
+    }
+
+    /// Adds each session's pod and user, and labels those of other replicas.
+    pub(super) async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
+        self.resolve_client_pods(name, sessions).await;
+        let mut known = self.recall(name, &sessions.iter().map(|session| session.session.as_str()).collect::<Vec<_>>()).await;
+        for session in sessions {
+            if let Some(client) = known.remove(&session.session) {
+                session.is_own |= client.is_own;
+                session.user = client.user;
+            }
+        }
+    }
+
+    /// Returns what is recorded of these sessions, by their ID in hex. The caller must have authorized the request.
+    pub(crate) async fn known_clients(&self, uid: &Uid, sessions: &[&str]) -> menagerie_store::Result<BTreeMap<String, KnownClient>> {
+        let ids: Vec<i64> = sessions.iter().copied().filter_map(parse_session_id).collect();
+        Ok(self.store.client_sessions(uid, &ids).await?.into_iter().map(|(id, client)| (format_session_id(id), client)).collect())
+    }
+
+    /// Like [`Self::known_clients`] for the ensemble that has this name now, but returns nothing if Postgres doesn't answer.
+    async fn recall(&self, name: &EnsembleName, sessions: &[&str]) -> BTreeMap<String, KnownClient> {
+        let Some(observed) = self.state.observed(name) else { return BTreeMap::new() };
+        let known =
+            timeout(RECALL_TIMEOUT, self.known_clients(&observed.uid, sessions)).await.ok_or_debug("could not recall sessions in time");
+        known.and_then(|known| known.ok_or_debug("could not recall sessions")).unwrap_or_default()
+    }
+}
