@@ -48,6 +48,7 @@ use menagerie_view::{
         manifest::{Manifest, ManifestQuery},
         page::{EnsemblePage, EnsembleSummary},
         status_link::StatusLinksPage,
+        writes::{WritesPage, WritesQuery},
     },
     fleet::{
         FleetPage, FleetQuery,
@@ -252,6 +253,8 @@ reads! {
     "find_znodes" => fn find_znodes(name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError>;
     /// Reads the load of an ensemble's clients.
     "get_client_load" => fn get_client_load(name: EnsembleName, #[server(default)] query: LoadQuery, is_refresh: bool) -> Result<ClientLoad, AppError>;
+    /// Returns the writes of a period, as far as its logs are read.
+    "get_writes" => fn get_writes(name: EnsembleName, #[server(default)] query: WritesQuery) -> Result<WritesPage, AppError>;
     /// Returns the next batch of a comparison of two subtrees.
     "compare_znodes" => fn compare_znodes(name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError>;
     /// Returns the sizes of the subtrees under a znode.

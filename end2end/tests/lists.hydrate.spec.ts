@@ -75,3 +75,17 @@ test('an ensemble is picked for a bulk change, after the one that was typed', as
   await page.getByRole('button', { name: 'Insert' }).click();
   await expect(page.locator('#e')).toHaveValue('beta/shop/zk-shop\nalpha/orders/zk-orders');
 });
+
+test('clients lead to the writes of the last hour, and a path to those below it', async ({ page }) => {
+  await open(page, `${orders}/clients`);
+  await page.getByRole('link', { name: 'Who wrote what' }).click();
+  const paths = page.getByRole('region', { name: 'By path' }).getByRole('link');
+  await expect(page.locator('#reading')).toBeHidden({ timeout: 60_000 });
+  const path = await paths.first().innerText();
+  await paths.first().click();
+  await expect(page.getByLabel('Path', { exact: true }).first()).toHaveValue(path);
+  await expect(page.getByRole('region', { name: 'By client' })).toContainText('0x');
+  await page.getByLabel('From').fill('last night');
+  await page.getByRole('button', { name: 'Show' }).click();
+  await expect(page.getByRole('main')).toContainText('an age like 12h');
+});

@@ -20,6 +20,7 @@ const pages = {
   'znode usage': '/ensembles/alpha/orders/zk-orders/znodes/usage?path=/brokers/topics',
   backups: '/ensembles/alpha/orders/zk-orders/backups',
   clients: '/ensembles/alpha/orders/zk-orders/clients',
+  writes: '/ensembles/alpha/orders/zk-orders/clients/writes',
   logs: '/ensembles/alpha/orders/zk-orders/logs?level=warn',
   timeline: `/ensembles/alpha/orders/zk-orders/timeline?at=${new Date().toISOString()}`,
   manifest: '/ensembles/beta/ledger/zk-ledger/manifest',

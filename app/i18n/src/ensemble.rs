@@ -12,6 +12,7 @@ pub mod owner;
 pub mod quorum_bar;
 pub mod status;
 pub(crate) mod verdict;
+pub mod writes;
 
 use menagerie_model::{
     EnsembleStatus, Member, Timestamp,

@@ -110,6 +110,7 @@ pub struct PageMessages {
     pub audit: audit::AuditMessages,
     pub bulk: requests::bulk::BulkMessages,
     pub clients: ensemble::clients::ClientMessages,
+    pub writes: ensemble::writes::WriteMessages,
     pub configure: actions::configure::ConfigureMessages,
     pub pod_template: actions::pod_template::PodTemplateMessages,
     pub create: actions::create::CreateMessages,

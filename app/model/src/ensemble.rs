@@ -26,3 +26,4 @@ pub mod status_link;
 pub mod stopped;
 pub mod storage;
 pub mod votes;
+pub mod writes;

@@ -26,8 +26,7 @@ pub mod timeline;
 pub mod znodes;
 
 use menagerie_view::{
-    ensemble::client_load::LoadQuery,
-    ensemble::manifest::ManifestQuery,
+    ensemble::{client_load::LoadQuery, manifest::ManifestQuery, writes::WritesQuery},
     fleet::{FleetQuery, object_action::ObjectAction},
 };
 use std::fmt;
@@ -144,6 +143,11 @@ pub fn ensemble(name: &EnsembleName) -> Href {
 /// Links to an ensemble's clients, filtered or with one workload open.
 pub fn clients_with(name: &EnsembleName, query: &LoadQuery) -> Href {
     clients(name).with_params(&query::encode(query))
+}
+
+/// Links to the writes of a period.
+pub fn writes(name: &EnsembleName, query: &WritesQuery) -> Href {
+    Href(format!("{}{}", ensemble_path(name, "/clients/writes"), query::suffix(query)))
 }
 
 /// Links to the clients connected to an ensemble.

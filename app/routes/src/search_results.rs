@@ -69,6 +69,7 @@ fn subpage(name: &EnsembleName, page: Subpage) -> Href {
         Subpage::Logs => crate::logs(name, &Default::default()),
         Subpage::Alerts => crate::ensemble_alerts(name, &Default::default()),
         Subpage::Clients => crate::clients(name),
+        Subpage::Writes => crate::writes(name, &Default::default()),
         Subpage::Backups => crate::backups(name),
         Subpage::Operations => crate::ensemble_operations(name, &Default::default()),
         Subpage::Audit => crate::ensemble_audit(name, &Default::default()),

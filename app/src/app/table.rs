@@ -36,6 +36,7 @@ const IN_FRAME: &[(&str, Page)] = &[
     ("/package", Page::PackageUpdate),
     ("/manifest", Page::Manifest),
     ("/clients", Page::Clients),
+    ("/clients/writes", Page::Writes),
     ("/logs", Page::Logs),
     ("/timeline", Page::Timeline),
     ("/backups", Page::Backups),

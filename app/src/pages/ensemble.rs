@@ -7,3 +7,4 @@ pub(super) mod overview;
 #[cfg(feature = "ssr")]
 pub(super) mod status;
 pub(super) mod status_links;
+pub(super) mod writes;

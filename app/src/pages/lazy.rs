@@ -70,6 +70,7 @@ lazy_pages! {
         ensemble::clients => Clients,
         ensemble::logs => Logs,
         ensemble::manifest => Manifest,
+        ensemble::writes => Writes,
         timeline => Timeline,
         znodes::usage => ZnodeUsage,
     }

@@ -8,3 +8,4 @@ pub mod manifest;
 pub mod page;
 pub mod report;
 pub mod status_link;
+pub mod writes;

@@ -6,6 +6,7 @@
 
 pub mod access;
 pub mod actions;
+pub mod age;
 pub mod alerts;
 pub mod audit;
 pub mod backups;

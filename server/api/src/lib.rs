@@ -72,6 +72,7 @@ fn endpoints() -> Vec<Endpoint> {
         route!(ensemble::list_events),
         route!(ensemble::clients::list),
         route!(ensemble::clients::load),
+        route!(ensemble::clients::writes),
         route!(timeline::get),
         route!(timeline::get_series),
         route!(ensemble::logs::get),

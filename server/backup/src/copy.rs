@@ -227,6 +227,6 @@ impl<'a, W: Write> LogCopy<'a, W> {
 }
 
 /// Returns whether a snapshot begins after `after`, and no later than `until`.
-fn has_snapshot_within(files: &Files, after: Zxid, until: Zxid) -> bool {
+pub fn has_snapshot_within(files: &Files, after: Zxid, until: Zxid) -> bool {
     files.snapshots.iter().any(|(zxid, _)| after < *zxid && *zxid <= until)
 }

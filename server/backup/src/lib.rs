@@ -2,6 +2,7 @@
 //!
 //! [`write_backup`] and [`write_segment`] copy from a member's [`Volume`]. A [`Point`] reads a backup and its segments up to a chosen
 //! moment: it verifies them, walks their tree, or writes it as a snapshot for a server.
+//! A [`WriteTree`] counts the writes in segments, or in the [`LogSpan`] of a member.
 //!
 //! The crate does blocking I/O through the readers and writers that it is given. It knows neither Kubernetes nor where files are stored.
 //!
@@ -26,6 +27,7 @@ mod series;
 mod summary;
 mod unpack;
 mod volume;
+mod writes;
 
 pub use container::{Manifest, read_manifest};
 pub use copy::{Copied, LogPosition, last_write, write_backup, write_segment};
@@ -35,11 +37,12 @@ pub use folder::Folder;
 pub use idle::has_only_sessions;
 pub use past::{Excerpt, Past, PastWrite, Version};
 pub use point::{Open, Origin, Point, Until};
-pub use segment::{Segment, verify_segment};
+pub use segment::{Segment, read_transactions, verify_segment};
 pub use series::{Surroundings, read_surroundings};
 pub use summary::{Summary, fingerprint_snapshot};
 pub use unpack::{Append, Closing, Survey, Unpacked};
 pub use volume::{BLOCK_BYTES, Files, RemoteFile, Volume};
+pub use writes::{LogSpan, WriteSummary, WriteTree};
 
 #[cfg(test)]
 mod tests;

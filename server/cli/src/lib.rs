@@ -22,6 +22,7 @@ mod top;
 mod wait;
 mod watch;
 mod words;
+mod writes;
 mod znodes;
 mod zone;
 
@@ -90,6 +91,8 @@ pub enum ClientCommand {
     },
     /// Show which clients and paths load an ensemble, the busiest first. On a terminal it refreshes until Ctrl C.
     Top(top::Top),
+    /// Show who wrote what in a period, by path, client and kind.
+    Writes(writes::ShowWrites),
     /// Show what a change would do, without doing it.
     #[command(subcommand)]
     Plan(Change),

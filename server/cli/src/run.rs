@@ -50,6 +50,7 @@ impl ClientCommand {
             }
             Self::Diagnose { ensemble } => print_lines(client.get_lines(&ensemble_path(ensemble, &["diagnosis"])?, &[]).await?).await,
             Self::Top(command) => command.run(&client, output).await,
+            Self::Writes(command) => command.run(&client, output).await,
             Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
             Self::Change(change) => change.submit(&client, output, false).await,
             Self::Plan(change) => change.submit(&client, output, true).await,

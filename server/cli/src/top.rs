@@ -85,17 +85,18 @@ impl Top {
             }
         }
         let is_cut = rows.len() > max_rows || load.more_workloads > 0;
-        let mut table = table(&["CLIENT", "SESSIONS", "REQUESTS", "WAITING", "LATENCY", "WATCHES", "EPHEMERALS", "RECONNECTS"]);
+        let mut table = table(&["CLIENT", "SESSIONS", "REQUESTS", "WRITES", "WAITING", "LATENCY", "WATCHES", "EPHEMERALS", "RECONNECTS"]);
         table.add_rows(rows.into_iter().take(max_rows));
         format!("{}{}", table.trim_fmt(), if is_cut { "\nMore clients are left out. Find them with -q." } else { "" })
     }
 }
 
-fn row(name: String, figures: &ClientFigures) -> [String; 8] {
+fn row(name: String, figures: &ClientFigures) -> [String; 9] {
     [
         name,
         thousands(figures.sessions),
         or_dash(figures.rate.map(rate)),
+        or_dash(figures.write_rate.map(rate)),
         thousands(figures.outstanding),
         format!("{:.0} ms", figures.latency_ms),
         or_dash(figures.watches.map(thousands)),

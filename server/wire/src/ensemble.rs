@@ -6,6 +6,7 @@ pub(crate) mod diagnosis;
 pub(crate) mod log;
 pub(crate) mod manifest;
 pub(crate) mod member;
+pub(crate) mod writes;
 
 use menagerie_model::{EnsembleName, Maintenance, Timestamp, actions::remedy};
 use menagerie_routes::Runbook;

@@ -61,6 +61,7 @@ pub use ensemble::diagnosis::{Clue, Diagnosis, Remedy, report_text};
 pub use ensemble::log::{LogEntry, Logs};
 pub use ensemble::manifest::Manifest;
 pub use ensemble::member::{Member, variant_name};
+pub use ensemble::writes::{WriteCount, Writes};
 pub use ensemble::{Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
 pub use fleet::finding::{FindingKind, FoundIn};
 pub use fleet::object::{ObjectChange, OtherObject};

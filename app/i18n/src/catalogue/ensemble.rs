@@ -15,6 +15,7 @@ mod remedy;
 pub(super) mod server_fault;
 pub(super) mod status;
 pub(super) mod verdict;
+pub mod writes;
 use menagerie_model::{
     EnsembleStatus, Health, Member,
     actions::ActionKind,

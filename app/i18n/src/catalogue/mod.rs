@@ -77,6 +77,7 @@ pub static PAGES: PageMessages = PageMessages {
     audit: audit::AUDIT,
     bulk: requests::bulk::BULK,
     clients: ensemble::clients::CLIENTS,
+    writes: ensemble::writes::WRITES,
     configure: actions::configure::CONFIGURE,
     create: actions::create::CREATE,
     direct_change: requests::direct_change::DIRECT_CHANGE,

@@ -13,8 +13,8 @@ pub struct ClientMessages {
     pub more_znodes: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The headings: client, sessions, requests per second, waiting, latency, data watches, ephemeral znodes, reconnects.
-    pub columns: [&'static str; 8],
+    /// The headings: client, sessions, requests and writes per second, waiting, latency, data watches, ephemeral znodes, reconnects.
+    pub columns: [&'static str; 9],
     pub watches: &'static str,
     pub own: &'static str,
     pub pods: fn(u64) -> String,

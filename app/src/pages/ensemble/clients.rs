@@ -1,6 +1,6 @@
 //! The live load of an ensemble's clients: by workload, pod and session, and by top-level path.
 
-mod table;
+pub(super) mod table;
 
 use std::time::Duration;
 
@@ -99,6 +99,8 @@ impl Live {
 fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: EnsembleName) -> impl IntoView {
     let text = &messages().clients;
     let filter = list_filter(routes::clients(&name), list, text.filter);
+    let writes = routes::writes(&name, &Default::default()).to_string();
+    let writes = move || view! { <a class="btn s" href=writes.clone()>{messages().writes.open}</a> };
     let live = Live::start(name, query, load);
     let has_scripts = RwSignal::new(false);
     Effect::new(move |_| has_scripts.set(true));
@@ -117,7 +119,7 @@ fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: E
                     on:click=move |_| live.is_paused.update(|is_paused| *is_paused = !*is_paused)>{text.pause}</button>
             </footer>
         </section>
-        <Panel id="busiest-paths" title=text.paths>{live.show(paths)}</Panel>
+        <Panel id="busiest-paths" title=text.paths end=writes>{live.show(paths)}</Panel>
     })
 }
 
@@ -146,7 +148,7 @@ fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
 
 fn totals(_: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
-    let [_, sessions, requests, waiting, _, _, ephemerals, _] = text.columns;
+    let [_, sessions, requests, _, waiting, _, _, ephemerals, _] = text.columns;
     let or_dash = |value: Option<String>| value.unwrap_or_else(|| "–".to_owned());
     figures(vec![
         (sessions, thousands(load.total.sessions)),

@@ -21,6 +21,9 @@ pub struct ClientSession {
     /// Requests per second between the last two readings, pings included. `None` without an earlier reading of its member.
     #[serde(default)]
     pub rate: Option<f64>,
+    /// Writes per second in the last minute whose logs are shipped. `None` without those, or if the viewer may not read every znode.
+    #[serde(default)]
+    pub write_rate: Option<f64>,
     /// How often the session has moved to another connection while the list was being read.
     #[serde(default)]
     pub reconnects: u32,

@@ -44,6 +44,7 @@ pub struct LoadFigures {
     pub sessions: u64,
     /// Requests per second.
     pub rate: Option<f64>,
+    pub write_rate: Option<f64>,
     pub outstanding: u64,
     /// The highest average of a session.
     pub latency_ms: f64,
@@ -57,6 +58,7 @@ impl LoadFigures {
         Self {
             sessions: sessions.clone().count() as u64,
             rate: sessions.clone().map(|session| session.rate).sum(),
+            write_rate: sessions.clone().map(|session| session.write_rate).sum(),
             outstanding: sessions.clone().map(|session| session.outstanding).sum(),
             latency_ms: sessions.clone().map(|session| session.latency_ms).fold(0.0, f64::max),
             watches: sessions.clone().map(|session| session.watches).sum(),

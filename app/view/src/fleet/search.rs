@@ -161,6 +161,7 @@ pub enum Subpage {
     Logs,
     Alerts,
     Clients,
+    Writes,
     Backups,
     Operations,
     Audit,
@@ -179,7 +180,7 @@ impl Subpage {
     const fn verb(self) -> Verb {
         match self {
             Self::Connect | Self::Timeline | Self::Alerts | Self::Backups | Self::Operations | Self::Manifest => Verb::View,
-            Self::Znodes | Self::Clients | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
+            Self::Znodes | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
             Self::Logs => Verb::LogRead,
             Self::Audit => Verb::AuditRead,
             Self::Import => Verb::ZnodeWrite,

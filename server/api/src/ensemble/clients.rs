@@ -1,8 +1,8 @@
-//! The endpoints for an ensemble's client sessions and their load.
+//! The endpoints for an ensemble's client sessions, their load and their writes.
 
 use axum::Json;
-use menagerie_view::ensemble::client_load::LoadQuery;
-use menagerie_wire::{Client, ClientLoad, Page};
+use menagerie_view::ensemble::{client_load::LoadQuery, writes::WritesQuery};
+use menagerie_wire::{Client, ClientLoad, Page, Writes};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
@@ -47,4 +47,33 @@ pub(crate) async fn load(
     let count_watches = if count_watches { services.clock.now().ms().to_string() } else { String::new() };
     let query = LoadQuery { q, open: LoadQuery::ALL.into(), count_watches };
     Ok(Json(services.ensembles().get_client_load(&cx, &name, &query, true).await?.into()))
+}
+
+#[derive(Default, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields, default)]
+#[into_params(parameter_in = Query)]
+pub struct WritesParams {
+    /// A path, or a pattern from an earlier response. Defaults to the root.
+    #[param(nullable = false)]
+    path: String,
+    /// A time, or an age such as `12h`. Defaults to an hour before `to`.
+    #[param(nullable = false)]
+    from: String,
+    /// A time or an age. Defaults to now.
+    #[param(nullable = false)]
+    to: String,
+}
+
+/// Returns the writes of a period by path, client and kind, from the shipped logs and those of the members.
+///
+/// The logs are read in the background, and only the paths that the caller's roles cover are counted. The result is kept for ten minutes,
+/// so other paths of the same period come at once.
+#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/writes", tag = "ensembles", operation_id = "getWrites",
+    params(EnsemblePath, WritesParams), responses((status = 200, body = Writes)))]
+pub(crate) async fn writes(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(WritesParams { path, from, to }): ApiQuery<WritesParams>,
+) -> Result<Json<Writes>, ApiError> {
+    Ok(Json(services.backups().get_writes(&cx, &name, &WritesQuery { path, from, to }).await?.into()))
 }

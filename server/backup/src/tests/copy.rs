@@ -149,3 +149,15 @@ fn sessions_are_shipped_once_their_log_could_be_purged() {
     }
     assert!(!has_only_sessions(&mut volume(&[0], &[log(1..=5), log([6])]), &from, Zxid(5)).unwrap());
 }
+
+#[test]
+fn span_reads_from_the_log_with_its_start_and_reports_what_is_missing() {
+    let at = Timestamp::from_ms;
+    let mut member = volume(&[], &[log(5..=9), log(10..=14), log(15..=19), log(25..=29)]);
+    for (from, to, expected_from, first, skipped) in [(1, 8, 5, 5, None), (12, 18, 12, 10, None), (15, 27, 15, 10, Some(at(19)..at(25)))] {
+        let span = LogSpan::find(&mut member, at(from)).unwrap().unwrap();
+        let mut times = Vec::new();
+        let found = span.read(&mut member, at(to), |transaction| times.push(transaction.time_ms)).unwrap();
+        assert_eq!((span.from, times[0], times.last(), found), (at(expected_from), first, Some(&(to - 1)), Vec::from_iter(skipped)));
+    }
+}

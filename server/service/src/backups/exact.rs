@@ -21,6 +21,7 @@ mod ship;
 mod stage;
 mod surroundings;
 mod upload;
+mod writes;
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -78,6 +79,7 @@ pub(super) struct ExactCache {
     copies: Semaphore,
     /// An upload takes up to `backup.max_mib` of this replica's disk.
     uploads: Arc<Semaphore>,
+    analyses: writes::Analyses,
 }
 
 impl Default for ExactCache {
@@ -90,6 +92,7 @@ impl Default for ExactCache {
             readers: Mutex::default(),
             copies: Semaphore::new(PARALLEL_COPIES),
             uploads: Arc::new(Semaphore::new(1)),
+            analyses: writes::Analyses::default(),
         }
     }
 }

@@ -19,7 +19,7 @@ use std::{collections::HashMap, sync::Arc, time::Duration};
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_kubernetes::PodPort;
 use menagerie_model::{EnsembleName, Member, Timestamp, Verb, znodes::ZnodePath};
@@ -29,6 +29,7 @@ use menagerie_view::ensemble::{
 };
 use menagerie_zookeeper::clients::{PathsBySession, SessionPaths};
 use parking_lot::Mutex;
+use tokio::time::timeout;
 use tracing::{Instrument, info};
 
 use self::{
@@ -50,6 +51,8 @@ const MAX_REFRESH_AGE: Duration = Duration::from_secs(30);
 /// How often members with many watches list them at most, and for how long the result is shown.
 const MIN_COUNT_INTERVAL: Duration = Duration::from_secs(60);
 const MAX_COUNT_AGE: Duration = Duration::from_secs(600);
+/// The live view does without writes if the shipped logs take longer.
+const WRITES_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The members' recent responses.
 #[derive(Default)]
@@ -60,6 +63,8 @@ pub struct ClientCache {
     /// By the member's pod.
     watches: FetchCache<HashMap<String, MemberWatches>>,
     requested_watches: RequestedCounts,
+    /// By session.
+    write_rates: FetchCache<Option<HashMap<i64, f64>>>,
     /// What users and the daily measurement have found, until the survey takes it.
     suspects: Mutex<HashMap<EnsembleName, Suspects>>,
 }
@@ -159,8 +164,12 @@ impl EnsembleService {
             reading = self.read_sessions(name, Duration::ZERO).await;
         }
         let max_age = accepted_age(is_refresh);
-        let (ephemerals, listed) = tokio::join!(self.read_ephemerals(name, max_age), self.read_watches(name, max_age));
         let readable = Readable::new(cx, name);
+        let (ephemerals, listed, write_rates) = tokio::join!(
+            self.read_ephemerals(name, max_age),
+            self.read_watches(name, max_age),
+            Box::pin(self.read_write_rates(name, &readable))
+        );
         let is_crowded = listed.values().any(|watches| matches!(watches, MemberWatches::Crowded(_)));
         let requested = if is_crowded && readable.is_everything() {
             self.ensemble.client_cache.requested_watches.0.peek(name, MAX_COUNT_AGE).await
@@ -169,6 +178,7 @@ impl EnsembleService {
         };
         let mut clients = self.to_clients(name, &reading, |id, session| {
             add_ephemerals(session, id, Option::as_ref(&ephemerals), &readable);
+            session.write_rate = Option::as_ref(&write_rates).map(|rates| rates.get(&id).copied().unwrap_or_default());
             session.watches = match listed.get(&session.member) {
                 Some(MemberWatches::Listed(paths)) => readable.count(paths.get(id)),
                 Some(MemberWatches::Crowded(_)) => {
@@ -260,6 +270,19 @@ impl EnsembleService {
             None
         };
         self.ensemble.client_cache.ephemerals.get(name, max_age, list).await
+    }
+
+    /// They aren't counted by path, so only a viewer who may read everything gets them.
+    async fn read_write_rates(&self, name: &EnsembleName, readable: &Readable) -> Arc<Option<HashMap<i64, f64>>> {
+        if !readable.is_everything() {
+            return Arc::new(None);
+        }
+        let read = |_| async move {
+            let rates =
+                timeout(WRITES_TIMEOUT, self.backups().recent_write_rates(name)).await.ok_or_debug("could not count writes in time")?;
+            rates.ok_or_debug("could not count the recent writes")?
+        };
+        self.ensemble.client_cache.write_rates.get(name, MAX_REFRESH_AGE, read).await
     }
 
     async fn read_watches(&self, name: &EnsembleName, max_age: Duration) -> Arc<HashMap<String, MemberWatches>> {

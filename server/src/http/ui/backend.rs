@@ -65,6 +65,7 @@ use menagerie_view::{
         manifest::{Manifest, ManifestQuery},
         page::{EnsemblePage, EnsembleSummary},
         status_link::StatusLinksPage,
+        writes::{WritesPage, WritesQuery},
     },
     fleet::{
         FleetPage, FleetQuery,
@@ -204,6 +205,9 @@ impl Backend for UserBackend {
     }
     async fn get_client_load(&self, name: EnsembleName, query: LoadQuery, is_refresh: bool) -> Result<ClientLoad, AppError> {
         self.map_error(self.services.ensembles().get_client_load(&self.cx, &name, &query, is_refresh).await)
+    }
+    async fn get_writes(&self, name: EnsembleName, query: WritesQuery) -> Result<WritesPage, AppError> {
+        self.map_error(self.services.backups().get_writes(&self.cx, &name, &query).await)
     }
     async fn get_znode_usage(&self, name: EnsembleName, path: String) -> Result<UsagePage, AppError> {
         self.map_error(self.services.znodes().znode_usage(&self.cx, &name, &path).await)

@@ -65,3 +65,21 @@ async fn sessions_without_writes_cause_no_segment_and_their_zxid_can_be_restored
     succeed(&shell, &["restore", &name.to_string(), "--to", &at, "--reason", "INC-1", "--wait"]).await;
     assert_eq!(fixture.dump().await, expected);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn writes_before_within_and_after_the_shipped_period_are_each_counted_once() {
+    let fixture = Fixture::new(1).await;
+    let (services, name) = (fixture.services(), fixture.name());
+    let write = ["zk.ensure_path('/counted')", "[zk.set('/counted', b'x' * 92) for _ in range(10)]"];
+    fixture.run(&write).await;
+    back_up(&fixture.server, &name).await;
+    fixture.run(&write).await;
+    fixture.wait_until_shipped(next_second().await).await;
+    services.store.close_log_chain(&services.status_of(&name).unwrap().uid).await.unwrap();
+    fixture.run(&write).await;
+    next_second().await;
+
+    let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
+    let writes: Value = serde_json::from_str(&succeed(&shell, &["writes", &name.to_string(), "/counted", "-o", "json"]).await).unwrap();
+    assert_eq!(writes["kinds"]["set_data"], serde_json::json!({"writes": 30, "bytes": 3_000}), "{writes}");
+}

@@ -21,7 +21,7 @@ use menagerie_model::{
 };
 use menagerie_store::{LogChain, LogSegment};
 use menagerie_view::backups::past::PastQuery;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
 
@@ -327,4 +327,48 @@ async fn history_names_the_client_of_a_session_that_has_ended() {
     assert_eq!(history["writes"][0]["session"], session.to_string(), "{history}");
     let client = &history["clients"][session.to_string()];
     assert!(client["address"].as_str().unwrap().starts_with("127.") && client["own"] == false, "{history}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn shipped_writes_are_counted_only_within_the_roles() {
+    let fixture = Fixture::start(Vec::new()).await;
+    for path in ["/team", "/team/queue", "/other"] {
+        fixture.create(path, b"", Acls::anyone_all()).await;
+    }
+    fixture.create("/vault", b"", Acls::creator_all()).await;
+    fixture.back_up().await;
+    let write = async || {
+        for n in 0..150 {
+            fixture.create(&format!("/team/queue/item-{n:03}"), b"x", Acls::anyone_all()).await;
+        }
+        fixture.owner.set_data("/other", &[0; 9_994], None).await.unwrap();
+        fixture.owner.delete("/missing", None).await.unwrap_err();
+        fixture.create("/vault/token", b"", Acls::anyone_all()).await;
+    };
+    fixture.ship_after(write).await;
+    let admin = api_client(&fixture.server, "admin", "*").await;
+    let team = api_client(&fixture.server, "viewer", &format!("{}:/team", fixture.name)).await;
+    let to = fixture.server.app.services.clock.now().rfc3339();
+    let get = async |client: &ApiClient, path: &str| loop {
+        let (code, writes) = client.get(&format!("/ensembles/{}/writes?path={path}&to={to}", fixture.name)).await;
+        if writes["readUntil"].is_null() {
+            break (code, writes);
+        }
+    };
+    let row = |path: &str, writes: u64, bytes: u64| json!({"path": path, "example": null, "count": {"writes": writes, "bytes": bytes}});
+
+    let (_, all) = get(&admin, "/").await;
+    assert_eq!(all["children"], json!([row("/other", 1, 10_000), row("/team", 150, 3_150), row("/vault", 1, 12)]), "{all}");
+    assert_eq!((&all["kinds"]["failed"]["writes"], &all["clients"][0]["name"]), (&json!(1), &Value::Null), "{all}");
+    assert_eq!(all["gaps"][0]["from"], all["from"], "no log has the time before the backup: {all}");
+    let (_, own) = get(&team, "/").await;
+    assert_eq!((&own["children"], &own["total"]["writes"]), (&json!([row("/team", 150, 3_150)]), &json!(150)), "{own}");
+    assert_eq!(get(&team, "/other").await.0, 404);
+    assert_eq!(get(&team, "/team/queue").await.1["children"][0]["path"], "/team/queue/item-*");
+    assert_eq!(get(&team, "/team/queue/item-140").await.1["total"], json!({"writes": 1, "bytes": 21}));
+
+    let (_, closed) = get(&api_client(&fixture.server, "viewer", "*").await, "/vault").await;
+    assert_eq!((&closed["children"], &closed["childrenHidden"]), (&json!([]), &json!(true)), "{closed}");
+    assert_eq!(get(&admin, "/vault").await.1["children"][0]["path"], "/vault/token");
+    assert_eq!(fixture.audited_paths().await, ["/vault"]);
 }

@@ -81,6 +81,7 @@ fn every_link_matches_a_page_route() {
         restore(&name(), &Default::default()),
         recover(&name(), &Default::default()),
         past_znode(&name(), &Default::default()),
+        writes(&name(), &Default::default()),
         security(&name(), &Default::default()),
         create(&CreateForm::default()),
         operations(&OperationQuery::default()),

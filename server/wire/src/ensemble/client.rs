@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"session": "0x300004f1a2b0007", "member": "zk-orders-2", "address": "10.20.4.18:51522", "timeoutMs": 18000, "since": "2026-12-21T14:02:17Z",
-    "requests": 51234, "rate": 12.5, "reconnects": 0, "own": false, "user": null, "ephemerals": 1, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
+    "requests": 51234, "rate": 12.5, "writeRate": 0.5, "reconnects": 0, "own": false, "user": null, "ephemerals": 1, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
     "znodes": ["/brokers/ids/2"]}))]
 pub struct Client {
     pub session: String,
@@ -25,6 +25,8 @@ pub struct Client {
     pub requests: u64,
     /// Requests per second between the last two readings, pings included.
     pub rate: Option<f64>,
+    /// Writes per second in the last minute whose logs are shipped; null without those, or without the right to read every znode.
+    pub write_rate: Option<f64>,
     /// How often the session has moved to another connection while the list was being read.
     pub reconnects: u32,
     /// Whether Menagerie opened the session.
@@ -60,6 +62,7 @@ impl From<ClientSession> for Client {
             since: session.since.map(|since| since.rfc3339()),
             requests: session.requests,
             rate: session.rate,
+            write_rate: session.write_rate,
             reconnects: session.reconnects,
             own: session.is_own,
             user: session.user,

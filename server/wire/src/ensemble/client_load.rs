@@ -9,7 +9,7 @@ use super::client::Client;
 /// The current load by workload and by top-level path.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"total": {"sessions": 0, "rate": 0.0, "outstanding": 0, "latencyMs": 0.0, "watches": 0, "ephemerals": 0, "reconnects": 0},
+#[schema(example = json!({"total": {"sessions": 0, "rate": 0.0, "writeRate": null, "outstanding": 0, "latencyMs": 0.0, "watches": 0, "ephemerals": 0, "reconnects": 0},
     "workloads": [], "moreWorkloads": 0, "paths": [], "watches": 0, "crowdedMembers": [], "watchesCountedAt": null, "watchesCountMs": null,
     "unlistedWatches": [], "unreachable": [], "at": "2026-12-21T14:02:17Z"}))]
 pub struct ClientLoad {
@@ -41,11 +41,13 @@ pub struct ClientLoad {
 /// The sums over some sessions. A sum is null if one of its parts is unknown.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"sessions": 3, "rate": 42.5, "outstanding": 0, "latencyMs": 1.0, "watches": 120, "ephemerals": 3, "reconnects": 0}))]
+#[schema(example = json!({"sessions": 3, "rate": 42.5, "writeRate": null, "outstanding": 0, "latencyMs": 1.0, "watches": 120, "ephemerals": 3, "reconnects": 0}))]
 pub struct ClientFigures {
     pub sessions: u64,
     /// Requests per second, pings included.
     pub rate: Option<f64>,
+    /// Writes per second in the last minute whose logs are shipped; null without those, or without the right to read every znode.
+    pub write_rate: Option<f64>,
     /// Queued requests.
     pub outstanding: u64,
     /// The highest average of a session.
@@ -60,7 +62,7 @@ pub struct ClientFigures {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"name": "streaming/StatefulSet kafka", "own": false, "hostCount": 3, "hosts": [],
-    "figures": {"sessions": 3, "rate": 42.5, "outstanding": 0, "latencyMs": 1.0, "watches": 120, "ephemerals": 3, "reconnects": 0}}))]
+    "figures": {"sessions": 3, "rate": 42.5, "writeRate": null, "outstanding": 0, "latencyMs": 1.0, "watches": 120, "ephemerals": 3, "reconnects": 0}}))]
 pub struct ClientWorkload {
     /// `namespace/Kind name`, an address, or `Menagerie`.
     pub name: String,
@@ -76,7 +78,7 @@ pub struct ClientWorkload {
 /// A pod or an address with clients.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"address": "10.20.4.18", "pod": "streaming/kafka-2", "sessions": [],
-    "figures": {"sessions": 1, "rate": 12.5, "outstanding": 0, "latencyMs": 1.0, "watches": 40, "ephemerals": 1, "reconnects": 0}}))]
+    "figures": {"sessions": 1, "rate": 12.5, "writeRate": null, "outstanding": 0, "latencyMs": 1.0, "watches": 40, "ephemerals": 1, "reconnects": 0}}))]
 pub struct ClientHost {
     pub address: String,
     /// `namespace/name`; null if Kubernetes knows no pod with that address.
@@ -117,14 +119,16 @@ impl From<view::ClientLoad> for ClientLoad {
 }
 
 impl From<view::LoadFigures> for ClientFigures {
-    fn from(view::LoadFigures { sessions, rate, outstanding, latency_ms, watches, ephemerals, reconnects }: view::LoadFigures) -> Self {
-        Self { sessions, rate, outstanding, latency_ms, watches, ephemerals, reconnects }
+    fn from(
+        view::LoadFigures { sessions, rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects }: view::LoadFigures,
+    ) -> Self {
+        Self { sessions, rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects }
     }
 }
 
 impl From<&Client> for ClientFigures {
-    fn from(&Client { rate, outstanding, latency_ms, watches, ephemerals, reconnects, .. }: &Client) -> Self {
-        Self { sessions: 1, rate, outstanding, latency_ms, watches, ephemerals, reconnects: reconnects.into() }
+    fn from(&Client { rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects, .. }: &Client) -> Self {
+        Self { sessions: 1, rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects: reconnects.into() }
     }
 }
 

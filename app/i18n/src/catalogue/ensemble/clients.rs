@@ -17,8 +17,8 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     how_to_connect: text!("How to connect", "如何连接"),
     no_pod: text!("No pod is known for this address", "未找到此地址对应的 Pod"),
     figures_note: text!(
-        "Requests include pings. Reconnects count from when this list was opened.",
-        "请求数包含心跳。重连次数从打开此列表时开始统计。"
+        "Requests include pings. Writes are from the last minute, and known only if the backups ship logs. Reconnects count from when this list was opened.",
+        "请求数包含心跳。写入速率为最近一分钟的数据，仅在备份开启日志归档时可知。重连次数从打开此列表时开始统计。"
     ),
     more_znodes: text!("Filter by path to find the others.", "按路径筛选可找到其余 znode。"),
     none: text!("No clients", "没有客户端"),
@@ -27,6 +27,7 @@ pub const CLIENTS: ClientMessages = ClientMessages {
         text!("Client", "客户端"),
         text!("Sessions", "会话数"),
         text!("Requests", "请求速率"),
+        text!("Writes", "写入速率"),
         text!("Waiting", "等待"),
         text!("Latency", "延迟"),
         text!("Data watches", "数据监听"),

@@ -39,6 +39,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Logs => [text!("Logs", "日志"), ""],
         Subpage::Alerts => [text!("Alerts", "告警"), text!("mute", "静默")],
         Subpage::Clients => [text!("Clients", "客户端"), text!("sessions connections", "会话")],
+        Subpage::Writes => [text!("Writes", "写入"), text!("who wrote transactions", "事务")],
         Subpage::Backups => [text!("Backups", "备份"), text!("restore snapshot schedule up", "恢复 快照")],
         Subpage::Operations => [text!("Operations", "操作"), ""],
         Subpage::Audit => [text!("Audit", "审计"), ""],

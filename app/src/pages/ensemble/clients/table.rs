@@ -86,7 +86,8 @@ fn row(level: &'static str, heading: AnyView, figures: &LoadFigures, ephemerals:
         <tr class=level>
             <th scope="row" class="nb">{heading}</th>
             <td class="n">{thousands(figures.sessions)}</td>
-            <td class="n">{figures.rate.map_or_else(|| erased(view! { <Dash/> }), |value| erased(rate(value)))}</td>
+            <td class="n">{rate_or_dash(figures.rate)}</td>
+            <td class="n">{rate_or_dash(figures.write_rate)}</td>
             <td class="n">{thousands(figures.outstanding)}</td>
             <td class="n nb">{(messages().clients.latency)(figures.latency_ms)}</td>
             <td class="n"><Number value=figures.watches/></td>
@@ -96,8 +97,12 @@ fn row(level: &'static str, heading: AnyView, figures: &LoadFigures, ephemerals:
     })
 }
 
+fn rate_or_dash(value: Option<f64>) -> AnyView {
+    value.map_or_else(|| erased(view! { <Dash/> }), |value| erased(rate(value)))
+}
+
 fn more_row(level: &'static str, count: u64) -> Option<AnyView> {
-    (count > 0).then(|| erased(view! { <tr class=level><td colspan="8" class="soft">{(messages().clients.more)(count)}</td></tr> }))
+    (count > 0).then(|| erased(view! { <tr class=level><td colspan="9" class="soft">{(messages().clients.more)(count)}</td></tr> }))
 }
 
 /// Warns from 80% of `maxClientCnxns`, where 0 means no limit.

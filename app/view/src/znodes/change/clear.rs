@@ -9,6 +9,8 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
+use crate::age::parse_age;
+
 use super::form::{InvalidInput, ZnodeForm, parse_number};
 
 const MAX_PATTERN_CHARS: u16 = 200;
@@ -61,7 +63,9 @@ pub struct ClearOutcome {
 impl ZnodeForm {
     pub fn clear_filter(&self) -> Result<ClearFilter, InvalidInput> {
         Ok(ClearFilter {
-            older_than_s: parse_if_given(&self.older_than, |text| parse_age(text.trim()))?,
+            older_than_s: parse_if_given(&self.older_than, |text| {
+                parse_age(text).ok_or((Field::OlderThan, FieldError::Znode(ZnodeInputError::Age)))
+            })?,
             no_children: self.no_children,
             no_data: self.no_data,
             name_pattern: parse_if_given(&self.name_pattern, parse_pattern)?,
@@ -101,23 +105,6 @@ fn parse_if_given<T>(text: &str, parse: fn(&str) -> Result<T, InvalidInput>) -> 
     if text.trim().is_empty() { Ok(None) } else { parse(text).map(Some) }
 }
 
-/// Parses an age such as `90m` or `7 days` into seconds. `M` is refused, because it may mean months.
-fn parse_age(text: &str) -> Result<u32, InvalidInput> {
-    let invalid = || (Field::OlderThan, FieldError::Znode(ZnodeInputError::Age));
-    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).ok_or_else(invalid)?);
-    let unit = unit.trim_start();
-    let unit_s = match unit.to_lowercase().as_str() {
-        _ if unit == "M" => return Err(invalid()),
-        "s" | "sec" | "second" | "seconds" | "秒" => 1,
-        "m" | "min" | "minute" | "minutes" | "分钟" => 60,
-        "h" | "hour" | "hours" | "小时" => 3_600,
-        "d" | "day" | "days" | "天" => 86_400,
-        "w" | "week" | "weeks" | "周" => 604_800,
-        _ => return Err(invalid()),
-    };
-    number.parse::<u32>().map_err(|_| invalid())?.checked_mul(unit_s).ok_or_else(invalid)
-}
-
 /// Keeps outer spaces, because without them a pattern would match more names.
 fn parse_pattern(text: &str) -> Result<String, InvalidInput> {
     if text.chars().count() > MAX_PATTERN_CHARS.into() {
@@ -138,31 +125,7 @@ fn parse_kept(text: &str) -> Result<u16, InvalidInput> {
 
 #[cfg(test)]
 mod tests {
-    use proptest::{prelude::*, test_runner::RngSeed};
-
     use super::*;
-
-    #[test]
-    fn age_needs_a_whole_number_and_a_unit() {
-        for (text, seconds) in [("90s", 90), ("90 min", 5_400), ("12H", 43_200), ("7 Days", 604_800), ("2周", 1_209_600)] {
-            assert_eq!(parse_age(text), Ok(seconds), "{text}");
-        }
-        for text in ["7", "d", "-1d", "1.5h", "1h30m", "3M", "3 months", "99999999w"] {
-            assert_eq!(parse_age(text).map_err(|(field, _)| field), Err(Field::OlderThan), "{text}");
-        }
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(74), failure_persistence: None, ..ProptestConfig::default() })]
-
-        #[test]
-        fn random_age_is_refused_or_a_multiple_of_its_number(text in "[0-9]{0,9}(0| |d|min|天|é|-){0,3}") {
-            if let Ok(seconds) = parse_age(&text) {
-                let number: u32 = text.trim_end_matches(|c: char| !c.is_ascii_digit()).parse().unwrap();
-                prop_assert!([60, 86_400].iter().any(|unit| number.checked_mul(*unit) == Some(seconds)));
-            }
-        }
-    }
 
     #[test]
     fn pattern_keeps_its_spaces() {

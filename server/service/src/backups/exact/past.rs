@@ -11,7 +11,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use menagerie_backup::{Excerpt, Past, Version};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_datadir::{Lifetime, StoredAcl, Znode};
 use menagerie_model::{
@@ -24,7 +24,7 @@ use menagerie_view::backups::past::{PastData, PastPage, PastQuery, PastVersion, 
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
 use tokio::{sync::OwnedSemaphorePermit, time::timeout};
-use tracing::{Instrument, debug, warn};
+use tracing::{Instrument, warn};
 
 use self::visibility::Visibility;
 use super::{
@@ -60,14 +60,7 @@ impl BackupService {
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         let live_czxid = if is_admin {
             // An administrator reads also while the ensemble is down or refuses. What can't be shown to be open is audited.
-            match timeout(LIVE_READ_TIMEOUT, self.live_czxid(cx, name, &path)).await {
-                Ok(Ok(czxid)) => czxid,
-                Ok(Err(error)) => {
-                    debug!(ensemble = %name, "{}", error.chain());
-                    None
-                }
-                Err(_) => None,
-            }
+            self.try_live_czxid(cx, name, &path).await
         } else {
             self.live_czxid(cx, name, &path).await?
         };
@@ -199,6 +192,12 @@ impl BackupService {
             Err(ReadError::NoNode) => Ok(None),
             Err(error) => Err(ZnodeAccessError::from(error).into_error(name, path)),
         }
+    }
+
+    /// Like [`Self::live_czxid`], but returns `None` for a failure too.
+    pub(super) async fn try_live_czxid(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Option<Zxid> {
+        let read = timeout(LIVE_READ_TIMEOUT, self.live_czxid(cx, name, path)).await.ok_or_debug("could not read a live znode in time")?;
+        read.ok_or_debug("could not read a live znode")?
     }
 
     pub(super) async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {

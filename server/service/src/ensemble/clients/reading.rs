@@ -77,6 +77,7 @@ fn to_session(member: &str, connection: Connection) -> ClientSession {
         since: (connection.since_ms > 0).then(|| Timestamp::from_ms(connection.since_ms)),
         requests: connection.requests,
         rate: None,
+        write_rate: None,
         reconnects: 0,
         is_own: false,
         user: None,

@@ -111,6 +111,7 @@ mod tests {
             since: None,
             requests: 0,
             rate: Some(rate),
+            write_rate: None,
             reconnects: 0,
             is_own: false,
             user: None,

@@ -28,6 +28,7 @@ const ZNODE_OPERATIONS: &[(&str, &str)] = &[
     ("listZnodeChanges", "path={p}"),
     ("exportZnodes", "path={p}"),
     ("getZnodeUsage", "path={p}"),
+    ("getWrites", "path={p}"),
     ("importZnodes", r#"{"znodes":[{"path":"{p}/imported"}],"reason":"x"}"#),
     ("importZnodes", r#"{"znodes":[],"counters":[{"path":"{p}","sequence":50}],"reason":"x"}"#),
     ("createZnode", r#"{"path":"{p}/created","reason":"x"}"#),
