@@ -19,7 +19,7 @@ test('usage shows nested levels, and links to the largest znodes', async ({ page
 test('clients are filtered while typing, and an empty result leads back', async ({ page }) => {
   await open(page, `${orders}/clients`);
   const filter = page.getByRole('searchbox', { name: /^Pod, address/ });
-  const rows = page.locator('.clients-page tbody tr');
+  const rows = page.locator('.clients-page .workload');
   await filter.pressSequentially('no 100% & such');
   await expect(rows).toHaveCount(0);
   await expect(filter).toHaveValue('no 100% & such');

@@ -75,7 +75,8 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
     await expect(page.getByRole('button', { name: 'Delete 3 children' })).toBeDisabled();
     await submit(page, 'Preview');
     await page.getByLabel('to confirm').fill(parent);
-    await page.getByRole('button', { name: 'Delete 3 children' }).click();
+    await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden();
+    await submit(page, 'Delete 3 children');
     await expect(page.getByRole('main')).toContainText('Deleted 3 children.');
     await page.getByRole('link', { name: 'Back to the znode' }).click();
   }
