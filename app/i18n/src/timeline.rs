@@ -51,6 +51,8 @@ pub struct TimelineMessages {
     pub charts_unavailable: &'static str,
     pub peaks: fn(&str) -> String,
     pub needs_mntr: &'static str,
+    /// The charts of the top-level znodes: reads, writes.
+    pub path_charts: [&'static str; 2],
     pub prometheus_unreachable: &'static str,
     pub no_samples: &'static str,
     pub no_samples_detail: &'static str,

@@ -77,6 +77,7 @@ pub struct TimelinePage {
     pub prometheus_failed: bool,
     /// The peaks of all members a day earlier, in ranges of up to a day.
     pub yesterday: Vec<(Metric, Vec<Option<u32>>)>,
+    pub paths: Vec<PathSeries>,
     /// One page of the events in the range, newest first.
     pub groups: Vec<EntryGroup>,
     /// The cursor for older events, if there might be any.
@@ -91,6 +92,13 @@ pub struct TimelinePage {
     #[serde(rename = "then")]
     pub selected: Option<PointInTime>,
     pub window: TimeWindow,
+}
+
+/// The reads and writes of a top-level znode, while it was among the busiest. Its lines belong to no member.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PathSeries {
+    pub path: String,
+    pub series: Series,
 }
 
 /// The metrics that an ensemble's overview charts.

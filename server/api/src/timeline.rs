@@ -55,5 +55,6 @@ pub(super) async fn get_series(
     EnsemblePath(name): EnsemblePath,
     ApiQuery(SeriesParams { range, at }): ApiQuery<SeriesParams>,
 ) -> Result<Json<Series>, ApiError> {
-    Ok(Json(services.timeline().get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() }).await?.into()))
+    let (series, paths) = services.timeline().get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() }).await?;
+    Ok(Json(Series::new(&series, paths)))
 }

@@ -7,6 +7,7 @@ pub mod join;
 mod mismatches;
 mod mounts;
 mod names;
+pub mod path_rates;
 mod reported;
 
 use std::{collections::HashMap, sync::Arc};
@@ -241,6 +242,7 @@ pub struct ProbeState {
     /// Facts gathered outside the regular polls.
     pub diagnostics: Diagnostics,
     pub canary: canary::CanaryState,
+    pub paths: path_rates::PathRates,
 }
 
 impl ProbeState {
@@ -310,8 +312,7 @@ impl ProbeState {
     }
 
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
-        // They would take memory for every member of the fleet.
-        mntr.value.paths = Vec::new();
+        self.paths.update(std::mem::take(&mut mntr.value.paths), mntr.at);
         mntr.value.load.activity = mntr.value.load.activity.map(|total| self.canary.leave_out(total));
         if let Some(earlier) = &self.mntr {
             mntr.value.load = mntr.value.load.with_means_since(earlier.value.load, mntr.at.ms() - earlier.at.ms());

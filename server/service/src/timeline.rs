@@ -22,7 +22,7 @@ use menagerie_model::{
 };
 use menagerie_state::timeline::{events_between, rank_suspects};
 use menagerie_view::timeline::{
-    Entries, OVERVIEW_METRICS, PointInTime, TimelinePage, TimelineQuery,
+    Entries, OVERVIEW_METRICS, PathSeries, PointInTime, TimelinePage, TimelineQuery,
     incident::{Incident, group_by_incident, truncate_groups},
     range::CHART_POINTS,
 };
@@ -37,6 +37,9 @@ const PAGE_SIZE: u32 = 50;
 const MAX_SEARCHED_ENTRIES: u32 = 500;
 /// The maximum number of entries on a page of the console, including those inside incidents.
 const MAX_SHOWN_ENTRIES: usize = 200;
+/// The paths that are charted, and those that are read to choose them.
+const MAX_CHARTED_PATHS: usize = 5;
+const MAX_READ_PATHS: i64 = 20;
 /// The time for which recent metrics may be missing, because they are written after their minute ends.
 const WRITE_DELAY_MS: i64 = 2 * MINUTE;
 
@@ -92,6 +95,7 @@ impl TimelineService {
         let is_recording = self.config.history.enabled;
         let can_read_logs = cx.rights().may(Verb::LogRead, name);
         Ok(TimelinePage {
+            paths: self.load_paths(cx, name, &series).await?,
             ensemble: name.clone(),
             is_recording,
             can_read_logs,
@@ -125,12 +129,35 @@ impl TimelineService {
         self.status_of(name).iter().flat_map(|status| &status.members).map(|member| (member.pod.clone(), member.myid)).collect()
     }
 
-    /// Returns the members' metrics.
-    pub async fn get_series(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
-        Ok(self
-            .load_series(name, self.ensembles().timeline_start(&cx.rights(), name), self.timeline_window(cx, name, query).await?)
-            .await?
-            .0)
+    /// Returns the metrics of the members, and of the busiest paths.
+    pub async fn get_series(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<(Series, Vec<PathSeries>)> {
+        let window = self.timeline_window(cx, name, query).await?;
+        let (series, _) = self.load_series(name, self.ensembles().timeline_start(&cx.rights(), name), window).await?;
+        let paths = self.load_paths(cx, name, &series).await?;
+        Ok((series, paths))
+    }
+
+    /// Reads the busiest top-level znodes that the caller may read whole, in the intervals of `window`.
+    async fn load_paths(&self, cx: &RequestContext, name: &EnsembleName, window: &Series) -> Result<Vec<PathSeries>> {
+        let rights = cx.rights();
+        if !rights.may(Verb::ZnodeRead, name) {
+            return Ok(Vec::new());
+        }
+        let readable: Vec<String> = rights.paths(Verb::ZnodeRead, name).into_iter().map(String::from).collect();
+        let only = if readable == ["/"] { None } else { Some(readable.as_slice()) };
+        let since = self.ensembles().timeline_start(&rights, name);
+        let mut paths = Vec::new();
+        for path in self.store.series_paths(name, window.span(), only, MAX_READ_PATHS).await? {
+            let series = self.store.read_path_series(name, &path, Series { lines: Vec::new(), ..*window }).await?.without_before(since);
+            paths.push(PathSeries { path, series });
+        }
+        let peak = |path: &PathSeries| path.series.lines.iter().flat_map(|line| line.values.iter().flatten()).copied().max();
+        paths.retain(|path| peak(path).is_some());
+        paths.sort_by_key(|path| Reverse(peak(path)));
+        paths.truncate(MAX_CHARTED_PATHS);
+        // A path keeps its colour while the ranks change.
+        paths.sort_by(|a, b| a.path.cmp(&b.path));
+        Ok(paths)
     }
 
     /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also returns whether that query failed.

@@ -4,6 +4,7 @@
 
 mod ensembles;
 mod evidence;
+mod paths;
 
 use std::{
     collections::{HashMap, HashSet},

@@ -55,7 +55,7 @@ use sqlx::{
     PgPool,
     postgres::{PgConnectOptions, PgPoolOptions},
 };
-pub use timeline::{PackedSeries, StoredState, TimelineRow};
+pub use timeline::{PackedSeries, PathMinute, StoredState, TimelineRow};
 pub use unreadable::UnreadableRows;
 pub use znodes::change::{Incarnation, Undo};
 

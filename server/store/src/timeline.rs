@@ -2,6 +2,7 @@
 
 mod events;
 mod packed;
+mod paths;
 mod series;
 
 use uuid::Uuid;
@@ -9,6 +10,7 @@ use uuid::Uuid;
 pub use self::{
     events::{StoredState, TimelineRow},
     packed::PackedSeries,
+    paths::PathMinute,
 };
 use super::{Result, Store, error::run_query};
 

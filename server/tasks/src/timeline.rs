@@ -6,7 +6,7 @@
 //! - One replica at a time records a cluster, even while Postgres is unavailable.
 
 use std::{
-    collections::{BTreeSet, HashMap},
+    collections::{BTreeMap, BTreeSet, HashMap},
     time::Duration,
 };
 
@@ -19,9 +19,9 @@ use menagerie_model::{
 use menagerie_service::Services;
 use menagerie_state::{
     Revision,
-    timeline::{Recorder, Sampler},
+    timeline::{PathSampler, Recorder, Sampler},
 };
-use menagerie_store::{PackedSeries, Store, TimelineRow};
+use menagerie_store::{PackedSeries, PathMinute, Store, TimelineRow};
 use tokio::{
     sync::Mutex,
     time::{sleep, timeout},
@@ -128,6 +128,7 @@ const MAX_MISSED_POLLS: i64 = 3;
 #[derive(Default)]
 struct Recording {
     ensembles: HashMap<EnsembleName, (Recorder, Sampler)>,
+    paths: HashMap<EnsembleName, PathSampler>,
     /// The status table's revision at the last sample, and the point of the series that it filled.
     last_sample: Option<(Revision, Timestamp)>,
     pending: Outbox,
@@ -140,6 +141,11 @@ impl Recording {
         let point = now.floor(Sampler::STEP_MS);
         let previous = self.last_sample.replace((services.state.statuses.revision(), point));
         let sampled_revision = previous.filter(|(_, filled)| *filled == point).map_or(0, |(revision, _)| revision);
+        if previous.is_none_or(|(_, filled)| filled != point) {
+            for (name, sampler) in &mut self.paths {
+                self.pending.add_paths(name, &sampler.sample(services.state.busiest_paths(name, stale_before), now));
+            }
+        }
         let updated: Vec<_> =
             services.state.statuses.with_rows(|rows| rows.filter(|row| row.updated > sampled_revision).cloned().collect());
         for row in updated {
@@ -155,6 +161,7 @@ impl Recording {
     fn retain(&mut self, names: &[EnsembleName]) -> Vec<EnsembleName> {
         for (name, (_, sampler)) in self.ensembles.extract_if(|name, _| names.binary_search(name).is_err()) {
             self.pending.add_minute(&name, sampler.finish());
+            self.pending.add_paths(&name, &self.paths.remove(&name).unwrap_or_default().finish());
         }
         names.iter().filter(|name| !self.ensembles.contains_key(name)).cloned().collect()
     }
@@ -163,6 +170,7 @@ impl Recording {
         self.last_sample = None;
         for name in names {
             let recorder = Recorder::new(last_states.remove(&name));
+            self.paths.insert(name.clone(), PathSampler::default());
             self.ensembles.insert(name, (recorder, Sampler::default()));
         }
     }
@@ -173,6 +181,7 @@ impl Recording {
 struct Outbox {
     rows: Vec<TimelineRow>,
     minutes: Vec<(EnsembleName, PackedSeries)>,
+    paths: Vec<PathMinute>,
 }
 
 impl Outbox {
@@ -180,12 +189,18 @@ impl Outbox {
         self.minutes.extend(minute.as_ref().and_then(PackedSeries::pack).map(|packed| (name.clone(), packed)));
     }
 
+    fn add_paths(&mut self, name: &EnsembleName, minutes: &BTreeMap<String, Series>) {
+        self.paths.extend(minutes.iter().filter_map(|(path, series)| PathMinute::new(name, path, series)));
+    }
+
     fn take_from(&mut self, other: &mut Self) {
         let other = std::mem::take(other);
         self.rows.extend(other.rows);
         self.minutes.extend(other.minutes);
+        self.paths.extend(other.paths);
         self.rows.drain(..self.rows.len().saturating_sub(MAX_ROWS));
         self.minutes.drain(..self.minutes.len().saturating_sub(MAX_MINUTES));
+        self.paths.drain(..self.paths.len().saturating_sub(MAX_MINUTES));
     }
 
     async fn flush(&mut self, store: &Store) -> menagerie_store::Result<()> {
@@ -196,6 +211,10 @@ impl Outbox {
         while let Some(minutes) = self.minutes.chunks(BATCH_SIZE).next() {
             store.save_series(minutes).await?;
             self.minutes.drain(..minutes.len());
+        }
+        while let Some(paths) = self.paths.chunks(BATCH_SIZE).next() {
+            store.save_path_series(paths).await?;
+            self.paths.drain(..paths.len());
         }
         *self = Self::default();
         Ok(())

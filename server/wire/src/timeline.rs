@@ -4,7 +4,7 @@ use menagerie_model::timeline::{
     Entry, Event,
     series::{self, Metric},
 };
-use menagerie_view::timeline::Entries;
+use menagerie_view::timeline::{Entries, PathSeries};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -39,12 +39,23 @@ pub struct TimelineEntry {
 /// Time series of member metrics.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"startsAt": "2026-12-25T03:00:00Z", "stepSeconds": 20, "lines": []}))]
+#[schema(example = json!({"startsAt": "2026-12-25T03:00:00Z", "stepSeconds": 20, "lines": [], "paths": []}))]
 pub struct Series {
     #[schema(format = DateTime)]
     pub starts_at: String,
     pub step_seconds: i64,
     pub lines: Vec<SeriesLine>,
+    /// The five busiest top-level znodes that the caller may read.
+    pub paths: Vec<PathLines>,
+}
+
+/// The requests per second for a top-level znode and everything below it; null while it wasn't among the five busiest.
+#[derive(Serialize, ToSchema)]
+#[schema(example = json!({"path": "/locks", "reads": [null, 120.0], "writes": [null, 41.0]}))]
+pub struct PathLines {
+    pub path: String,
+    pub reads: Vec<Option<f64>>,
+    pub writes: Vec<Option<f64>>,
 }
 
 /// One metric of one member.
@@ -85,13 +96,25 @@ impl From<Entry> for TimelineEntry {
     }
 }
 
-impl From<series::Series> for Series {
-    fn from(series: series::Series) -> Self {
+impl From<PathSeries> for PathLines {
+    fn from(PathSeries { path, series }: PathSeries) -> Self {
+        let values = |metric: Metric| series.peaks(metric).into_iter().map(|value| value.map(|value| metric.in_base_unit(value))).collect();
+        Self { path, reads: values(Metric::Reads), writes: values(Metric::Writes) }
+    }
+}
+
+impl Series {
+    pub fn new(series: &series::Series, paths: Vec<PathSeries>) -> Self {
         let line = |line: &series::Line| {
             let values = line.values.iter().map(|value| value.map(|value| line.metric.in_base_unit(value))).collect();
             SeriesLine { myid: line.myid, metric: variant_name(&line.metric), values }
         };
         let lines = Metric::charted().flat_map(|metric| series.lines_for(metric)).map(line).collect();
-        Self { starts_at: series.from.rfc3339(), step_seconds: series.step_ms / 1_000, lines }
+        Self {
+            starts_at: series.from.rfc3339(),
+            step_seconds: series.step_ms / 1_000,
+            lines,
+            paths: paths.into_iter().map(PathLines::from).collect(),
+        }
     }
 }

@@ -87,6 +87,7 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     all_charts: text!("All charts", "全部图表"),
     charts_unavailable: text!("Charts can't be loaded. Retrying.", "无法加载图表，正在重试。"),
     peaks: |step| message!("Each point is the peak of {step}.", "每个点为 {step}内的峰值。"),
+    path_charts: [text!("Reads by path", "各路径的读取"), text!("Writes by path", "各路径的写入")],
     needs_mntr: text!(
         "Latency needs mntr or the AdminServer, and ZooKeeper 3.6 or newer.",
         "延迟数据需要 mntr 或 AdminServer，且 ZooKeeper 版本不低于 3.6。"

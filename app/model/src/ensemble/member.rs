@@ -130,7 +130,7 @@ pub struct Mntr {
     /// Only used for history and alerts, so it isn't sent to pages.
     #[serde(skip)]
     pub load: Load,
-    /// The counters of each top-level znode (3.6+). The regular polls don't keep them.
+    /// The counters of each top-level znode (3.6+). The regular polls keep only their rates.
     #[serde(skip)]
     pub paths: Vec<PathCounters>,
 }

@@ -98,7 +98,7 @@ fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>
 }
 
 /// Rounds to two significant digits. The others are noise, which would take most of the history's space.
-fn to_two_digits(value: u64) -> u64 {
+pub(super) fn to_two_digits(value: u64) -> u64 {
     let step = 10_u64.pow(value.checked_ilog10().unwrap_or(0).saturating_sub(1));
     value.saturating_add(step / 2) / step * step
 }

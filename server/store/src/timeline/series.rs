@@ -60,14 +60,18 @@ impl Store {
 
     /// Fills an empty series with the stored values for its time range.
     pub async fn read_series(&self, name: &EnsembleName, empty: Series) -> Result<Series> {
+        self.read_series_by_key(&name.to_string(), empty).await
+    }
+
+    pub(super) async fn read_series_by_key(&self, key: &str, empty: Series) -> Result<Series> {
         let rows = sqlx::query_as!(
             Row,
             "select starts_at, ends_at, packed from series where ensemble = $1 and ends_at > $2 and starts_at > $2 - interval '24 hours' and starts_at < $3",
-            sanitize_text(&name.to_string(), 900),
+            sanitize_text(key, 900),
             empty.from.to_datetime(),
             empty.span().end.to_datetime(),
         );
-        Ok(self.merge_series_rows(name, empty, run_query("read member metrics", rows.fetch_all(&self.pool)).await?).await.0)
+        Ok(self.merge_series_rows(key, empty, run_query("read member metrics", rows.fetch_all(&self.pool)).await?).await.0)
     }
 
     /// Merges aged rows and deletes history that is over a year old. Both are irreversible, so it uses the earlier of `now` and the
@@ -82,7 +86,8 @@ impl Store {
             let query = sqlx::query_scalar!(
                 r#"with numbers as (
                      delete from series where tier = 3 and starts_at < $1 and id in (select id from series where tier = 3 and starts_at < $1 limit $2) returning 1
-                   ), events as (delete from timeline where ctid in (select ctid from timeline where at < $1 limit $2) returning 1)
+                   ), events as (delete from timeline where ctid in (select ctid from timeline where at < $1 limit $2) returning 1),
+                   paths as (delete from series_path where last_at < $1)
                    select exists (select from numbers) or exists (select from events) as "any!""#,
                 now.plus_ms(-RETENTION_MS).to_datetime(),
                 DELETE_BATCH_SIZE,

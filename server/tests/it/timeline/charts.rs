@@ -10,12 +10,13 @@ use menagerie_model::{
     timeline::series::{Metric, Series},
     timestamp::{DAY, HOUR, MINUTE},
 };
-use menagerie_store::{PackedSeries, TimelineRow};
+use menagerie_store::{PackedSeries, PathMinute, TimelineRow};
 use regex::Regex;
 
 use crate::support::{
     members::Members,
     test_server::{TestServer, shared_ensemble_path, signed_in_to},
+    users::api_client,
 };
 
 const NOON: Timestamp = Timestamp::from_ms(1_795_435_200_000);
@@ -91,4 +92,32 @@ async fn fixed_range_selects_markers_and_alerts_and_survives_a_mute() {
     let muted =
         server.post(&format!("/alerts/mutes?ensemble={name}&{range}"), &[("scope", "test"), ("hours", "1"), ("reason", "CHG-1")]).await;
     assert_eq!(TestServer::location(&muted), tab);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn paths_are_charted_only_for_those_who_may_read_them() {
+    let (server, database) = signed_in_to(Members::shared().await.cluster()).await;
+    let url = shared_ensemble_path(&server).await;
+    let name = EnsembleName::new("test", url.split('/').nth(3).unwrap(), "zk");
+    // A viewer sees no history from before the ensemble was created.
+    let now = server.app.services.clock.now().floor(MINUTE);
+    let minute = |(path, minute): (&str, i64)| {
+        let mut series = Series::new(now.plus_ms(minute * MINUTE), MINUTE, MINUTE);
+        series.record(Metric::Reads, 0, series.from, 250);
+        PathMinute::new(&name, path, &series).unwrap()
+    };
+    database.store.save_path_series(&[("team", -1), ("team", 0), ("<other>", 0), ("earlier", -90)].map(minute)).await.unwrap();
+
+    let query = format!("range=1h&at={}", now.rfc3339());
+    for (scope, expected) in [("", &["/<other>", "/team"][..]), (":/team", &["/team"]), (":/team/a", &[])] {
+        let viewer = api_client(&server, "viewer", &format!("{name}{scope}")).await;
+        let (_, series) = viewer.get(&format!("{url}/series?{query}")).await;
+        let paths = series["paths"].as_array().unwrap();
+        assert_eq!(paths.iter().map(|path| path["path"].as_str().unwrap()).collect::<Vec<_>>(), expected, "{scope}");
+        assert!(paths.iter().all(|path| path["reads"].as_array().unwrap().contains(&25.0.into())), "{series}");
+    }
+    let members = PackedSeries::pack(&Series { from: now.plus_ms(-HOUR), ..incident() }).unwrap();
+    database.store.save_series(&[(name, members)]).await.unwrap();
+    let page = server.get(&format!("{url}/timeline?{query}")).await.text().await.unwrap();
+    assert!(page.contains("Reads by path") && page.contains("/&lt;other&gt;") && !page.contains("Writes by path"));
 }
