@@ -1,4 +1,4 @@
-# The server that `measure --only backups` fills and backs up. Its logs aren't preallocated, or the baseline would copy mostly zeros.
+# The server that `measure --only backups` fills and backs up, and that `clients,writes` use. Its logs aren't preallocated, or the baseline would copy mostly zeros.
 apiVersion: v1
 kind: Namespace
 metadata: {name: backups}

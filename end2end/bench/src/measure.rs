@@ -2,6 +2,7 @@
 
 mod backups;
 mod changes;
+mod clients;
 mod first_load;
 mod history;
 mod idle;
@@ -83,6 +84,8 @@ enum Suite {
     SelfService,
     Backups,
     Restores,
+    Clients,
+    Writes,
 }
 
 /// Runs the selected measurements in order and prints the report.
@@ -95,7 +98,12 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     if arguments.selects(Suite::Start) {
         server = startup::measure(server, &arguments, &api, &mut report).await?;
     }
-    if !arguments.only.is_empty() && arguments.only.iter().all(|suite| matches!(suite, Suite::Trees | Suite::Backups | Suite::Restores)) {
+    if !arguments.only.is_empty()
+        && arguments
+            .only
+            .iter()
+            .all(|suite| matches!(suite, Suite::Trees | Suite::Backups | Suite::Restores | Suite::Clients | Suite::Writes))
+    {
         startup::wait_for_total(&api, "&health=serves", |total| total > 0).await
     } else {
         startup::wait_for_health(&api).await
@@ -124,6 +132,7 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     if arguments.selects(Suite::Rest) {
         let settings = [
             (server::DEFAULT_SETTINGS, "default settings", Some([20.0, 160.0])),
+            (server::NO_CLIENT_CHECKS, "without the canary and the surveys", None),
             (server::UNIFORM_POLLING, "every member polled every 2 s", None),
         ];
         for (environment, label, targets) in settings {
@@ -142,6 +151,9 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     }
     if arguments.selects(Suite::Backups) || arguments.selects(Suite::Restores) {
         backups::measure(&arguments, &api, &mut report).await?;
+    }
+    if arguments.selects(Suite::Clients) || arguments.selects(Suite::Writes) {
+        clients::measure(&arguments, &api, &mut report).await?;
     }
     println!("\n{report}");
     Ok(())

@@ -13,6 +13,9 @@ pub struct Size {
     pub imported_znodes: usize,
     /// The sizes of the tree that is backed up, in ascending order.
     pub backed_up_znodes: [usize; 2],
+    /// The sessions that are open while Clients is, each with 200 watches.
+    pub sessions: usize,
+    pub analysed_transactions: usize,
     /// The number of lines that `bench.sh` logs. With ZooKeeper's own, they must fit the 100,000 that Menagerie reads.
     pub log_lines: usize,
     pub streams: usize,
@@ -36,6 +39,8 @@ const FULL: Size = Size {
     tree: [500, 57, 6],
     imported_znodes: 100_000,
     backed_up_znodes: [200_000, 2_000_000],
+    sessions: 5_000,
+    analysed_transactions: 10_000_000,
     log_lines: 99_000,
     streams: 200,
     deleted_pods: 40,
@@ -54,6 +59,8 @@ const SMOKE: Size = Size {
     tree: [4, 57, 6],
     imported_znodes: 1_500,
     backed_up_znodes: [1_000, 2_000],
+    sessions: 110,
+    analysed_transactions: 20_000,
     log_lines: 2_000,
     streams: 5,
     deleted_pods: 3,

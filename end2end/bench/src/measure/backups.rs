@@ -25,22 +25,19 @@ use crate::{
     znodes::{BATCH_SIZE, PERSISTENT, commit},
 };
 
-const ENSEMBLE: &str = "/ensembles/bench/backups/zk";
+pub(super) const ENSEMBLE: &str = "/ensembles/bench/backups/zk";
 const ROUNDS: usize = 3;
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const LOG_INTERVAL: Duration = Duration::from_millis(20);
 const WRITE_INTERVAL: Duration = Duration::from_millis(5);
 /// For the first polls of both servers. The scheduled backup would begin after 30 s.
-const SETTLE: Duration = Duration::from_secs(10);
+pub(super) const SETTLE: Duration = Duration::from_secs(10);
 const START_TIMEOUT: Duration = Duration::from_secs(300);
 /// Prints the newest snapshot and the logs that were written since.
 const PRINT_FILES: &str = r#"snapshot=$(ls -t /data/version-2/snapshot.* | head -n 1); cat "$snapshot" $(find /datalog/version-2 -name 'log.*' -newer "$snapshot")"#;
 
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
-    let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("backups.yaml");
-    // An interrupted run may have left the larger tree.
-    run(kubectl(arguments).args(["delete", "namespace", "backups", "--ignore-not-found"])).await?;
-    run(kubectl(arguments).args(["apply", "-f"]).arg(manifest)).await?;
+    create_server(arguments).await?;
     let folder = arguments.config.with_file_name("backups");
     std::fs::create_dir_all(&folder)?;
     let environment = [
@@ -67,6 +64,13 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         }
     }
     run(kubectl(arguments).args(["delete", "namespace", "backups"])).await.map(drop)
+}
+
+pub(super) async fn create_server(arguments: &Arguments) -> BenchResult {
+    let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("backups.yaml");
+    // An interrupted run may have left its data.
+    run(kubectl(arguments).args(["delete", "namespace", "backups", "--ignore-not-found"])).await?;
+    run(kubectl(arguments).args(["apply", "-f"]).arg(manifest)).await.map(drop)
 }
 
 /// Alternates between a backup and a plain copy, while a client writes. Returns the last backup's file.
@@ -195,7 +199,11 @@ async fn copy(arguments: &Arguments) -> BenchResult {
 }
 
 /// Runs `work` beside one write after another, and records their latencies. Also returns how long `work` took.
-async fn while_writing<T>(client: &Client, latencies: &mut Vec<f64>, work: impl Future<Output = BenchResult<T>>) -> BenchResult<(T, f64)> {
+pub(super) async fn while_writing<T>(
+    client: &Client,
+    latencies: &mut Vec<f64>,
+    work: impl Future<Output = BenchResult<T>>,
+) -> BenchResult<(T, f64)> {
     let started = Instant::now();
     let write = async {
         loop {
@@ -229,8 +237,12 @@ async fn fill(client: &Client, znodes: usize) -> BenchResult {
     Ok(())
 }
 
-async fn connect(arguments: &Arguments) -> BenchResult<Client> {
-    let address = run(kubectl(arguments).args(["get", "service", "zk", "-o", "jsonpath={.spec.clusterIP}:2181"])).await?;
+pub(super) async fn address(arguments: &Arguments) -> BenchResult<String> {
+    run(kubectl(arguments).args(["get", "service", "zk", "-o", "jsonpath={.spec.clusterIP}:2181"])).await
+}
+
+pub(super) async fn connect(arguments: &Arguments) -> BenchResult<Client> {
+    let address = address(arguments).await?;
     let started = Instant::now();
     loop {
         match Client::connector().with_session_timeout(Duration::from_secs(30)).connect(&address).await {
@@ -240,7 +252,7 @@ async fn connect(arguments: &Arguments) -> BenchResult<Client> {
     }
 }
 
-async fn wait_for(api: &ApiClient, path: &str, is_reached: impl Fn(&Value) -> bool) -> BenchResult<Value> {
+pub(super) async fn wait_for(api: &ApiClient, path: &str, is_reached: impl Fn(&Value) -> bool) -> BenchResult<Value> {
     let started = Instant::now();
     while started.elapsed() < 3 * START_TIMEOUT {
         if let Ok(response) = api.get_with_token(&format!("/api/v1{path}")).await
@@ -254,17 +266,17 @@ async fn wait_for(api: &ApiClient, path: &str, is_reached: impl Fn(&Value) -> bo
     Err(format!("gave up waiting for {path}").into())
 }
 
-fn kubectl(arguments: &Arguments) -> Command {
+pub(super) fn kubectl(arguments: &Arguments) -> Command {
     let mut command = Command::new(&arguments.kubectl);
     command.arg("--kubeconfig").arg(&arguments.kubeconfig).args(["-n", "backups"]);
     command
 }
 
-async fn run(command: &mut Command) -> BenchResult<String> {
+pub(super) async fn run(command: &mut Command) -> BenchResult<String> {
     let output = command.output().await?;
     if output.status.success() { Ok(String::from_utf8(output.stdout)?) } else { Err(String::from_utf8_lossy(&output.stderr).into()) }
 }
 
-fn elapsed_ms(started: Instant) -> f64 {
+pub(super) fn elapsed_ms(started: Instant) -> f64 {
     started.elapsed().as_secs_f64() * 1_000.0
 }

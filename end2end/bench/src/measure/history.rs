@@ -24,27 +24,34 @@ const HOURS: u64 = 10 * 24;
 
 /// Gives every ensemble the series of the sample ensemble of its size, and one state entry per day.
 const COPY_TO_FLEET: &str = "
-    create temporary table model as select right(ensemble, 1)::int as kind, * from series where tier > 0 and ensemble ~ 'zk-000[012]$';
+    create temporary table model as select right(split_part(ensemble, ':', 1), 1)::int as kind, coalesce(substring(ensemble from ':.*'), '') as path, *
+        from series where tier > 0 and ensemble ~ 'zk-000[012](:|$)';
     create temporary table fleet as select distinct on (ensemble) ensemble, right(ensemble, 4)::int % 3 as kind, body from timeline
         where kind = 'state' and ensemble ~ 'zk-[0-9]{4}$' order by ensemble, at desc;
     truncate series;
     insert into series (ensemble, starts_at, ends_at, tier, packed)
-        select fleet.ensemble, starts_at - days, ends_at - days, tier, packed
+        select fleet.ensemble || path, starts_at - days, ends_at - days, tier, packed
         from generate_series(357, 1, -1) as day, make_interval(hours => 24 * day) as days, fleet
-        join (select distinct on (kind) * from model where tier = 3 order by kind, starts_at desc) as model using (kind);
+        join (select distinct on (kind, path) * from model where tier = 3 order by kind, path, starts_at desc) as model using (kind);
     insert into series (ensemble, starts_at, ends_at, tier, packed)
-        select fleet.ensemble, starts_at, ends_at, tier, packed from fleet join model using (kind)
+        select fleet.ensemble || path, starts_at, ends_at, tier, packed from fleet join model using (kind)
         where starts_at >= (select max(starts_at) from model where tier = 3) order by starts_at;
     insert into timeline select ensemble, 'state', int4send(day), now() - make_interval(days => day), body from generate_series(365, 1, -1) as day, fleet;
+    insert into series_path select distinct fleet.ensemble, path, now() - interval '1 year', now(), 1 from fleet join model using (kind) where path <> ''
+        on conflict do nothing;
     vacuum analyze series, timeline;";
 const TOTAL_SIZE: &str = "select sum(pg_total_relation_size(oid)) from pg_class where relkind = 'r' and relname ~ '^(series_.|timeline)$'";
 const IS_DOWNSAMPLED: &str = "select from series where tier < 3 and starts_at < now() - interval '8 days' having count(*) = 0";
 const IS_RECORDED: &str = "select from timeline where kind = 'state' having count(distinct ensemble) >= ";
-const TRUNCATE: &str = "truncate series, timeline;";
+const TRUNCATE: &str = "truncate series, series_path, timeline;";
 
 const STEP_MS: i64 = 10_000;
 const POINTS: usize = 360;
-const METRICS: u8 = 9;
+const METRICS: u8 = 16;
+/// The metrics that only the leader has, and those of a path.
+const OF_LEADER: [u8; 3] = [10, 11, 13];
+const OF_PATH: [u8; 2] = [9, 10];
+const PATHS: u8 = 3;
 
 /// Runs the measurement on a new server, which downsamples existing history at startup.
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
@@ -60,7 +67,7 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         tokio::time::sleep(Duration::from_secs(2)).await;
     }
     sql(COPY_TO_FLEET)?;
-    report.add_limit("Postgres after a year of history", sql(TOTAL_SIZE)?.parse::<f64>()? / 1e9, 3.0, "GB");
+    report.add_limit("Postgres after a year of history", sql(TOTAL_SIZE)?.parse::<f64>()? / 1e9, 5.0, "GB");
     tokio::time::sleep(size().settle.saturating_sub(server.started.elapsed())).await;
     let mut times = Vec::new();
     for ensemble in Ensemble::all().step_by(10) {
@@ -83,9 +90,12 @@ fn sample_rows(now: u64) -> BenchResult<String> {
     let mut rows = String::new();
     for ensemble in Ensemble::all().take(3) {
         let name = format!("bench/{}/{}", ensemble.namespace(), ensemble.name());
-        let mut generator = Generator::new(ensemble);
-        for hour in now - HOURS..now {
-            rows += &format!("0\t{name}\t{}\t{}\t\\\\x{}\n", hour_start(hour)?, hour_start(hour + 1)?, hex::encode(generator.next_hour()?));
+        let paths = (0..PATHS).map(|path| (format!("{name}:/path-{path}"), Generator::for_path(path)));
+        for (key, mut generator) in paths.chain([(name.clone(), Generator::new(ensemble))]) {
+            for hour in now - HOURS..now {
+                rows +=
+                    &format!("0\t{key}\t{}\t{}\t\\\\x{}\n", hour_start(hour)?, hour_start(hour + 1)?, hex::encode(generator.next_hour()?));
+            }
         }
     }
     Ok(rows)
@@ -110,8 +120,13 @@ struct Generator {
 
 impl Generator {
     fn new(ensemble: Ensemble) -> Self {
-        let series = (0..METRICS).flat_map(|metric| (1..=ensemble.size()).map(move |myid| (metric, myid, 0))).collect();
+        let members = |metric| 1..=if OF_LEADER.contains(&metric) { 1 } else { ensemble.size() };
+        let series = (0..METRICS).flat_map(|metric| members(metric).map(move |myid| (metric, myid, 0))).collect();
         Self { series, rng: StdRng::seed_from_u64(ensemble.0.into()) }
+    }
+
+    fn for_path(path: u8) -> Self {
+        Self { series: OF_PATH.map(|metric| (metric, 0, 0)).into(), rng: StdRng::seed_from_u64(path.into()) }
     }
 
     /// Returns the packed row for the next hour.
@@ -134,7 +149,8 @@ impl Generator {
 /// Returns the next value of a metric.
 ///
 /// In order, the metrics are role, latency, outstanding requests, lag, connections, znodes, data in kB, fsync time, and heap in MB, which
-/// grows until a garbage collection.
+/// grows until a garbage collection. Then come reads, writes, written bytes, watches, ephemeral znodes, new sessions and the canary, which
+/// a member has every few minutes. Rates have two digits.
 fn next_value(metric: u8, myid: u8, previous: i64, rng: &mut StdRng) -> i64 {
     let spike = if rng.random_ratio(1, 200) { rng.random_range(2..20) } else { 1 };
     match metric {
@@ -145,7 +161,13 @@ fn next_value(metric: u8, myid: u8, previous: i64, rng: &mut StdRng) -> i64 {
         4 => (previous + rng.random_range(-1..=1)).clamp(100, 300),
         5 | 6 => (previous + rng.random_range(-10..=10)).clamp(50_000, 90_000),
         7 => rng.random_range(10..30) * spike,
-        _ if previous > 800 => rng.random_range(200..220),
-        _ => previous + rng.random_range(10..20),
+        8 if previous > 800 => rng.random_range(200..220),
+        8 => previous + rng.random_range(10..20),
+        9 | 10 => rng.random_range(30..50) * 100 * spike,
+        11 => rng.random_range(30..50) * 1_000 * spike,
+        12 | 13 => (previous + rng.random_range(-10..=10)).clamp(5_000, 9_000),
+        14 => rng.random_range(-8..3).max(0) * spike,
+        _ if rng.random_ratio(1, 24) => rng.random_range(30..90) * spike,
+        _ => previous,
     }
 }

@@ -16,6 +16,7 @@ use crate::{BenchResult, BoxError};
 pub const SLOW_POLLING: &[(&str, &str)] = &[("MENAGERIE_PROBE__SRVR_INTERVAL_MS", "10000")];
 /// Polls calm ensembles as often as all others.
 pub const UNIFORM_POLLING: &[(&str, &str)] = &[("MENAGERIE_PROBE__CALM_INTERVAL_MS", "0")];
+pub const NO_CLIENT_CHECKS: &[(&str, &str)] = &[("MENAGERIE_PROBE__CANARY_INTERVAL_S", "0"), ("MENAGERIE_PROBE__SURVEY_INTERVAL_S", "0")];
 pub const DEFAULT_SETTINGS: &[(&str, &str)] = &[];
 
 /// A running server, killed on drop.
