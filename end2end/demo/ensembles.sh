@@ -45,6 +45,7 @@ clients() {
   start clients "$(binary menagerie-clients)" "kafka=$(service alpha orders zk-orders)" "solr=$(service alpha search zk-search-client)" \
     "hbase=$(service alpha legacy zk-single)" "payments=$(service beta payments zk-payments)" "inventory=$(service beta inventory zk-inventory-client)"
   until_ok 120 grep -q 'all trees are filled' "$RUN/clients.log"
+  beta apply -f "$REPO/end2end/demo/stock-sync.yaml"
 }
 
 # The volume's folder on the node, hidden under a small file system that is full to the last page. The member then loops between looking and

@@ -6,8 +6,9 @@ import struct
 import time
 import zlib
 
+import applications
 from catalog import incident
-from ensembles import Own
+from ensembles import Own, Plain
 from panel import wait_for
 from slowness import repeating
 
@@ -60,4 +61,99 @@ def sequence_counter_near_its_end(zk):
     assert "2,147,483,600" in fact
     assert clues == ["/election"]
     assert zk.panel.get(f"{zk.path}/znode/usage")["counters"] == [{"path": "/election", "sequence": 2**31 - 48, "version": 0}]
+    yield
+
+
+def among_applications(zk, culprit):
+    """Starts Kafka and the recipes, and returns the culprit's name in Menagerie once it lists all four."""
+    address = f"{zk.address(0)}:2181"
+    applications.install()
+    applications.start_kafka(zk, address)
+    applications.start_recipes(zk, address, culprit)
+    expected = {f"{zk.namespace}/StatefulSet kafka", *(f"{zk.namespace}/Deployment {name}" for name in applications.RECIPES)}
+    wait_for("all applications to be listed", 300, lambda: expected <= {workload["name"] for workload in load(zk)["workloads"]})
+    return f"{zk.namespace}/Deployment {culprit}"
+
+
+def load(zk):
+    return zk.panel.get(f"{zk.path}/clients/load")
+
+
+def await_writes(zk, path, condition):
+    """Waits until the writes of the last ten minutes meet the condition. One member's logs are small enough to be read at once."""
+    return wait_for(f"the writes to {path}", 200, lambda: condition(writes := zk.panel.get(f"{zk.path}/writes?from=10m&path={path}")) and writes)
+
+
+def stop_applications(zk):
+    zk.kubectl("delete", "deployments,statefulsets", "kafka", *applications.RECIPES, "--ignore-not-found")
+
+
+@incident(Own, 1, None, "serves", "", "apache/accumulo#5712")
+def curator_lock_in_a_tight_loop(zk):
+    culprit = among_applications(zk, "billing")
+
+    def is_busiest():
+        current = load(zk)
+        return current["workloads"][0]["name"] == culprit and current["paths"] and current["paths"][0]["path"] == "/locks"
+
+    wait_for("the culprit and its path to be the busiest", 120, is_busiest)
+    writes = await_writes(zk, "/locks/invoices", lambda writes: writes["total"]["writes"] > 400 and writes["clients"][0]["name"] == culprit)
+    assert writes["children"][0]["path"] == "/locks/invoices/_c_*-lock-*", writes
+    wait_for("the path on the timeline", 200, lambda: "/locks" in [line["path"] for line in zk.panel.get(f"{zk.path}/series?range=5m")["paths"]])
+    stop_applications(zk)
+    yield
+
+
+@incident(Own, 1, None, "serves", "", "ClickHouse/ClickHouse#56505")
+def curator_queue_that_nothing_empties(zk):
+    culprit = among_applications(zk, "mailer")
+    writes = await_writes(zk, "/", lambda writes: writes["total"]["bytes"] > 3_000_000 and writes["clients"][0]["name"] == culprit)
+    assert writes["children"][0]["path"] == "/queues", writes
+    assert "/kafka" in [child["path"] for child in writes["children"]], writes
+    stop_applications(zk)
+    yield
+
+
+@incident(Own, 1, None, "serves", "", "apache/curator#628")
+def curator_caches_that_are_never_closed(zk):
+    culprit = among_applications(zk, "storefront")
+
+    def has_most_sessions():
+        first = max(load(zk)["workloads"], key=lambda workload: workload["figures"]["sessions"])
+        return first["name"] == culprit and first["figures"]["sessions"] > 20
+
+    wait_for("the culprit to have all its sessions", 200, has_most_sessions)
+    stop_applications(zk)
+    yield
+
+
+@incident(Plain, 1, None, "serves", "", None, is_running=False)
+def writer_leaves_at_once(zk):
+    zk.start(config="audit.enable=true\n4lw.commands.whitelist=srvr,mntr,conf,cons")
+    zk.await_serving()
+    wait_for("Menagerie to see it serve", 120, lambda: (zk.status() or {}).get("health") == "serves")
+
+    def is_named():
+        client = zk.connect()
+        client.add_auth("digest", "importer:secret")
+        client.ensure_path("/progress")
+        client.set("/progress", b"0")
+        client.stop()
+        time.sleep(15)
+        writers = zk.panel.get(f"{zk.path}/writes?from=10m&path=/progress")["clients"]
+        return any(writer["mainClient"] and writer["mainClient"]["user"] == "importer" and writer["mainClient"]["address"] for writer in writers)
+
+    wait_for("the audit log to name a writer", 200, is_named)
+    yield
+
+
+@incident(Plain, 1, None, "serves", "", None, is_running=False)
+def sessions_are_throttled(zk):
+    zk.start(flags="-Dzookeeper.connection_throttle_tokens=3 -Dzookeeper.connection_throttle_fill_time=3600000")
+    zk.await_serving()
+    zk.connect().stop()
+    finding = wait_for("the canary to fail", 400, lambda: next((f for f in (zk.status() or {}).get("findings", []) if f["kind"] == "clients_unserved"), None))
+    assert zk.status()["health"] == "at_risk"
+    assert [clue["text"] for clue in finding["diagnosis"]["evidence"]] == ["createSession: refused"]
+    zk.redeploy()
     yield
