@@ -259,7 +259,7 @@ impl ProbeState {
             self.not_serving_at = None;
             self.refused_at = None;
             self.served_at = if *mode == Mode::ReadOnly { self.served_at } else { Some(at) };
-            self.settle_count(srvr, at);
+            self.follow_counters(srvr, at);
             self.zxid_history.retain(|(seen_at, _)| seen_at.plus_ms(ZXID_HISTORY_MS) >= at);
             self.zxid_history.push((at, srvr.zxid));
             self.srvr = Some(Observation { value: srvr.clone(), at, from });
@@ -294,11 +294,16 @@ impl ProbeState {
         }
     }
 
-    fn settle_count(&mut self, srvr: &Srvr, at: Timestamp) {
+    fn follow_counters(&mut self, srvr: &Srvr, at: Timestamp) {
         let reading = (srvr.zxid, srvr.znodes);
         let is_repeated = self.srvr.as_ref().is_some_and(|previous| (previous.value.zxid, previous.value.znodes) == reading);
         if is_repeated && self.settled_count.is_none_or(|settled| (settled.zxid, settled.znodes) != reading) {
-            self.settled_count = Some(SettledCount { zxid: srvr.zxid, znodes: srvr.znodes, first_seen_at: at });
+            let unchanged_since =
+                self.settled_count.filter(|settled| settled.znodes == srvr.znodes).map_or(at, |settled| settled.unchanged_since);
+            self.settled_count = Some(SettledCount { zxid: srvr.zxid, znodes: srvr.znodes, first_seen_at: at, unchanged_since });
+        }
+        if let Some(mismatches) = &mut self.mismatches {
+            mismatches.follow(srvr.zxid);
         }
     }
 

@@ -183,7 +183,8 @@ fn hint_since(view: &MemberView<'_>, leader: &MemberView<'_>) -> Option<Timestam
     let counts = if srvr.version == leader_srvr.version { view.probe.settled_count.zip(leader.probe.settled_count) } else { None };
     let by_count = counts.and_then(|(own, leaders)| {
         let is_current = own.first_seen_at.min(leaders.first_seen_at) >= joined_at;
-        (is_current && own.zxid == leaders.zxid && own.znodes != leaders.znodes).then(|| own.first_seen_at.max(leaders.first_seen_at))
+        (is_current && own.zxid == leaders.zxid && own.znodes != leaders.znodes)
+            .then(|| own.unchanged_since.max(leaders.unchanged_since).max(joined_at))
     });
     by_digest.max(by_count)
 }

@@ -12,6 +12,8 @@ pub struct DigestMismatches {
     count: u64,
     /// The member's zxid when the count was read.
     zxid: Zxid,
+    /// Whether the count has just risen. `zxid` is from an earlier poll, so it may lack the transactions that were counted.
+    awaits_zxid: bool,
     at: Timestamp,
     pub trend: MismatchTrend,
 }
@@ -39,7 +41,15 @@ impl DigestMismatches {
             // Mismatches from before the first poll or a server restart may be from a catch-up that ended well.
             _ => MismatchTrend::Unknown,
         };
-        Self { count, zxid, at, trend }
+        Self { count, zxid, awaits_zxid: previous.is_some_and(|previous| count > previous.count), at, trend }
+    }
+
+    /// Takes a zxid that was read after the count.
+    pub const fn follow(&mut self, zxid: Zxid) {
+        if self.awaits_zxid {
+            self.zxid = zxid;
+            self.awaits_zxid = false;
+        }
     }
 }
 
@@ -49,6 +59,8 @@ pub struct SettledCount {
     pub zxid: Zxid,
     pub znodes: u64,
     pub first_seen_at: Timestamp,
+    /// Since when it has had this value, at any zxid. Sessions move the zxid of an idle ensemble too.
+    pub unchanged_since: Timestamp,
 }
 
 #[cfg(test)]
@@ -68,6 +80,9 @@ mod tests {
         assert_eq!(next(122, 0x1_0000_0011), rising.trend, "no transaction since the mismatch");
         assert_eq!(next(122, 0x2_0000_0000), rising.trend, "an election is not a transaction");
         assert_eq!(next(122, 0x1_0000_0012), MismatchTrend::Steady);
+        let mut followed = rising;
+        followed.follow(Zxid(0x1_0000_0012));
+        assert_eq!(update(Some(followed), 122, 0x1_0000_0012, 3).trend, rising.trend, "that transaction may be the mismatch");
         assert_eq!(next(3, 0x2_0000_0001), MismatchTrend::Unknown, "the server restarted");
     }
 }
