@@ -55,6 +55,7 @@ async fn sessions_without_writes_cause_no_segment_and_their_zxid_can_be_restored
     let idle = chain().await;
     assert!(idle.last_zxid == shipped && idle.idle_zxid > shipped, "{idle:?}");
 
+    fixture.server.sign_in().await;
     let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
     let plan = succeed(&shell, &["plan", "restore", &name.to_string(), "--to", &idle.idle_zxid.to_string()]).await;
     assert!(plan.contains(&shipped.to_string()), "{plan}");
@@ -79,6 +80,7 @@ async fn writes_before_within_and_after_the_shipped_period_are_each_counted_once
     fixture.run(&write).await;
     next_second().await;
 
+    fixture.server.sign_in().await;
     let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
     let writes: Value = serde_json::from_str(&succeed(&shell, &["writes", &name.to_string(), "/counted", "-o", "json"]).await).unwrap();
     assert_eq!(writes["kinds"]["set_data"], serde_json::json!({"writes": 30, "bytes": 3_000}), "{writes}");
