@@ -22,6 +22,12 @@ use crate::support::{
 /// The memory that one request may add.
 const MAX_ADDED_KB: u64 = 64_000;
 
+/// Starts a server that walks no tree by itself, because that walk's memory would be laid on whichever request runs meanwhile.
+fn start_measured_process(database: &TestDatabase, ensemble: &TestEnsemble) -> ServerProcess {
+    let variables = [("MENAGERIE_PROBE__SURVEY_INTERVAL_S", "0".to_owned()), ("MENAGERIE_ZNODES__MEASURE_DAILY", "false".to_owned())];
+    ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &variables)
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn writes_follow_jute_maxbuffer() {
     let start = async |bytes| {
@@ -76,7 +82,7 @@ async fn no_request_adds_more_than_64_mb() {
         "zk.create('/t/c', b'needle')",
     ];
     kazoo(&ensemble.client_address().await, "/", &tree).await;
-    let process = ServerProcess::start(&database.url(), &ensemble.cluster());
+    let process = start_measured_process(&database, &ensemble);
     let url = format!("http://{}", process.address().await);
     let editor = api_client(&server, "editor", "*").await.with_url(&url);
     let api_path = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
@@ -175,7 +181,7 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
         TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions { heap_mb: Some(512), ..EnsembleOptions::default() }).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
-    let process = ServerProcess::start(&database.url(), &ensemble.cluster());
+    let process = start_measured_process(&database, &ensemble);
     let editor = api_client(&server, "editor", "*").await.with_url(&format!("http://{}", process.address().await));
     let api_path = |rest: &str| format!("/ensembles/{}/{rest}", ensemble.name());
     wait_until("the process reads znodes", 120, async || editor.get(&api_path("znode?path=/")).await.0 == 200).await;
@@ -200,5 +206,6 @@ async fn parent_with_30_mb_of_names_is_read_whole_within_64_mb() {
     assert_eq!(exported, CHILDREN + 1);
     let clear = json!({ "path": "/q", "batch": 1_000, "confirm": "q", "reason": "x" });
     let (_, change) = process.with_memory_limit(MAX_ADDED_KB, "clear", editor.post(&api_path("znode/clear"), &clear)).await;
-    assert_eq!(change["cleared"], json!({ "deleted": 1_000, "skipped": 0, "remaining": CHILDREN - 1_000 }), "{change}");
+    let last = format!("00999{}", "x".repeat(3_000));
+    assert_eq!(change["cleared"], json!({ "deleted": 1_000, "skipped": 0, "remaining": CHILDREN - 1_000, "last": last }), "{change}");
 }
