@@ -24,8 +24,11 @@ use tokio::{
 use super::environment::{kubeconfig, repository};
 
 /// Returns a loopback address whose port was free a moment ago.
+///
+/// It is below the ports that the kernel hands out, so that no outgoing connection takes it before the caller listens.
 pub fn free_address() -> SocketAddr {
-    TcpListener::bind(("127.0.0.1", 0)).unwrap().local_addr().unwrap()
+    let listener = (0..100).find_map(|_| TcpListener::bind(("127.0.0.1", rand::random_range(20_000..30_000))).ok());
+    listener.expect("a free port").local_addr().unwrap()
 }
 
 /// Waits until the address accepts connections.
