@@ -62,8 +62,8 @@ test('a search finds names and data, and a broker leads to the client behind it'
   await page.goto(`${orders}?path=partitions`);
   await expect(page).toHaveURL(/find\?text=partitions/);
   await expect(page.locator('mark').first()).toHaveText('partitions');
-  await page.goto(orders.replace('znodes', 'clients'));
-  await expect(page.getByRole('table')).toContainText('znode');
+  await page.goto(`${orders.replace('znodes', 'clients')}?open=*`);
+  await expect(page.getByRole('table', { name: 'Clients by workload' })).toContainText(/\d znode/);
 });
 
 test('a file is checked before it is imported, and a quota counts what came', async ({ page }) => {
