@@ -48,6 +48,7 @@ pub struct ClientMessages {
     pub last_seen: &'static str,
     /// Names the client behind a session, or says that it was never seen. Takes the session's ID.
     pub known_client: fn(&str, Option<&KnownClient>) -> String,
+    pub unknown_client: fn(&str) -> String,
     pub connected_to: fn(&str) -> String,
     pub on_node: fn(&str) -> String,
     pub session_timeout: fn(u32) -> String,

@@ -94,7 +94,11 @@ pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl Into
     let more = queue.total.saturating_sub(queue.entries.len() as u64);
     let row = move |(index, entry): (usize, QueueEntry)| {
         let href = routes::znode(&name, entry.path.as_str()).to_string();
-        let client = (messages().clients.known_client)(&entry.session, entry.client.as_ref());
+        let client = if entry.client.is_some() || entry.is_unseen {
+            (messages().clients.known_client)(&entry.session, entry.client.as_ref())
+        } else {
+            (messages().clients.unknown_client)(&entry.session)
+        };
         view! {
             <li>
                 <div>

@@ -104,8 +104,9 @@ pub struct QueueEntry {
     pub since: Timestamp,
     /// The owning session.
     pub session: String,
-    /// `None` if Menagerie has never seen the session.
     pub client: Option<KnownClient>,
+    /// Whether neither the members' lists nor the records have the session. It is false if they couldn't be read.
+    pub is_unseen: bool,
 }
 
 /// The data of the page for changing a znode.

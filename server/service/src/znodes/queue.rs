@@ -40,7 +40,7 @@ impl ZnodeService {
         for (path, result) in first.into_iter().zip(stats) {
             // Skip clients that have left since the children were listed.
             let StatResult::Stat(stat) = result else { continue };
-            entries.push(QueueEntry { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None });
+            entries.push(QueueEntry { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None, is_unseen: false });
         }
         self.ensembles().resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
         Some(Queue { kind, entries, total: names.len() as u64 })

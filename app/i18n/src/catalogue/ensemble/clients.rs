@@ -90,6 +90,7 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     user: text!("User", "用户"),
     last_seen: text!("as last seen", "最后一次见到时"),
     known_client,
+    unknown_client: |session| message!("session {session} (its client is unknown)", "会话 {session}（客户端未知）"),
     connected_to: |member| message!("connected to {member}", "连接到 {member}"),
     on_node: |node| message!("on {node}", "位于 {node}"),
     session_timeout: |ms| message!("{} s timeout", "超时 {} 秒", ms / 1000),

@@ -43,7 +43,7 @@ impl EnsembleService {
             self.describe_sessions(name, std::slice::from_mut(&mut client)).await;
             return SessionOwner::Client { client: Box::new(client), znodes };
         }
-        let last_seen = self.recall(name, &[owner.as_str()]).await.remove(owner).map(Box::new);
+        let last_seen = self.recall(name, &[owner.as_str()]).await.and_then(|mut known| known.remove(owner)).map(Box::new);
         SessionOwner::Unlisted { is_disconnected: clients.unreachable.is_empty(), last_seen }
     }
 
@@ -59,7 +59,9 @@ impl EnsembleService {
         let is_queued = |client: &ClientSession| entries.iter().any(|entry| entry.session == client.session);
         let mut queued: Vec<ClientSession> = clients.sessions.into_iter().filter(is_queued).collect();
         self.resolve_client_pods(name, &mut queued).await;
-        let mut known = self.recall(name, &entries.iter().map(|entry| entry.session.as_str()).collect::<Vec<_>>()).await;
+        let known = self.recall(name, &entries.iter().map(|entry| entry.session.as_str()).collect::<Vec<_>>()).await;
+        let is_complete = known.is_some() && clients.unreachable.is_empty();
+        let mut known = known.unwrap_or_default();
         for session in queued {
             let client = known.entry(session.session.clone()).or_default();
             client.address = Some(session.host().to_owned());
@@ -68,13 +70,15 @@ impl EnsembleService {
         }
         for entry in entries {
             entry.client = known.get(&entry.session).cloned();
+            entry.is_unseen = is_complete && entry.client.is_none();
         }
     }
 
     /// Adds each session's pod and user, and labels those of other replicas.
     pub(super) async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
         self.resolve_client_pods(name, sessions).await;
-        let mut known = self.recall(name, &sessions.iter().map(|session| session.session.as_str()).collect::<Vec<_>>()).await;
+        let ids: Vec<&str> = sessions.iter().map(|session| session.session.as_str()).collect();
+        let Some(mut known) = self.recall(name, &ids).await else { return };
         for session in sessions {
             if let Some(client) = known.remove(&session.session) {
                 session.is_own |= client.is_own;
@@ -89,11 +93,10 @@ impl EnsembleService {
         Ok(self.store.client_sessions(uid, &ids).await?.into_iter().map(|(id, client)| (format_session_id(id), client)).collect())
     }
 
-    /// Like [`Self::known_clients`] for the ensemble that has this name now, but returns nothing if Postgres doesn't answer.
-    async fn recall(&self, name: &EnsembleName, sessions: &[&str]) -> BTreeMap<String, KnownClient> {
-        let Some(observed) = self.state.observed(name) else { return BTreeMap::new() };
-        let known =
-            timeout(RECALL_TIMEOUT, self.known_clients(&observed.uid, sessions)).await.ok_or_debug("could not recall sessions in time");
-        known.and_then(|known| known.ok_or_debug("could not recall sessions")).unwrap_or_default()
+    /// Like [`Self::known_clients`] for the ensemble that has this name now, but returns `None` if Postgres doesn't answer.
+    async fn recall(&self, name: &EnsembleName, sessions: &[&str]) -> Option<BTreeMap<String, KnownClient>> {
+        let observed = self.state.observed(name)?;
+        let known = timeout(RECALL_TIMEOUT, self.known_clients(&observed.uid, sessions)).await;
+        known.ok_or_debug("could not recall sessions in time")?.ok_or_debug("could not recall sessions")
     }
 }
