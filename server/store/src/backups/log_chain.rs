@@ -1,5 +1,7 @@
 //! Shipped transaction logs. A chain is a series of segments without a gap, and each ensemble has at most one that is open.
 
+use std::ops::Range;
+
 use menagerie_model::{EnsembleName, Timestamp, Uid, Zxid};
 use time::OffsetDateTime;
 
@@ -41,6 +43,24 @@ pub struct LogSegment {
     pub is_encrypted: bool,
     /// The time of the first transaction.
     pub first_at: Timestamp,
+}
+
+struct SegmentRow {
+    last_zxid: i64,
+    shipped_at: OffsetDateTime,
+    is_encrypted: bool,
+    first_at: OffsetDateTime,
+}
+
+impl From<SegmentRow> for LogSegment {
+    fn from(row: SegmentRow) -> Self {
+        Self {
+            last_zxid: Zxid(row.last_zxid.cast_unsigned()),
+            shipped_at: row.shipped_at.into(),
+            is_encrypted: row.is_encrypted,
+            first_at: row.first_at.into(),
+        }
+    }
 }
 
 impl Store {
@@ -185,21 +205,30 @@ impl Store {
 
     /// Lists the segments that end after one zxid and no later than another, oldest first.
     pub async fn log_segments(&self, chain: i64, after: Zxid, until: Zxid) -> Result<Vec<LogSegment>> {
-        let query = sqlx::query!(
+        let query = sqlx::query_as!(
+            SegmentRow,
             "select last_zxid, shipped_at, is_encrypted, first_at from log_segment where chain = $1 and last_zxid > $2 and last_zxid <= $3
              order by last_zxid",
             chain,
             after.0.cast_signed(),
             until.0.cast_signed(),
         );
-        let rows = run_query("read log segments", query.fetch_all(&self.pool)).await?;
-        let segments = rows.into_iter().map(|row| LogSegment {
-            last_zxid: Zxid(row.last_zxid.cast_unsigned()),
-            shipped_at: row.shipped_at.into(),
-            is_encrypted: row.is_encrypted,
-            first_at: row.first_at.into(),
-        });
-        Ok(segments.collect())
+        Ok(run_query("read log segments", query.fetch_all(&self.pool)).await?.into_iter().map(LogSegment::from).collect())
+    }
+
+    /// Lists the segments that may have transactions of a period, oldest first.
+    pub async fn log_segments_during(&self, chain: i64, period: Range<Timestamp>) -> Result<Vec<LogSegment>> {
+        let query = sqlx::query_as!(
+            SegmentRow,
+            "select last_zxid, shipped_at, is_encrypted, first_at from log_segment
+             where chain = $1 and first_at < $3
+               and last_zxid >= coalesce((select max(last_zxid) from log_segment where chain = $1 and first_at < $2), 0)
+             order by last_zxid",
+            chain,
+            period.start.to_datetime(),
+            period.end.to_datetime(),
+        );
+        Ok(run_query("read log segments", query.fetch_all(&self.pool)).await?.into_iter().map(LogSegment::from).collect())
     }
 
     /// Stops offering a chain for the backups before `began_at`. Call it before their segments are removed.

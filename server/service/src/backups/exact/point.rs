@@ -224,10 +224,15 @@ fn find_zxid_start<'a>(
     if starts.any(|(other, _)| other.ensemble_uid != start.0.ensemble_uid) { Err(BackupBlocker::SeveralEnsembles) } else { Ok(start) }
 }
 
+/// Returns where a chain's period begins, which is at its oldest backup. The segments before that are removed.
+pub(super) fn start_of(chain: &LogChain, backups: &[ExactBackup]) -> Option<Timestamp> {
+    backups.iter().rfind(|backup| continues(chain, backup)).map(|backup| backup.cut_at)
+}
+
 /// Returns the whole seconds that each chain covers. A chain that covers none is listed only if it has an error to show.
 pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<RestoreRange> {
     let range = |chain: &LogChain| {
-        let from = backups.iter().rfind(|backup| continues(chain, backup))?.cut_at.plus_ms(999).floor_to_second();
+        let from = start_of(chain, backups)?.plus_ms(999).floor_to_second();
         let until = chain.covered_until.floor_to_second();
         (from <= until || chain.error.is_some()).then(|| RestoreRange {
             from: from.min(until),

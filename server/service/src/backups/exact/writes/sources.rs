@@ -5,7 +5,7 @@ use std::{collections::HashMap, ops::Range, sync::Arc};
 use menagerie_backup::{LogSpan, read_transactions};
 use menagerie_core::error::{LogError, Result};
 use menagerie_datadir::{Change, Transaction};
-use menagerie_model::{EnsembleName, Timestamp, Uid, Zxid, ensemble::writes::GapCause, timestamp::MINUTE};
+use menagerie_model::{EnsembleName, Timestamp, Uid, ensemble::writes::GapCause, timestamp::MINUTE};
 use menagerie_store::LogChain;
 use tracing::debug;
 
@@ -13,7 +13,7 @@ use super::{
     super::{
         blocking,
         member::MemberFiles,
-        point::{continues, read_error},
+        point::{read_error, start_of},
         segment_key,
     },
     analysis::Analysis,
@@ -83,8 +83,7 @@ impl BackupService {
     async fn shipped_periods(&self, name: &EnsembleName, uid: &Uid) -> Result<Vec<Shipped>> {
         let backups = self.store.exact_backups(name).await?;
         let to_shipped = |chain: LogChain| {
-            // The segments before the oldest backup are removed.
-            let period = backups.iter().rfind(|backup| continues(&chain, backup))?.cut_at..chain.covered_until;
+            let period = start_of(&chain, &backups)?..chain.covered_until;
             (chain.ensemble_uid == *uid && !period.is_empty()).then_some(Shipped { chain, period })
         };
         let mut shipped: Vec<Shipped> = self.store.log_chains(name).await?.into_iter().filter_map(to_shipped).collect();
@@ -100,9 +99,7 @@ impl BackupService {
         mut state: S,
         visit: impl Fn(&mut S, &Transaction) + Send + 'static,
     ) -> Result<S> {
-        let mut segments = self.store.log_segments(chain.id, Zxid(0), chain.last_zxid).await?;
-        segments.drain(..segments.iter().rposition(|segment| segment.first_at < period.start).unwrap_or(0));
-        segments.retain(|segment| segment.first_at < period.end);
+        let segments = self.store.log_segments_during(chain.id, period).await?;
         let files = segments.iter().map(|segment| segment_key(&chain.ensemble, segment.shipped_at, segment.is_encrypted)).collect();
         let (archive, keys) = self.exact_store().await?;
         let read = blocking::run(move |runtime| {
