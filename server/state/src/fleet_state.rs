@@ -174,6 +174,17 @@ impl FleetState {
         self.write(|ensembles| ensembles.get_mut(name).map(|entry| update(entry.probes.entry(pod.to_owned()).or_default())))
     }
 
+    /// Returns whether the canary's last session to this member has failed.
+    pub fn has_failed_canary(&self, name: &EnsembleName, pod: &str, now: Timestamp) -> bool {
+        self.read(|ensembles| {
+            ensembles
+                .get(name)
+                .and_then(|entry| entry.probes.get(pod))
+                .and_then(|probe| probe.canary.failures(probe.serving_since, now))
+                .is_some()
+        })
+    }
+
     /// Returns what was found in this pod so far, and when its member last served for a while.
     pub fn inspection_of(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> (Inspection, Option<Timestamp>) {
         self.read(|ensembles| {

@@ -58,8 +58,8 @@ pub struct CanaryState {
 impl CanaryState {
     /// Announces a session, so that [`Self::leave_out`] can tell it from those of clients.
     pub fn begin(&mut self) {
-        self.connects.expect(1);
-        self.reads.expect(READS_PER_SESSION);
+        self.connects.announce(1);
+        self.reads.announce(READS_PER_SESSION);
     }
 
     /// `next_at` is when the member's next session is due at the latest.
@@ -104,7 +104,7 @@ struct OwnShare {
 }
 
 impl OwnShare {
-    fn expect(&mut self, count: u64) {
+    fn announce(&mut self, count: u64) {
         self.pending = (self.pending + count).min(MAX_PENDING_SESSIONS * count);
     }
 

@@ -45,7 +45,7 @@ impl EnsembleService {
         let interval = self.canary_interval();
         let mut members: Vec<&Member> = status.members.iter().filter(|member| member.keeps_serving() && member.facts.is_some()).collect();
         let round_ms = i64::from(self.config.probe.canary_interval_s) * 1_000 * members.len() as i64;
-        if !members.iter().any(|member| self.has_failed_canary(name, member)) {
+        if !members.iter().any(|member| self.state.has_failed_canary(name, &member.pod, self.clock.now())) {
             let next = members.iter().find(|member| Some(member.myid) > canary.last_member).or(members.first()).copied();
             canary.last_member = next.map(|member| member.myid);
             members = next.into_iter().collect();
@@ -64,11 +64,6 @@ impl EnsembleService {
 
     fn canary_interval(&self) -> Duration {
         Duration::from_secs(self.config.probe.canary_interval_s.into())
-    }
-
-    fn has_failed_canary(&self, name: &EnsembleName, member: &Member) -> bool {
-        let now = self.clock.now();
-        self.state.update_probe(name, &member.pod, |probe| probe.canary.failures(probe.serving_since, now)).flatten().is_some()
     }
 
     /// `round_ms` is the time in which every member has its turn.
