@@ -8,7 +8,7 @@ use std::{
 };
 
 use menagerie_datadir::{Change, Lifetime, SessionId, Transaction};
-use menagerie_model::{Timestamp, Zxid, actions::restore::LastWrite, backups::past::ChangeSeries};
+use menagerie_model::{Timestamp, Zxid, actions::restore::LastWrite, backups::past::ChangeSeries, ensemble::client::format_session_id};
 
 use crate::{Error, Keys, Open, Until, replay::hash, segment::read_transactions};
 
@@ -58,7 +58,7 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             }
             let Some(root) = root_of(path) else { continue };
             let begin = || {
-                let session = format!("{:#x}", transaction.session.0);
+                let session = format_session_id(transaction.session.0.cast_signed());
                 let found = ChangeSeries { session, before: previous, began_at: at, ended_at: at, changes: 0, deletes: 0 };
                 Series { found, first_path: hash(path), has_several_paths: false }
             };

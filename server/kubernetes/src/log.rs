@@ -48,6 +48,15 @@ impl Cluster {
         Ok(stream::try_unfold(Box::pin(log), next).boxed())
     }
 
+    /// Visits each of [`Self::log_lines`].
+    pub async fn visit_log_lines(&self, namespace: &str, request: &LogRequest<'_>, mut visit: impl FnMut(&str) + Send) -> io::Result<()> {
+        let mut lines = self.log_lines(namespace, request).await.map_err(io::Error::other)?;
+        while let Some(line) = lines.next().await {
+            visit(&line?);
+        }
+        Ok(())
+    }
+
     pub(crate) fn container_name(&self, namespace: &str, pod: &str, image: Option<&str>) -> Option<String> {
         let pod = self.objects.pods.find(namespace, pod)?;
         pod.spec.containers.iter().find(|container| container.image.as_deref() == image).map(|container| container.name.clone())

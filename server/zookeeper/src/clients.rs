@@ -5,6 +5,7 @@ mod paths;
 
 use std::collections::HashMap;
 
+use menagerie_model::ensemble::client::parse_session_id;
 use serde::Deserialize;
 
 pub use self::paths::{PathsBySession, SessionPaths};
@@ -68,7 +69,7 @@ fn parse_connection(line: &str) -> Option<Connection> {
     let number = |key: &str| fields.get(key).and_then(|value| value.parse::<i64>().ok()).unwrap_or_default();
     Some(Connection {
         address: address.to_owned(),
-        session: parse_session_id(fields.get("sid")?)?,
+        session: parse_session_id(fields.get("sid")?).filter(|id| *id != 0)?,
         timeout_ms: number("to") as u32,
         since_ms: number("est"),
         requests: number("recved").unsigned_abs(),
@@ -76,10 +77,6 @@ fn parse_connection(line: &str) -> Option<Connection> {
         latency_ms: number("avglat") as f64,
         is_secure: None,
     })
-}
-
-fn parse_session_id(text: &str) -> Option<i64> {
-    u64::from_str_radix(text.strip_prefix("0x")?, 16).ok().map(u64::cast_signed).filter(|id| *id != 0)
 }
 
 #[cfg(test)]

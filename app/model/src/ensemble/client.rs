@@ -17,7 +17,7 @@ pub struct ClientPod {
     pub created_at: Option<Timestamp>,
 }
 
-/// What Menagerie has seen of the client behind a session.
+/// The client behind a session, as far as Menagerie has seen it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KnownClient {
     /// Without the port.

@@ -152,7 +152,7 @@ pub struct Load {
     pub latency: Option<u64>,
     /// Mean fsync time since the previous response, in tenths of a millisecond.
     pub fsync: Option<u64>,
-    /// What clients have done since the server started (3.6+).
+    /// The requests of clients since the server started (3.6+).
     pub activity: Option<Activity>,
     /// The same since the previous response, in tenths per second.
     pub rates: Option<Activity>,

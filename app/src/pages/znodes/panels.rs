@@ -5,6 +5,7 @@ use menagerie_i18n::number::thousands;
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::znode_change::ZnodeChangeRecord,
+    ensemble::client::parse_session_id,
     znodes::{
         Acl, Stat, ZnodePath,
         change::{Quota, QuotaLimit},
@@ -126,8 +127,7 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
     let client_text = &messages().clients;
     let session = page.stat.ephemeral_owner?;
     // The top byte of a session ID is the ID of the server that created it.
-    let server =
-        u64::from_str_radix(session.trim_start_matches("0x"), 16).ok().and_then(|id| u8::try_from(id >> 56).ok()).filter(|id| *id > 0);
+    let server = parse_session_id(&session).map(|id| id.to_be_bytes()[0]).filter(|id| *id > 0);
     let created_by = server.map(text.session_origin);
     let row = |label: &'static str, value: String, note: Option<String>| {
         view! { <li><span class="dim">{label}</span><b class="mono">{value}</b><span class="soft">{note}</span></li> }

@@ -68,7 +68,7 @@ impl LoadFigures {
     }
 }
 
-/// What runs a group of clients.
+/// The workload, pod or address that a group of clients runs in.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ClientOwner {
     /// A controller such as `Deployment api`, or `Pod debug` for a pod without one.

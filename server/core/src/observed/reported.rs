@@ -15,7 +15,7 @@ pub struct ReportedConfig {
     pub voting_view: Option<(Timestamp, Vec<MyId>)>,
     /// The other ensemble whose servers the committed configuration lists, if it lists none of this one's.
     pub listed_ensemble: Option<String>,
-    /// What the survey of the clients has measured.
+    /// The results of the survey of the clients.
     pub clients: Vec<ClientReport>,
 }
 

@@ -65,7 +65,7 @@ pub struct ClientCache {
     requested_watches: RequestedCounts,
     /// By session.
     write_rates: FetchCache<Option<HashMap<i64, f64>>>,
-    /// What users and the daily measurement have found, until the survey takes it.
+    /// The finds of users and of the daily measurement, until the survey takes them.
     suspects: Mutex<HashMap<EnsembleName, Suspects>>,
 }
 
@@ -118,7 +118,9 @@ impl Readable {
 impl EnsembleService {
     /// Lists the connected clients with their rates, pods, watch counts and ephemeral znodes.
     pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
-        Ok(Box::pin(self.clients_with_watches(cx, name, false)).await?.0)
+        cx.authorize(Verb::ZnodeRead, name)?;
+        self.status_of(name)?;
+        Ok(Box::pin(self.clients_with_watches(name, &Readable::new(cx, name), false)).await.0)
     }
 
     /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of watches and ephemeral znodes.
@@ -134,15 +136,15 @@ impl EnsembleService {
         if let Ok(offered_ms) = query.count_watches.parse() {
             Box::pin(self.count_all_watches(cx, name, Timestamp::from_ms(offered_ms))).await?;
         }
-        let (clients, counters) =
-            tokio::join!(Box::pin(self.clients_with_watches(cx, name, is_refresh)), Box::pin(self.read_counters(name)));
-        let (Clients { sessions, unreachable, max_per_address, at }, watches) = clients?;
         let readable = Readable::new(cx, name);
+        let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) =
+            tokio::join!(Box::pin(self.clients_with_watches(name, &readable, is_refresh)), Box::pin(self.read_counters(name)));
         let paths = counters.paths.as_ref();
         let paths = paths.map(|paths| paths.iter().filter(|load| readable.contains(load.path.as_str())).take(MAX_PATHS).cloned().collect());
         let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
         let (workloads, more_workloads) = workloads::group(sessions, query);
-        let watches = Watches { total: counters.watches, ..watches };
+        let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
+        let watches = Watches { total: counters.watches, can_count, ..watches };
         Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
     }
 
@@ -156,19 +158,13 @@ impl EnsembleService {
         Ok(clients)
     }
 
-    async fn clients_with_watches(&self, cx: &RequestContext, name: &EnsembleName, is_refresh: bool) -> Result<(Clients, Watches)> {
-        cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
-        let mut reading = self.read_sessions(name, MAX_AGE).await;
-        if reading.is_first {
-            reading = self.read_sessions(name, Duration::ZERO).await;
-        }
+    async fn clients_with_watches(&self, name: &EnsembleName, readable: &Readable, is_refresh: bool) -> (Clients, Watches) {
+        let reading = self.read_session_rates(name).await;
         let max_age = accepted_age(is_refresh);
-        let readable = Readable::new(cx, name);
         let (ephemerals, listed, write_rates) = tokio::join!(
             self.read_ephemerals(name, max_age),
             self.read_watches(name, max_age),
-            Box::pin(self.read_write_rates(name, &readable))
+            Box::pin(self.read_write_rates(name, readable))
         );
         let is_crowded = listed.values().any(|watches| matches!(watches, MemberWatches::Crowded(_)));
         let requested = if is_crowded && readable.is_everything() {
@@ -177,7 +173,7 @@ impl EnsembleService {
             None
         };
         let mut clients = self.to_clients(name, &reading, |id, session| {
-            add_ephemerals(session, id, Option::as_ref(&ephemerals), &readable);
+            add_ephemerals(session, id, Option::as_ref(&ephemerals), readable);
             session.write_rate = Option::as_ref(&write_rates).map(|rates| rates.get(&id).copied().unwrap_or_default());
             session.watches = match listed.get(&session.member) {
                 Some(MemberWatches::Listed(paths)) => readable.count(paths.get(id)),
@@ -189,8 +185,7 @@ impl EnsembleService {
             };
         });
         self.describe_sessions(name, &mut clients.sessions).await;
-        let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
-        Ok((clients, describe_watches(&listed, requested.as_deref(), can_count)))
+        (clients, describe_watches(&listed, requested.as_deref()))
     }
 
     /// Has the members with many watches list them. That disturbs their clients, so it takes the right to restart a member.
@@ -249,6 +244,12 @@ impl EnsembleService {
             Reading::take(&self.client_sources(name), previous.as_deref(), self.clock.now()).await
         };
         self.ensemble.client_cache.sessions.get(name, max_age, take).await
+    }
+
+    /// Reads twice unless there is a recent reading to compare with.
+    async fn read_session_rates(&self, name: &EnsembleName) -> Arc<Reading> {
+        let reading = self.read_sessions(name, MAX_AGE).await;
+        if reading.is_first { self.read_sessions(name, Duration::ZERO).await } else { reading }
     }
 
     /// Reads twice unless there is a recent reading to compare with.
@@ -323,8 +324,8 @@ fn add_ephemerals(session: &mut ClientSession, id: i64, ephemerals: Option<&Path
     }
 }
 
-fn describe_watches(listed: &HashMap<String, MemberWatches>, requested: Option<&RequestedCount>, can_count: bool) -> Watches {
-    let mut watches = Watches { can_count, counted: requested.map(|requested| requested.count), ..Watches::default() };
+fn describe_watches(listed: &HashMap<String, MemberWatches>, requested: Option<&RequestedCount>) -> Watches {
+    let mut watches = Watches { counted: requested.map(|requested| requested.count), ..Watches::default() };
     for (pod, member) in listed {
         match member {
             MemberWatches::Listed(_) => {}

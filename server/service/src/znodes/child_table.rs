@@ -8,6 +8,7 @@ use std::{ops::Range, time::Duration};
 
 use menagerie_model::{
     Timestamp,
+    ensemble::client::parse_session_id,
     znodes::{Stat, ZnodePath},
 };
 use menagerie_view::znodes::{
@@ -113,6 +114,6 @@ fn sort_value(stat: &Stat, column: ChildColumn) -> Option<u64> {
         // A version that has overflowed is negative, and has had the most writes.
         ChildColumn::Version => Some(stat.version.cast_unsigned().into()),
         ChildColumn::Modified => u64::try_from(stat.mtime.ms()).ok().filter(|ms| *ms > 0),
-        ChildColumn::Owner => u64::from_str_radix(stat.ephemeral_owner.as_ref()?.trim_start_matches("0x"), 16).ok(),
+        ChildColumn::Owner => parse_session_id(stat.ephemeral_owner.as_ref()?).map(i64::cast_unsigned),
     }
 }

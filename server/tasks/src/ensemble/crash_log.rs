@@ -12,7 +12,6 @@ use std::{
     time::{Duration, Instant},
 };
 
-use futures::TryStreamExt;
 use menagerie_core::observed::Inspection;
 use menagerie_kubernetes::{Cluster, LogRequest, READ_LOG};
 use menagerie_model::{
@@ -169,14 +168,7 @@ async fn read_logs(
 }
 
 async fn scan(cluster: &Cluster, namespace: &str, request: &LogRequest<'_>, scanner: &mut LogScanner) -> io::Result<()> {
-    let read = async {
-        let mut lines = cluster.log_lines(namespace, request).await.map_err(io::Error::other)?;
-        while let Some(line) = lines.try_next().await? {
-            scanner.push(&line);
-        }
-        Ok(())
-    };
-    timeout(LOG_TIMEOUT, read).await?
+    timeout(LOG_TIMEOUT, cluster.visit_log_lines(namespace, request, |line| scanner.push(line))).await?
 }
 
 #[cfg(test)]

@@ -2,12 +2,11 @@
 
 use std::{collections::HashMap, fmt, io::Read};
 
+use menagerie_model::ensemble::client::parse_session_id;
 use serde::{
     Deserializer,
     de::{DeserializeSeed, Error, IgnoredAny, MapAccess, SeqAccess, Visitor},
 };
-
-use super::parse_session_id;
 
 /// The memory for the paths of all sessions.
 const MAX_KEPT_BYTES: usize = 16 << 20;

@@ -32,7 +32,7 @@ pub struct ClearFilter {
     pub keep_newest: u16,
 }
 
-/// What deleting all matching children would do.
+/// The effect of deleting all matching children.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClearPreview {
     pub children: u64,

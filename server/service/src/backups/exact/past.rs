@@ -17,6 +17,7 @@ use menagerie_datadir::{Lifetime, StoredAcl, Znode};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     backups::{BackupBlocker, exact::ExactBackup},
+    ensemble::client::format_session_id,
     error::AppError,
     znodes::{Acl, ZnodePath},
 };
@@ -96,7 +97,7 @@ impl BackupService {
             PastWrite {
                 zxid: write.zxid,
                 at: write.at,
-                session: (write.session.0 != 0).then(|| format!("{:#x}", write.session.0)),
+                session: (write.session.0 != 0).then(|| format_session_id(write.session.0.cast_signed())),
                 before: write.before.map(convert),
                 after: write.after.map(convert),
             }

@@ -10,7 +10,6 @@ mod trends;
 
 use std::{io, time::Duration};
 
-use futures::TryStreamExt;
 use menagerie_core::error::LogError;
 use menagerie_kubernetes::{LogRequest, READ_LOG};
 use menagerie_model::{
@@ -99,11 +98,8 @@ impl<'a> Scene<'a> {
             let read = async {
                 let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
                 let request = LogRequest { pod: &member.pod, image, previous: false, tail: TAIL_LINES, since: Some(since) };
-                let mut lines = cluster.log_lines(namespace, &request).await.map_err(io::Error::other)?;
                 let mut parser = EntryParser::new(member.myid, &member.pod, false);
-                while let Some(line) = lines.try_next().await? {
-                    parser.push(&line).inspect(&mut visit);
-                }
+                cluster.visit_log_lines(namespace, &request, |line| drop(parser.push(line).inspect(&mut visit))).await?;
                 parser.flush().inspect(&mut visit);
                 io::Result::Ok(())
             };

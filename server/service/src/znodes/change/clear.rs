@@ -45,7 +45,7 @@ impl<'a> Selection<'a> {
     }
 }
 
-/// What a batch holds so far.
+/// The contents of a batch so far.
 #[derive(Default)]
 struct BatchSize {
     children: u32,

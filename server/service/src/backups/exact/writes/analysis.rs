@@ -33,7 +33,7 @@ const MAX_POLL_INTERVAL: Duration = Duration::from_secs(10);
 const MAX_FAILED_AGE: Duration = Duration::from_secs(30);
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
-/// What is analysed.
+/// The subject of an analysis.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Subject {
     pub name: EnsembleName,

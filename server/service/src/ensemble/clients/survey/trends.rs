@@ -1,6 +1,6 @@
 //! Reports a jump of the load, and growth that will fill a heap. Looks for the clients and the path behind them.
 
-use std::{collections::HashMap, time::Duration};
+use std::collections::HashMap;
 
 use menagerie_model::ensemble::{
     client_problem::{ClientProblem, ClientReport, Growing, LoadKind},
@@ -107,10 +107,7 @@ impl TrendCheck {
 
 async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
     let (services, name) = (scene.services, scene.name());
-    let mut reading = services.read_sessions(name, MAX_AGE).await;
-    if reading.is_first {
-        reading = services.read_sessions(name, Duration::ZERO).await;
-    }
+    let reading = services.read_session_rates(name).await;
     let sessions = reading.sessions.iter();
     let mut path = None;
     let shares: Vec<(i64, f64)> = match problem {
