@@ -102,4 +102,5 @@ pub struct PathSeries {
 }
 
 /// The metrics that an ensemble's overview charts.
-pub const OVERVIEW_METRICS: [Metric; 4] = [Metric::Latency, Metric::Outstanding, Metric::Connections, Metric::Znodes];
+pub const OVERVIEW_METRICS: [Metric; 6] =
+    [Metric::Reads, Metric::Writes, Metric::Latency, Metric::Outstanding, Metric::Connections, Metric::Znodes];
