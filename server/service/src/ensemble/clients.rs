@@ -15,14 +15,18 @@ pub mod survey;
 mod watches;
 mod workloads;
 
-use std::{collections::HashMap, sync::Arc, time::Duration};
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
+    time::Duration,
+};
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, LogError, Result},
 };
 use menagerie_kubernetes::PodPort;
-use menagerie_model::{EnsembleName, Member, Timestamp, Verb, znodes::ZnodePath};
+use menagerie_model::{EnsembleName, Member, Timestamp, Verb, ensemble::client::KnownClient, znodes::ZnodePath};
 use menagerie_view::ensemble::{
     client::{ClientSession, Clients},
     client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
@@ -63,6 +67,8 @@ pub struct ClientCache {
     /// By the member's pod.
     watches: FetchCache<HashMap<String, MemberWatches>>,
     requested_watches: RequestedCounts,
+    /// The records of the listed sessions, by their ID in hex.
+    known: FetchCache<BTreeMap<String, KnownClient>>,
     /// By session.
     write_rates: FetchCache<Option<HashMap<i64, f64>>>,
     /// The finds of users and of the daily measurement, until the survey takes them.
@@ -184,7 +190,7 @@ impl EnsembleService {
                 Some(MemberWatches::Unlisted) | None => None,
             };
         });
-        self.describe_sessions(name, &mut clients.sessions).await;
+        self.describe_all_sessions(name, &mut clients.sessions, max_age).await;
         (clients, describe_watches(&listed, requested.as_deref()))
     }
 

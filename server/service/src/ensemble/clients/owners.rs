@@ -75,16 +75,21 @@ impl EnsembleService {
     }
 
     /// Adds each session's pod and user, and labels those of other replicas.
-    pub(super) async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
+    async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
         self.resolve_client_pods(name, sessions).await;
-        let ids: Vec<&str> = sessions.iter().map(|session| session.session.as_str()).collect();
-        let Some(mut known) = self.recall(name, &ids).await else { return };
-        for session in sessions {
-            if let Some(client) = known.remove(&session.session) {
-                session.is_own |= client.is_own;
-                session.user = client.user;
-            }
-        }
+        let known = self.recall_sessions(name, sessions).await;
+        add_records(sessions, &known);
+    }
+
+    /// Like [`Self::describe_sessions`] for the whole list, whose records are cached.
+    pub(super) async fn describe_all_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession], max_age: Duration) {
+        self.resolve_client_pods(name, sessions).await;
+        let known = self.ensemble.client_cache.known.get(name, max_age, |_| self.recall_sessions(name, sessions)).await;
+        add_records(sessions, &known);
+    }
+
+    async fn recall_sessions(&self, name: &EnsembleName, sessions: &[ClientSession]) -> BTreeMap<String, KnownClient> {
+        self.recall(name, &sessions.iter().map(|session| session.session.as_str()).collect::<Vec<_>>()).await.unwrap_or_default()
     }
 
     /// Returns what is recorded of these sessions, by their ID in hex. The caller must have authorized the request.
@@ -98,5 +103,14 @@ impl EnsembleService {
         let observed = self.state.observed(name)?;
         let known = timeout(RECALL_TIMEOUT, self.known_clients(&observed.uid, sessions)).await;
         known.ok_or_debug("could not recall sessions in time")?.ok_or_debug("could not recall sessions")
+    }
+}
+
+fn add_records(sessions: &mut [ClientSession], known: &BTreeMap<String, KnownClient>) {
+    for session in sessions {
+        if let Some(client) = known.get(&session.session) {
+            session.is_own |= client.is_own;
+            session.user.clone_from(&client.user);
+        }
     }
 }
