@@ -52,7 +52,6 @@ use menagerie_view::{
     },
     fleet::{
         FleetPage, FleetQuery,
-        findings::FindingsPage,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
         search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
@@ -137,7 +136,7 @@ reads! {
     "list_own_roles" => fn list_own_roles() -> Result<RolesPage, AppError>;
     /// Returns the signed-in user and the data that the layout shows.
     "get_viewer" => fn get_viewer() -> Result<Viewer, RawError>;
-    /// Lists the alerts in `scope`, or in the whole fleet if it is empty.
+    /// Lists the problems of the fleet, or the alerts of one ensemble.
     "list_alerts" => fn list_alerts(#[server(default)] query: AlertQuery, #[server(default)] time: TimeQuery) -> Result<AlertsPage, AppError>;
     /// Returns the alert rules in effect in `scope`.
     "get_alert_rules" => fn get_alert_rules(#[server(default)] scope: String) -> Result<RulesPage, AppError>;
@@ -159,8 +158,6 @@ reads! {
     "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, RawError>;
     /// Returns an ensemble with the guards that block its actions.
     "get_ensemble_summary" => fn get_ensemble_summary(name: EnsembleName) -> Result<EnsembleSummary, AppError>;
-    /// Lists the findings of the whole fleet.
-    "list_findings" => fn list_findings() -> Result<FindingsPage, AppError>;
     /// Lists one page of ensembles.
     "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, RawError>;
     /// Returns the newest log entries of an ensemble's members.

@@ -23,11 +23,16 @@ test('the command for a full volume that cannot grow is copied by keyboard, and 
   expect(await serious(page)).toEqual([]);
 });
 
-test('every finding of the fleet has a button', async ({ page }) => {
-  await page.goto('/findings');
-  const rows = page.locator('section:not(:has(#accepted)) > .others > li');
-  await expect(rows.getByRole('link', { name: 'Replace member 3' })).toHaveAttribute('href', `${inventory}/replace?member=3`);
-  await expect(rows.filter({ hasNot: page.locator('.remedies .btn') })).toHaveCount(0);
+test('every problem of the fleet has a button, and a fault with an alert is listed once', async ({ page }) => {
+  const rows = page.locator('section:has(#firing) .others > li');
+  const fault = rows.filter({ hasText: 'Member 3 has no space left' });
+  await expect(async () => {
+    await page.goto('/problems');
+    await expect(fault.getByRole('link', { name: /^Mute/ })).toBeVisible({ timeout: 1_000 });
+  }).toPass({ timeout: 100_000, intervals: [2_000] });
+  await expect(fault).toHaveCount(1);
+  await expect(fault.getByRole('link', { name: 'Replace member 3' })).toHaveAttribute('href', `${inventory}/replace?member=3`);
+  await expect(page.locator('.finding-group .others > li').filter({ hasNot: page.locator('.remedies .btn') })).toHaveCount(0);
 });
 
 test('an unsupported action gives its permanent reason, and no form', async ({ page }) => {

@@ -25,7 +25,7 @@ const pages = {
   timeline: `/ensembles/alpha/orders/zk-orders/timeline?at=${new Date().toISOString()}`,
   manifest: '/ensembles/beta/ledger/zk-ledger/manifest',
   objects: '/objects',
-  findings: '/findings',
+  problems: '/problems',
   'ensemble alerts': '/ensembles/beta/inventory/zk-inventory/alerts',
   alerts: '/alerts?rule=at_risk',
   'alert rules': '/alerts/rules?scope=alpha/orders/zk-orders&rule=latency',

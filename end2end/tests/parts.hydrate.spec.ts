@@ -81,7 +81,7 @@ test.describe('lost', () => {
     await page.route('**/pkg/split_english_pages.wasm', (route) => route.abort());
     await page.goto('/');
     await hydrated(page);
-    await page.getByRole('link', { name: 'Findings' }).click();
+    await page.getByRole('link', { name: 'Problems' }).click();
     await expect(page.getByRole('heading', { name: "This page couldn't be loaded." })).toBeVisible();
     await page.unroute('**/pkg/split_english_pages.wasm');
     await page.getByRole('link', { name: 'Audit' }).click();

@@ -96,7 +96,7 @@ for (const width of [1440, 390])
 
       test('which ensembles run an old release, and which one to run: none', async ({ page }) => {
         await page.goto('/findings');
-        const group = page.locator('section:has(> header #release_unsupported)');
+        const group = page.locator('.finding-group:has(#release_unsupported)');
         await expect(group).toContainText('upgrade to 3.8.6.');
         await expect(group.locator('li', { hasText: 'aged/zk-search' }).locator('.remedies .btn').first()).toBeVisible();
       });
@@ -287,7 +287,7 @@ for (const width of [1440, 390])
 test('a finding is accepted with a reason until a day, and reopened', async ({ page }, info) => {
   test.skip(info.project.name === 'with scripts', 'once is enough: both act on one ensemble');
   await page.goto('/findings');
-  const single = page.locator('section:has(#single_member)');
+  const single = page.locator('.finding-group:has(#single_member)');
   await single.locator('summary', { hasText: 'Accept' }).click();
   for (const box of await single.getByRole('checkbox').all()) if (!(await box.getAttribute('value'))?.endsWith('/zk-single')) await box.uncheck();
   await single.getByLabel('Reason').fill('CHG-30: a test system');
@@ -295,7 +295,7 @@ test('a finding is accepted with a reason until a day, and reopened', async ({ p
   const accepted = page.locator('section:has(#accepted)');
   await expect(accepted).toContainText('CHG-30: a test system');
   await accepted.getByRole('button', { name: /Reopen .*zk-single/ }).click();
-  await expect(page.locator('section:has(#single_member)')).toContainText('zk-single');
+  await expect(page.locator('.finding-group:has(#single_member)')).toContainText('zk-single');
 });
 
 test('a view of the fleet is saved under a name, and stands beside every page', async ({ page }, info) => {

@@ -16,6 +16,7 @@ pub struct AlertMessages {
     pub title: &'static str,
     pub sections: &'static str,
     pub firing: &'static str,
+    pub open_problems: &'static str,
     pub rules: &'static str,
     pub receivers: &'static str,
     pub show_all: &'static str,

@@ -41,6 +41,17 @@ impl Alert {
     pub fn is_settled(&self) -> bool {
         self.resolved_at.is_some() && self.notified.is_empty()
     }
+
+    /// Returns whether the alert says the same as a current finding of its ensemble.
+    pub fn reports(&self, finding: &Finding) -> bool {
+        match (&self.evidence, finding) {
+            // The figures of a finding about clients change while it lasts.
+            (Evidence::Finding(_), Finding::Clients { .. }) => self.evidence.is_about(finding),
+            (Evidence::Finding(own), _) => own == finding,
+            // A number is that of the time when the alert fired, so the finding says more.
+            (Evidence::Plain | Evidence::Number { .. }, _) => false,
+        }
+    }
 }
 
 /// The observation that caused an alert.

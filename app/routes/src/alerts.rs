@@ -14,9 +14,9 @@ use menagerie_view::{
 
 use super::{Href, encode_segment, ensemble_path, query};
 
-/// Links to the alerts of a scope. An empty scope means the whole fleet.
-pub fn alerts(scope: &str) -> Href {
-    Href("/alerts".into()).with_params(&query::encode_pairs(&[("scope", scope.into())]))
+/// Links to the problems of a scope. An empty scope means the whole fleet.
+pub fn problems(scope: &str) -> Href {
+    Href("/problems".into()).with_params(&query::encode_pairs(&[("scope", scope.into())]))
 }
 
 /// Links to an ensemble's alerts in a time range.
@@ -26,7 +26,7 @@ pub fn ensemble_alerts(name: &EnsembleName, time: &TimeQuery) -> Href {
 
 /// Links to filtered alerts, on the fleet's page or an ensemble's tab.
 pub fn alerts_with(list: &AlertQuery) -> Href {
-    let path = list.ensemble_name().map_or_else(|| "/alerts".into(), |name| ensemble_path(&name, "/alerts"));
+    let path = list.ensemble_name().map_or_else(|| "/problems".into(), |name| ensemble_path(&name, "/alerts"));
     Href(path).with_params(&query::encode(&AlertQuery { ensemble: String::new(), ..list.clone() }))
 }
 

@@ -51,7 +51,7 @@ pub use actions::{
     pod_template_with, replace, restart, restart_by, restart_member, scale, scale_with_observers, security, stop, upgrade,
 };
 pub use alerts::{
-    acknowledge, alert_rules, alerts, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, receiver_form, receivers,
+    acknowledge, alert_rules, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, problems, receiver_form, receivers,
     remove_host, remove_receiver, remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
 pub use backups::{
@@ -163,11 +163,6 @@ pub fn manifest(name: &EnsembleName, query: &ManifestQuery) -> Href {
 /// Links to the global search.
 pub fn search() -> Href {
     Href("/search".into())
-}
-
-/// Links to the findings of the whole fleet.
-pub fn findings() -> Href {
-    Href("/findings".into())
 }
 
 /// Returns the form target that accepts findings.

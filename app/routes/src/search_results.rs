@@ -32,8 +32,7 @@ pub fn search_result(hit: &SearchHit) -> Href {
 fn global_page(page: GlobalPage, cluster: &str) -> Href {
     match page {
         GlobalPage::Fleet => crate::fleet(&Default::default()),
-        GlobalPage::Findings => crate::findings(),
-        GlobalPage::Alerts => crate::alerts(""),
+        GlobalPage::Problems => crate::problems(""),
         GlobalPage::AlertRules => crate::alert_rules(&Default::default()),
         GlobalPage::Receivers => crate::receivers(),
         GlobalPage::WhatIf => crate::what_if(&Default::default()),

@@ -75,8 +75,10 @@ pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/packages/:cluster/operator", Page::NewOperator),
     ("/packages/:cluster/operators/:namespace/:name/:deed", Page::Operator),
     ("/packages/:cluster/:package/:deed", Page::Package),
-    ("/findings", Page::Findings),
-    ("/alerts", Page::Alerts),
+    ("/problems", Page::Problems),
+    // Its addresses in earlier releases.
+    ("/findings", Page::Problems),
+    ("/alerts", Page::Problems),
     ("/alerts/rules", Page::AlertRules),
     ("/alerts/receivers", Page::Receivers),
     ("/teams", Page::Teams),

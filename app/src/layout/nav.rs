@@ -62,8 +62,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
         <div class="navs">
             <nav class="nav" aria-label=text.main>
                 <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" prefix="/ensembles" count=ensembles/>
-                <NavLink href=routes::findings().to_string() icon=IconName::Info name=text.findings key="i" prefix="/findings"/>
-                <NavLink href=routes::alerts("").to_string() icon=IconName::Bell name=text.alerts key="l" prefix="/alerts" count=alerts/>
+                <NavLink href=routes::problems("").to_string() icon=IconName::Bell name=text.problems key="i" prefix="/problems" count=alerts/>
                 <NavLink href=routes::what_if(&Default::default()).to_string() icon=IconName::Bolt name=messages().what_if.title prefix="/what-if"/>
                 <NavLink href=routes::requests(&RequestQuery::default()).to_string() icon=IconName::Check name=text.requests key="r" prefix="/requests"/>
                 <NavLink href=operations icon=IconName::Ops name=text.operations key="o" prefix="/operations" count=open/>

@@ -1,6 +1,7 @@
-//! The alerts of the fleet or of one ensemble: those that are firing, the mutes, and those resolved in a time range.
+//! The problems of the fleet, and the alerts of one ensemble: those that are open, the mutes, and the alerts resolved in a time range.
 
 mod filters;
+mod findings;
 mod groups;
 mod header;
 pub(super) mod receivers;
@@ -25,7 +26,12 @@ use menagerie_view::{
     timeline::range::TimeQuery,
 };
 
-use self::{filters::filters, groups::alert_list, header::delivery_warning};
+use self::{
+    filters::filters,
+    findings::{AcceptedFindings, finding_group},
+    groups::alert_list,
+    header::delivery_warning,
+};
 use crate::{
     adaptations::{erased, reactive},
     components::{PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip},
@@ -35,7 +41,7 @@ use crate::{
     ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel},
 };
 
-pub(super) use self::header::{AlertsHeader, rule_choices};
+pub(super) use self::header::{ProblemsHeader, Tab, rule_choices};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -52,15 +58,17 @@ impl ListState {
 }
 
 #[component]
-pub fn Alerts() -> impl IntoView {
+pub fn Problems() -> impl IntoView {
     subscribe_layout();
-    alerts_page(erased(view! { <header class="row"><h1>{messages().alerts.title}</h1></header> }), None)
+    let title = messages().shell.problems;
+    alerts_page(erased(view! { <PageTitle text=title/><header class="row"><h1>{title}</h1></header> }), None)
 }
 
 /// The tab inside an ensemble.
 #[component]
 pub fn EnsembleAlerts() -> impl IntoView {
-    alerts_page(erased(view! { <h2 class="vh">{messages().alerts.title}</h2> }), Some(use_ensemble_name()))
+    let title = messages().alerts.title;
+    alerts_page(erased(view! { <PageTitle text=title/><h2 class="vh">{title}</h2> }), Some(use_ensemble_name()))
 }
 
 fn alerts_page(heading: AnyView, ensemble: Option<Memo<EnsembleName>>) -> AnyView {
@@ -80,7 +88,6 @@ fn alerts_page(heading: AnyView, ensemble: Option<Memo<EnsembleName>>) -> AnyVie
     });
     let body = move |page: AlertsPage| body(page, untrack(query), form.get_untracked(), input.clone());
     erased(view! {
-        <PageTitle text=messages().alerts.title/>
         <div class="view objects-page alerts-page">
             {heading}
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
@@ -89,45 +96,64 @@ fn alerts_page(heading: AnyView, ensemble: Option<Memo<EnsembleName>>) -> AnyVie
     })
 }
 
-fn body(page: AlertsPage, mut query: AlertQuery, form: MuteForm, input: TimeInput) -> AnyView {
+fn body(mut page: AlertsPage, mut query: AlertQuery, form: MuteForm, input: TimeInput) -> AnyView {
     let text = &messages().alerts;
     let scopes = [std::mem::take(&mut query.mute), query.ensemble.clone(), query.scope.clone()];
     let form = MuteForm { scope: scopes.into_iter().find(|scope| !scope.is_empty()).unwrap_or_default(), ..form };
     let axis = TimeAxis { window: Arc::new(page.window.clone()), page: routes::alerts_with(&query.first_page()), input };
     let state = ListState { query, axis };
     let is_tab = !state.query.ensemble.is_empty();
-    let header = (!is_tab).then(|| erased(view! { <AlertsHeader active=0 frame=page.frame.clone() scope=state.query.scope.clone()/> }));
-    // It goes below the time bar, which stays in place between an ensemble's tabs.
-    let warning = is_tab.then(|| delivery_warning(&page.frame, true));
     let rules = is_tab.then(|| {
         let href = routes::alert_rules(&ThresholdForm { scope: state.query.ensemble.clone(), ..ThresholdForm::default() });
         view! { <p class="more"><a href=href.to_string()>{text.rules}</a></p> }
     });
 
     let firing = alert_list(&state, &page.firing, |query| &mut query.page);
-    let [title, detail] = if state.query.is_filtered() { text.no_match } else { text.none };
-    let icon = if state.query.is_filtered() { IconName::Search } else { IconName::Check };
-    let empty = (page.firing.total == 0 && page.frame.is_enabled).then(|| view! { <Empty icon title detail/> });
+    let findings = std::mem::take(&mut page.findings);
+    let empty = (page.firing.total == 0 && findings.groups.is_empty() && (page.frame.is_enabled || !is_tab)).then(|| empty(&state.query));
+    let groups = findings.groups.into_iter().filter_map(|group| finding_group(group, page.frame.now)).collect_view();
+    let count = if page.firing.total > 0 { (text.alert_count)(page.firing.total as u64) } else { String::new() };
+    let title = if is_tab { text.firing } else { text.open_problems };
+    let open = erased(view! {
+        {filters(&state, &page.rules)}
+        <Panel id="firing" title note=count>{firing}<div class="findings">{groups}</div>{empty}{rules}</Panel>
+    });
     let resolved = page.resolved.as_ref().map(|list| alert_list(&state, list, |query| &mut query.resolved_page));
     let resolved_note = match &page.resolved {
         None => Some(text.resolved_unknown),
         Some(_) if page.is_truncated => Some(text.truncated),
         Some(list) => (list.total == 0).then_some(text.none_resolved),
     };
-    let strip = strip(&state, &page);
-    erased(view! {
-        {header}
-        <TimeBar axis=state.axis.clone()/>
-        {strip}
-        {warning}
-        {filters(&state, &page.rules)}
-        <Panel id="firing" title=text.firing note=(text.alert_count)(page.firing.total as u64)>{firing}{empty}{rules}</Panel>
-        {mutes(&state, page.mutes, page.frame.scopes, form)}
+    let resolved = erased(view! {
         <Panel id="resolved" title=text.resolved>
             {resolved}
             {resolved_note.map(|message| view! { <p class="more">{message}</p> })}
         </Panel>
+    });
+    let range = erased(view! { <TimeBar axis=state.axis.clone()/>{strip(&state, &page)} });
+    let mutes = mutes(&state, page.mutes, page.frame.scopes.clone(), form);
+    if is_tab {
+        // The time bar stays in place between an ensemble's pages.
+        return erased((range, delivery_warning(&page.frame, true), open, mutes, resolved));
+    }
+    erased(view! {
+        <ProblemsHeader tab=Tab::Open frame=page.frame scope=state.query.scope.clone()/>
+        {open}
+        <AcceptedFindings rows=findings.accepted/>
+        {mutes}
+        {range}
+        {resolved}
     })
+}
+
+fn empty(query: &AlertQuery) -> AnyView {
+    let text = messages();
+    let (icon, [title, detail]) = match query {
+        _ if query.is_filtered() || !matches!(query.scope.as_str(), "" | "*") => (IconName::Search, text.alerts.no_match),
+        _ if query.ensemble.is_empty() => (IconName::Check, [text.finding.fleet.none, text.finding.fleet.none_detail]),
+        _ => (IconName::Check, text.alerts.none),
+    };
+    erased(view! { <Empty icon title detail/> })
 }
 
 /// Plots the periods in which the listed alerts fired.

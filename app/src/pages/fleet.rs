@@ -1,6 +1,5 @@
 //! The pages of the fleet as a whole.
 
-pub(super) mod findings;
 pub(super) mod list;
 pub(super) mod object;
 pub(super) mod objects;

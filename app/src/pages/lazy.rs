@@ -75,8 +75,8 @@ lazy_pages! {
         znodes::usage => ZnodeUsage,
     }
     alerts {
-        alerts => Alerts,
         alerts => EnsembleAlerts,
+        alerts => Problems,
         alerts::receivers => Receivers,
         alerts::rules => AlertRules,
         ensemble::status_links => StatusLinks,
@@ -132,7 +132,6 @@ lazy_pages! {
         audit => Audit,
         audit => EnsembleAudit,
         clusters => Clusters,
-        fleet::findings => Findings,
         fleet::search => Search,
         fleet::views => Views,
         help => Help,

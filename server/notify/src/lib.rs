@@ -162,7 +162,7 @@ impl Message<'_> {
 
     /// Returns the URL of the page for investigating the alert.
     fn link(&self, alert: &Alert) -> String {
-        let page = if let Scope::Ensemble(name) = &alert.scope { routes::ensemble(name) } else { routes::alerts("") };
+        let page = if let Scope::Ensemble(name) = &alert.scope { routes::ensemble(name) } else { routes::problems("") };
         format!("{}{page}", self.origin)
     }
 
@@ -179,7 +179,7 @@ impl Message<'_> {
     fn format_first(&self, count: usize, render: impl Fn(&Summary) -> String) -> String {
         let text = &self.messages().alerts;
         let more = self.alerts().len().saturating_sub(count) as u64;
-        let more = (more > 0).then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::alerts("")));
+        let more = (more > 0).then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::problems("")));
         let test = matches!(self.content, Content::Test).then(|| text.test_message.to_owned());
         self.summaries().take(count).map(|summary| render(&summary)).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
     }

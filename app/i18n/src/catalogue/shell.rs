@@ -1,10 +1,7 @@
 use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 
-use super::{
-    SPACE, access::ACCESS, alerts::ALERTS, clusters::no_access::no_access, ensemble::finding::FINDINGS, fleet::objects::OBJECTS,
-    permissions, time::TIME,
-};
+use super::{SPACE, access::ACCESS, clusters::no_access::no_access, fleet::objects::OBJECTS, permissions, time::TIME};
 use crate::shell::{ClusterStatus, ShellMessages, Unavailable, is_current};
 
 pub const SHELL: ShellMessages = ShellMessages {
@@ -18,8 +15,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     menu: text!("Menu", "菜单"),
     breadcrumbs: text!("Breadcrumb", "当前位置"),
     fleet: text!("Fleet", "集群总览"),
-    findings: FINDINGS.title,
-    alerts: ALERTS.title,
+    problems: text!("Problems", "问题"),
     objects: OBJECTS.open,
     password: ACCESS.profile_page.password,
     requests: text!("Requests", "申请"),
@@ -108,8 +104,7 @@ pub const SHELL: ShellMessages = ShellMessages {
         (&["/"], text!("search this page", "在此页搜索")),
         (&[text!("Ctrl", "Ctrl"), "K"], text!("search everything", "搜索全部内容")),
         (&["g", "f"], text!("go to the fleet", "前往集群总览")),
-        (&["g", "i"], text!("go to findings", "前往问题")),
-        (&["g", "l"], text!("go to alerts", "前往告警")),
+        (&["g", "i"], text!("go to problems", "前往问题")),
         (&["g", "o"], text!("go to operations", "前往操作")),
         (&["g", "r"], text!("go to requests", "前往申请")),
         (&["g", "t"], text!("go to teams", "前往团队")),

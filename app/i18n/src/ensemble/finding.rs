@@ -50,9 +50,8 @@ pub struct FindingMessages {
     pub fleet: FleetFindingMessages,
 }
 
-/// The fleet-wide findings page.
+/// The findings in the fleet's list of problems.
 pub struct FleetFindingMessages {
-    pub note: fn(u64) -> String,
     pub count: fn(u64) -> String,
     /// The title for a kind of finding.
     pub kind: fn(&str) -> &'static str,

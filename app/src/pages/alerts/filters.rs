@@ -30,10 +30,7 @@ pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
             </label>
         }
     });
-    let severities = [Severity::Critical, Severity::Warning].map(|severity| {
-        let count: usize = rules.iter().filter(|(rule, _)| rule.severity() == severity).map(|(_, count)| count).sum();
-        (severity.key(), (text.severity)(severity), Some(count))
-    });
+    let severities = [Severity::Critical, Severity::Warning].map(|severity| (severity.key(), (text.severity)(severity), None));
     let states: Vec<FacetChoice> = STATES.into_iter().zip(text.states).map(|(key, label)| (key, label, None)).collect();
     let rules: Vec<FacetChoice> = rules.iter().map(|(rule, count)| (rule.key(), (text.rule)(*rule), Some(*count))).collect();
     let facets = vec![

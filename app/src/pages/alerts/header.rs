@@ -1,4 +1,4 @@
-//! The header that the alert pages share: tabs, and a warning if no notifications would be sent.
+//! The header that the problems and the rules share: tabs, and a warning if no notifications would be sent.
 
 use leptos::prelude::*;
 use menagerie_model::alerts::Rule;
@@ -10,24 +10,28 @@ use crate::{
     ui::{Choice, Note, Shape},
 };
 
-const RECEIVERS_TAB: usize = 2;
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    Open,
+    Rules,
+}
 
-/// The header. `active` is the index of the current tab.
 #[component]
-pub fn AlertsHeader(active: usize, frame: AlertsFrame, scope: String) -> impl IntoView {
+pub fn ProblemsHeader(tab: Tab, frame: AlertsFrame, scope: String) -> impl IntoView {
     let text = &messages().alerts;
-    let rules = |scope: &str| routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() });
-    let tabs = [(text.firing, routes::alerts(&scope)), (text.rules, rules(&scope)), (text.receivers, routes::receivers())];
-    let tabs = tabs.into_iter().enumerate().take(if frame.can_see_receivers { 3 } else { 2 });
-    let tabs =
-        tabs.map(|(index, (label, href))| view! { <a href=href.to_string() aria-current=(index == active).then_some("page")>{label}</a> });
-    let unfiltered_url = if active == 0 { routes::alerts("") } else { rules("") }.to_string();
+    let url = |tab: Tab, scope: &str| match tab {
+        Tab::Open => routes::problems(scope).to_string(),
+        Tab::Rules => routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() }).to_string(),
+    };
+    let tabs = [(Tab::Open, text.open_problems), (Tab::Rules, text.rules)]
+        .map(|(other, label)| view! { <a href=url(other, &scope) aria-current=(other == tab).then_some("page")>{label}</a> });
+    let unfiltered_url = url(tab, "");
     let filter = (!scope.is_empty() && scope != "*")
         .then(|| view! { <p class="row"><strong>{scope}</strong><a href=unfiltered_url>{text.show_all}</a></p> });
     view! {
-        <nav class="tabs" aria-label=text.sections>{tabs.collect_view()}</nav>
+        <nav class="tabs" aria-label=text.sections>{tabs}</nav>
         {filter}
-        {delivery_warning(&frame, active != RECEIVERS_TAB)}
+        {delivery_warning(&frame, true)}
     }
 }
 

@@ -17,7 +17,7 @@ use menagerie_view::{
     fleet::search::NameKind,
 };
 
-use super::AlertsHeader;
+use super::header::delivery_warning;
 use crate::{
     adaptations::reactive,
     components::{KnownNames, PageTitle},
@@ -38,7 +38,7 @@ pub fn Receivers() -> impl IntoView {
     view! {
         <PageTitle text=text.receivers/>
         <div class="view objects-page alerts-page">
-            <header class="row"><h1>{text.title}</h1></header>
+            <header class="row"><h1>{text.receivers}</h1></header>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|page: &ReceiversPage| Some(page.frame.now) view=move |page| view! { <Body page form=form.get_untracked() host_form=host_form.get_untracked()/> }/>
         </div>
@@ -62,7 +62,7 @@ fn Body(page: ReceiversPage, form: ReceiverForm, host_form: HostForm) -> impl In
     let receivers = page.receivers.into_iter().map(row).collect_view();
     let deliveries = page.deliveries.into_iter().map(|delivery| delivery_row(delivery, now)).collect_view();
     view! {
-        <AlertsHeader active=2 frame=page.frame scope=String::new()/>
+        {delivery_warning(&page.frame, false)}
         {edit}
         <Panel id="receivers" title=text.receivers><ul class="others">{receivers}</ul>{no_receivers}{filter}{add}</Panel>
         {hosts}

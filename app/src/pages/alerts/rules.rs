@@ -15,7 +15,7 @@ use menagerie_view::{
     fleet::search::NameKind,
 };
 
-use super::AlertsHeader;
+use super::{ProblemsHeader, Tab};
 use crate::{
     adaptations::{erased, reactive},
     components::{KnownNames, PageTitle, figures, list_filter, paginate},
@@ -36,7 +36,7 @@ pub fn AlertRules() -> impl IntoView {
     view! {
         <PageTitle text=text.rules/>
         <div class="view objects-page alerts-page rules-page">
-            <header class="row"><h1>{text.title}</h1></header>
+            <header class="row"><h1>{messages().shell.problems}</h1></header>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
             <Loaded resource=page now=|page: &RulesPage| Some(page.frame.now) view=move |page| view! { <Body page list form/> }/>
         </div>
@@ -59,7 +59,7 @@ fn Body(page: RulesPage, list: Memo<ListQuery>, form: Memo<ThresholdForm>) -> im
     let overrides = (!overrides.is_empty()).then(
         || view! { <Panel id="thresholds" title=text.thresholds note=text.thresholds_note><ul class="others">{overrides}</ul></Panel> },
     );
-    let tabs = view! { <AlertsHeader active=1 frame=page.frame.clone() scope=scope.clone()/> };
+    let tabs = view! { <ProblemsHeader tab=Tab::Rules frame=page.frame.clone() scope=scope.clone()/> };
     let filter = list_filter(rules_url(&scope), list, labels.filter);
     let table = reactive(move || rule_table(&page, &form.get(), &list.get()));
     view! {

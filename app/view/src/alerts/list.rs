@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, collections::HashMap};
 
-use menagerie_model::{EnsembleName, MyId, Timestamp, access::Scope};
+use menagerie_model::{EnsembleName, Health, MyId, Timestamp, access::Scope, alerts::Severity, ensemble::finding::Finding};
 use serde::{Deserialize, Serialize};
 
 use crate::alerts::page::AlertRow;
@@ -55,9 +55,20 @@ impl AlertQuery {
             (None, Some(_)) => acknowledged,
             (None, None) => open,
         };
-        let filters = [(&self.severity, alert.rule.severity().key()), (&self.state, state), (&self.kind, alert.rule.key())];
+        self.matches_values(&alert.scope.to_string(), alert.rule.severity(), state, alert.rule.key())
+    }
+
+    /// Like [`Self::matches`] for a finding without an alert. It has no rule, and can't have been acknowledged.
+    pub fn matches_finding(&self, name: &EnsembleName, finding: &Finding) -> bool {
+        let [open, ..] = STATES;
+        let severity = if finding.severity() <= Health::AtRisk { Severity::Critical } else { Severity::Warning };
+        self.matches_values(&name.to_string(), severity, open, "")
+    }
+
+    fn matches_values(&self, name: &str, severity: Severity, state: &str, rule: &str) -> bool {
+        let filters = [(&self.severity, severity.key()), (&self.state, state), (&self.kind, rule)];
         filters.into_iter().all(|(wanted, value)| wanted.is_empty() || wanted == value)
-            && alert.scope.to_string().to_lowercase().contains(&self.q.trim().to_lowercase())
+            && name.to_lowercase().contains(&self.q.trim().to_lowercase())
     }
 }
 

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     alerts::{list::AlertList, receiver::ReceiverForm},
+    fleet::findings::FleetFindings,
     timeline::range::TimeWindow,
 };
 
@@ -22,6 +23,8 @@ use crate::{
 pub struct AlertsPage {
     /// The most urgent first.
     pub firing: AlertList,
+    /// Those that no firing alert reports. Only the fleet's first page has them.
+    pub findings: FleetFindings,
     /// The rules of all alerts before filtering, each with the number that are firing.
     pub rules: Vec<(Rule, usize)>,
     /// Each mute, with whether the viewer can end it.

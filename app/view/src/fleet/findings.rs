@@ -1,7 +1,7 @@
-//! The page of the whole fleet's findings.
+//! The list of the whole fleet's findings.
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName,
     actions::remedy::Remedy,
     ensemble::finding::{Finding, acceptance::Acceptance},
 };
@@ -31,17 +31,12 @@ pub struct FindingRow {
 
 pub const MAX_ROWS_PER_KIND: usize = 100;
 
-/// The content of the findings page.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FindingsPage {
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FleetFindings {
     /// Worst first, then most common first.
     pub groups: Vec<FindingGroup>,
     /// Each acceptance, with whether the viewer can reopen the finding.
     pub accepted: Vec<(Acceptance, bool)>,
-    /// Number of ensembles that the viewer can see.
-    pub ensembles: u32,
-    /// Server time when the page was built.
-    pub now: Timestamp,
 }
 
 /// The form that accepts findings.

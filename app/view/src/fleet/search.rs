@@ -103,8 +103,7 @@ impl SearchHit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
 pub enum GlobalPage {
     Fleet,
-    Findings,
-    Alerts,
+    Problems,
     AlertRules,
     Receivers,
     WhatIf,

@@ -63,7 +63,7 @@ pub struct Reopen {}
 #[utoipa::path(get, path = "/findings", tag = "ensembles", operation_id = "listFindings", responses((status = 200, body = Page<FindingKind>)))]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<FindingKind>> {
     let page = services.fleet().list_findings(&cx);
-    single_page(page.groups.into_iter().filter_map(|group| FindingKind::from_group(group, page.now)).collect())
+    single_page(page.groups.into_iter().filter_map(|group| FindingKind::from_group(group, services.clock.now())).collect())
 }
 
 /// Accepts an ensemble's finding, which hides it for the given time. Health and metrics are unaffected.

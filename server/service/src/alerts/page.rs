@@ -1,11 +1,13 @@
-//! The alerts page of the fleet, and the alerts tab of an ensemble.
+//! The problems of the fleet, which are its alerts and its findings, and the alerts of an ensemble.
+
+use std::collections::HashMap;
 
 use menagerie_core::{
     context::RequestContext,
     error::{LogError, Result},
 };
 use menagerie_model::{
-    MyId, Verb,
+    EnsembleName, MyId, Verb,
     access::Scope,
     alerts::{Alert, Evidence, Rule},
 };
@@ -14,6 +16,7 @@ use menagerie_view::{
         list::{AlertList, AlertQuery, BY_ENSEMBLE, Grouping},
         page::{AlertRow, AlertsPage},
     },
+    fleet::findings::FleetFindings,
     timeline::range::TimeQuery,
 };
 
@@ -41,6 +44,8 @@ impl AlertService {
         let resolved_row = |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
         let resolved: Option<Vec<AlertRow>> = stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
         let firing = self.list_alerts(cx, scope);
+        let has_findings = !is_tab && matches!(query.page.as_str(), "" | "1");
+        let findings = if has_findings { self.unreported_findings(cx, &scopes, query, &firing) } else { FleetFindings::default() };
 
         let counts = Rule::ALL.into_iter().map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));
         let rules = counts.filter(|(rule, count)| *count > 0 || resolved.iter().flatten().any(|row| row.alert.rule == *rule)).collect();
@@ -60,12 +65,27 @@ impl AlertService {
         }
         Ok(AlertsPage {
             firing,
+            findings,
             rules,
             mutes: self.list_mutes(cx, scope),
             resolved: resolved.map(|rows| list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)),
             is_truncated,
             window,
             frame: self.alerts_frame(cx),
+        })
+    }
+
+    /// Lists the findings that no firing alert reports. One whose alert is muted is listed if it can be accepted.
+    fn unreported_findings(&self, cx: &RequestContext, scopes: &[Scope], query: &AlertQuery, firing: &[AlertRow]) -> FleetFindings {
+        let mut by_ensemble: HashMap<&EnsembleName, Vec<&AlertRow>> = HashMap::new();
+        for row in firing {
+            if let Scope::Ensemble(name) = &row.alert.scope {
+                by_ensemble.entry(name).or_default().push(row);
+            }
+        }
+        self.fleet().select_findings(cx, scopes, |name, finding| {
+            let reports = |row: &&AlertRow| row.alert.reports(finding) && (row.muted_until.is_none() || !finding.can_be_accepted());
+            query.matches_finding(name, finding) && !by_ensemble.get(name).is_some_and(|rows| rows.iter().any(reports))
         })
     }
 

@@ -32,7 +32,7 @@ pub(crate) async fn accept_findings(Caller(services, cx): Caller, Form(pairs): P
         }
         Ok(())
     };
-    redirect_with_reason(accepted.await, &cx, &routes::findings(), &form.reason)
+    redirect_with_reason(accepted.await, &cx, &routes::problems(""), &form.reason)
 }
 
 /// Reopens an accepted finding.
@@ -44,7 +44,7 @@ pub(crate) async fn reopen_finding(Caller(services, cx): Caller, Form(pairs): Pa
         }
         Ok(())
     };
-    redirect(reopened.await, &cx, &routes::findings())
+    redirect(reopened.await, &cx, &routes::problems(""))
 }
 
 /// The form that saves a named view.

@@ -69,7 +69,6 @@ use menagerie_view::{
     },
     fleet::{
         FleetPage, FleetQuery,
-        findings::FindingsPage,
         object_action::ObjectAction,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
         search::{NameKind, SearchHit, SearchOrigin},
@@ -267,9 +266,6 @@ impl Backend for UserBackend {
     }
     async fn search(&self, query: String, origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError> {
         Ok(self.services.fleet().search(&self.cx, &query, &origin).await)
-    }
-    async fn list_findings(&self) -> Result<FindingsPage, AppError> {
-        Ok(self.services.fleet().list_findings(&self.cx))
     }
     async fn list_alerts(&self, query: AlertQuery, time: TimeQuery) -> Result<AlertsPage, AppError> {
         self.map_error(self.services.alerts().get_alerts_page(&self.cx, &query, time).await)

@@ -33,6 +33,10 @@ async fn accepted_finding_is_hidden_until_reopened() {
         let page = server.get(&path).await.text().await.unwrap();
         assert!(page.contains(r#"href="/help/runbooks/risks"#), "no runbook in {path}");
     }
+    for (filter, is_listed) in [("q=ZK&state=open", true), ("q=other", false), ("kind=latency", false), ("scope=elsewhere", false)] {
+        let page = server.get(&format!("/problems?{filter}")).await.text().await.unwrap();
+        assert_eq!(page.contains(r#"id="single_member""#), is_listed, "{filter}");
+    }
     let finding = format!("/ensembles/{scope}/zk/findings/single_member");
     let body = json!({"reason": "CHG-31: a test system", "days": 30});
     assert_eq!(viewer.post(&format!("{finding}/accept"), &body).await.0, 403);
@@ -52,7 +56,7 @@ async fn accepted_finding_is_hidden_until_reopened() {
 
     let full_name = format!("{scope}/zk");
     let form = [("kind", "single_member"), ("on", full_name.as_str())];
-    assert_eq!(TestServer::location(&server.post("/findings/reopen", &form).await), "/findings");
+    assert_eq!(TestServer::location(&server.post("/findings/reopen", &form).await), "/problems");
     assert!(is_listed().await);
     let events = services.audit().list_audit(&admin(), &AuditQuery { ensemble: scope, ..AuditQuery::default() }).await.unwrap().events;
     let actions: Vec<_> = events.iter().filter(|event| event.result == AuditResult::Done).map(|event| event.action).collect();

@@ -15,7 +15,7 @@ async fn manual_is_served_inside_the_frame() {
         r#"<h1 id="no-quorum">No quorum</h1>"#,
         r#"href="/help/runbooks/full-disk""#,
         r#"href="/help/runbooks/no-quorum" aria-current="page""#,
-        r#"href="/findings""#,
+        r#"href="/problems""#,
     ] {
         assert!(page.contains(part), "{part} is missing from {page}");
     }

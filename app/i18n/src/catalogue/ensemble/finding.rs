@@ -71,7 +71,6 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     firing_alerts: |n| message!("See {}", "查看 {}", count!(n, ["firing alert", "firing alerts"], ["条正在触发的告警"])),
     accepted: |n| message!("{n} accepted", "已接受 {n} 个"),
     fleet: FleetFindingMessages {
-        note: |n| message!("in {}", "共 {}", count::ensembles(n)),
         count: |n| count::ensembles(n),
         kind,
         and_more: |n| message!("and {} more", "另有 {} 个", thousands(n)),

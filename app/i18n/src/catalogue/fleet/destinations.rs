@@ -5,8 +5,7 @@ use crate::fleet::destinations::DestinationMessages;
 pub const DESTINATIONS: DestinationMessages = DestinationMessages {
     global: |page| match page {
         GlobalPage::Fleet => [text!("Fleet", "集群总览"), text!("ensembles home", "首页")],
-        GlobalPage::Findings => [text!("Findings", "问题"), text!("risks", "风险")],
-        GlobalPage::Alerts => [text!("Alerts", "告警"), text!("mutes silences", "静默")],
+        GlobalPage::Problems => [text!("Problems", "问题"), text!("findings alerts risks mutes silences", "告警 风险 静默")],
         GlobalPage::AlertRules => [text!("Alert rules", "告警规则"), text!("thresholds", "阈值")],
         GlobalPage::Receivers => [text!("Alert receivers", "告警接收方"), text!("notifications chat webhooks", "通知")],
         GlobalPage::WhatIf => [text!("What if", "故障推演"), text!("drain nodes zones", "排空 节点 可用区")],

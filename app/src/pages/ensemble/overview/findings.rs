@@ -32,7 +32,7 @@ pub fn Findings(state: PageState) -> impl IntoView {
         let (open, accepted, caveat, file) = summary.get();
         let end = move || view! { <a class="btn s" href=file.clone() download>{text.explanation.download}</a> };
         let accepted = (accepted > 0).then(|| {
-            view! { <p class="more"><a href=routes::findings().to_string()>{(text.accepted)(accepted as u64)}</a></p> }
+            view! { <p class="more"><a href=routes::problems("").to_string()>{(text.accepted)(accepted as u64)}</a></p> }
         });
         let rows: Vec<_> = (0..open).map(|index| row(state, index)).collect();
         let (icon, label, note) = match caveat {

@@ -7,7 +7,7 @@ use menagerie_model::{
         intent::Intent,
         remedy::{Diagnosis, Purpose, Remedy},
     },
-    alerts::{Alert, Evidence},
+    alerts::Alert,
     ensemble::{
         explanation::{Clue, ClueSource},
         finding::Finding,
@@ -36,9 +36,9 @@ impl ActionService {
     /// Adds the diagnosis of a firing alert's finding, if that is still current. `rights` is as in [`Self::diagnose_finding`].
     pub fn diagnose_alert(&self, rights: Option<&Rights>, alert: &Alert) -> Alert {
         let mut alert = alert.clone();
-        if let (Scope::Ensemble(name), Evidence::Finding(finding), None) = (&alert.scope, &alert.evidence, alert.resolved_at)
+        if let (Scope::Ensemble(name), None) = (&alert.scope, alert.resolved_at)
             && let Ok(status) = self.status_of(name)
-            && let Some(current) = status.findings.iter().find(|current| is_same(current, finding))
+            && let Some(current) = status.findings.iter().find(|current| alert.reports(current))
         {
             alert.diagnosis = Some(Box::new(self.diagnose_finding(rights, &status, current)));
         }
@@ -107,9 +107,4 @@ fn may_read(rights: &Rights, name: &EnsembleName, clue: &Clue) -> bool {
         ClueSource::Client => rights.may(Verb::ZnodeRead, name),
         ClueSource::Event | ClueSource::Pod | ClueSource::File | ClueSource::Poll | ClueSource::Comparison => true,
     }
-}
-
-/// Returns whether a finding is still the one that fired an alert. The figures of one about clients change while it lasts.
-fn is_same(current: &Finding, fired: &Finding) -> bool {
-    current == fired || (matches!(current, Finding::Clients { .. }) && current.kind() == fired.kind())
 }

@@ -1,32 +1,61 @@
 //! Lists and accepts findings across the fleet. An acceptance is audited, and has a reason and an expiry date.
 
+use std::collections::HashMap;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{EnsembleName, Verb, audit::AuditAction, ensemble::finding::acceptance::Acceptance, error::AppError, timestamp::DAY};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    audit::AuditAction,
+    ensemble::finding::{Finding, acceptance::Acceptance},
+    error::AppError,
+    timestamp::DAY,
+};
 use menagerie_store::AuditIntent;
-use menagerie_view::fleet::findings::{AcceptForm, FindingsPage};
+use menagerie_view::fleet::findings::{AcceptForm, FleetFindings};
 use serde_json::json;
 
-use crate::{access::validate::days, fleet::FleetService, operations::validate_reason};
+use crate::{
+    access::validate::days,
+    fleet::{FleetService, covers},
+    operations::validate_reason,
+};
 
 impl FleetService {
     /// Lists the findings of the ensembles visible to the caller.
-    pub fn list_findings(&self, cx: &RequestContext) -> FindingsPage {
+    pub fn list_findings(&self, cx: &RequestContext) -> FleetFindings {
+        self.select_findings(cx, &cx.rights().scopes(Verb::View), |_, _| true)
+    }
+
+    /// Lists the findings within `scopes`, which the caller must be allowed to view.
+    pub(crate) fn select_findings(
+        &self,
+        cx: &RequestContext,
+        scopes: &[Scope],
+        include: impl Fn(&EnsembleName, &Finding) -> bool,
+    ) -> FleetFindings {
         let rights = cx.rights();
         let now = self.clock.now();
-        let statuses = self.visible_statuses(&rights.scopes(Verb::View));
+        let statuses = self.visible_statuses(scopes);
         let accepted = self.fleet.notes.accepted.borrow().clone();
-        let is_open = |name: &EnsembleName, finding: &_| !accepted.iter().any(|accepted| accepted.covers(name, finding, now));
+        let mut by_ensemble: HashMap<&EnsembleName, Vec<&Acceptance>> = HashMap::new();
+        for acceptance in accepted.iter() {
+            by_ensemble.entry(&acceptance.ensemble).or_default().push(acceptance);
+        }
+        let is_open = |name: &EnsembleName, finding: &Finding| {
+            include(name, finding) && !by_ensemble.get(name).into_iter().flatten().any(|accepted| accepted.covers(name, finding, now))
+        };
         let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
         let mut groups = super::finding_groups::group_by_kind(&statuses, is_open, may_accept);
         for row in groups.iter_mut().flat_map(|group| &mut group.rows) {
             row.remedies = self.actions().remedies(&rights, &row.ensemble, &row.finding);
         }
-        let visible = accepted.iter().filter(|accepted| accepted.until > now && rights.may(Verb::View, &accepted.ensemble));
+        let visible = accepted.iter().filter(|accepted| accepted.until > now && covers(scopes, &accepted.ensemble));
         let accepted = visible.map(|accepted| (accepted.clone(), may_accept(&accepted.ensemble))).collect();
-        FindingsPage { groups, accepted, ensembles: statuses.len() as u32, now }
+        FleetFindings { groups, accepted }
     }
 
     /// Returns an ensemble's unexpired acceptances.

@@ -1,54 +1,20 @@
-//! The whole fleet's findings, grouped by kind, with the number of affected ensembles and advice. A finding that must stay can be accepted
-//! until a given date.
+//! The findings in the list of problems, grouped by kind. A finding that must stay can be accepted until a given date.
 
-use leptos::{either::Either, prelude::*};
+use leptos::prelude::*;
 use menagerie_model::{EnsembleName, Timestamp, ensemble::finding::acceptance::Acceptance};
 use menagerie_routes as routes;
 use menagerie_routes::Runbook;
-use menagerie_view::fleet::findings::{FindingGroup, FindingRow, FindingsPage};
+use menagerie_view::fleet::findings::{FindingGroup, FindingRow};
 
 use crate::{
-    adaptations::reactive,
-    components::{PageTitle, finding_shape, remedy_buttons, runbook_link},
+    adaptations::erased,
+    components::{finding_shape, remedy_buttons, runbook_link},
     i18n::{messages, punctuation},
-    server_fns,
-    state::{subscribe_layout, use_form_error},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Mark, Panel},
+    state::use_form_error,
+    ui::{Mark, Panel},
 };
 
-#[component]
-pub fn Findings() -> impl IntoView {
-    let text = &messages().finding;
-    let page = server_fns::page_resource(|| (), |()| server_fns::list_findings());
-    let form_error = use_form_error();
-    subscribe_layout();
-    view! {
-        <PageTitle text=text.title/>
-        <div class="view objects-page findings-page">
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|page: &FindingsPage| Some(page.now) view=|page| view! { <Body page/> }/>
-        </div>
-    }
-}
-
-#[component]
-fn Body(page: FindingsPage) -> impl IntoView {
-    let text = &messages().finding;
-    let now = page.now;
-    let groups = if page.groups.is_empty() {
-        Either::Left(view! { <Empty icon=IconName::Check title=text.fleet.none detail=text.fleet.none_detail/> })
-    } else {
-        Either::Right(page.groups.into_iter().map(|group| view! { <Group group now/> }).collect_view())
-    };
-    view! {
-        <header class="row"><h1>{text.title}</h1><span class="dim">{(text.fleet.note)(page.ensembles.into())}</span></header>
-        {groups}
-        <AcceptedFindings rows=page.accepted/>
-    }
-}
-
-#[component]
-fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
+pub fn finding_group(group: FindingGroup, now: Timestamp) -> Option<AnyView> {
     let text = &messages().finding;
     let first = group.rows.first()?.finding.clone();
     let kind = first.kind();
@@ -61,22 +27,22 @@ fn Group(group: FindingGroup, now: Timestamp) -> impl IntoView {
     let runbook = Runbook::for_finding(&first);
     let shares_runbook = group.rows.iter().all(|item| Runbook::for_finding(&item.finding) == runbook);
     let rows = group.rows.into_iter().map(|item| finding_row(item, &advice, shares_runbook, now)).collect_view();
-    let advice = (!advice.is_empty()).then(|| view! { <p class="body soft">{advice}</p> });
+    let advice = (!advice.is_empty()).then(|| view! { <p class="soft">{advice}</p> });
     let shape = finding_shape(&first);
-    Some(view! {
-        <section class="panel" aria-labelledby=kind>
-            <header>
+    Some(erased(view! {
+        <div class="alert-group finding-group">
+            <h3 class="row">
                 <span data-s=shape.key()><Mark shape/></span>
-                <h2 id=kind>{(text.fleet.kind)(kind)}</h2>
+                <strong id=kind>{(text.fleet.kind)(kind)}</strong>
                 <span class="dim">{(text.fleet.count)(group.ensembles.into())}</span>
                 {shares_runbook.then(|| runbook_link(runbook))}
-            </header>
+            </h3>
             {advice}
             <ul class="others">{rows}</ul>
-            {(unlisted > 0).then(|| view! { <p class="more">{(text.fleet.and_more)(unlisted)}</p> })}
+            {(unlisted > 0).then(|| view! { <p class="dim">{(text.fleet.and_more)(unlisted)}</p> })}
             {(!acceptable.is_empty()).then(|| view! { <Accept kind ensembles=acceptable/> })}
-        </section>
-    })
+        </div>
+    }))
 }
 
 fn finding_row(item: FindingRow, group_advice: &str, shares_runbook: bool, now: Timestamp) -> impl IntoView + use<> {
@@ -87,7 +53,7 @@ fn finding_row(item: FindingRow, group_advice: &str, shares_runbook: bool, now: 
     view! {
         <li>
             <div>
-                <a href=routes::ensemble(&item.ensemble).to_string()><strong>{item.ensemble.to_string()}</strong></a>
+                <a href=routes::ensemble(&item.ensemble).to_string()>{item.ensemble.to_string()}</a>
                 <p class="soft">{(text.fact)(&item.finding, now)}{specific_advice}</p>
                 {runbook}
             </div>
@@ -108,7 +74,7 @@ fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
         view! { <label class="check"><input type="checkbox" name="on" value=name.clone() checked=true/><span>{name}</span></label> }
     });
     view! {
-        <details class="body">
+        <details class="accept">
             <summary class="btn s">{text.accept}</summary>
             <form method="post" action=routes::accept_findings().to_string() class="stack tight">
                 <p class="hint">{text.accept_detail}</p>
@@ -124,7 +90,7 @@ fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
 
 /// Accepted findings, with their expiry dates and reasons. Renders nothing if there are none.
 #[component]
-fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
+pub fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
     let text = &messages().finding.fleet;
     (!rows.is_empty()).then(|| {
         let rows = rows.into_iter().map(|(acceptance, can_reopen)| acceptance_row(acceptance, can_reopen)).collect_view();
