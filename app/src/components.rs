@@ -2,6 +2,7 @@
 
 mod binding;
 pub(crate) mod blocked_action;
+mod change_kinds;
 pub mod chart_geometry;
 pub(crate) mod counters_behind;
 mod differences;
@@ -36,6 +37,7 @@ mod zxid;
 
 pub use binding::describe_binding;
 pub use blocked_action::blocked_action;
+pub use change_kinds::{ChangeKind, changes_header};
 pub use counters_behind::counters_behind;
 pub use differences::Differences;
 pub use direct_change::DirectChangePreview;

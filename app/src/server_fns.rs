@@ -63,6 +63,7 @@ use menagerie_view::{
     operations::{OperationPage, OperationsPage},
     requests::{
         bulk::page::{BulkPage, BulkProgress},
+        changes::{ChangesPage, ChangesQuery},
         page::{RequestPage, RequestQuery, RequestsPage},
     },
     self_service::{
@@ -174,6 +175,8 @@ reads! {
     "list_objects" => fn list_objects() -> Result<ObjectsPage, AppError>;
     /// Plans removing leftover volumes, or hiding or showing a workload.
     "plan_object" => fn plan_object(#[server(default)] query: ObjectQuery) -> Result<ObjectPlan, AppError>;
+    /// Lists one page of the changes to an ensemble, or to all.
+    "list_changes" => fn list_changes(#[server(default)] name: Option<EnsembleName>, #[server(default)] query: ChangesQuery) -> Result<ChangesPage, AppError>;
     /// Lists one page of change requests.
     "list_requests" => fn list_requests(#[server(default)] query: RequestQuery) -> Result<RequestsPage, AppError>;
     /// Returns a change request with a fresh preview or, for a bulk change that no longer waits, its progress.

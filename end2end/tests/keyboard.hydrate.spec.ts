@@ -1,7 +1,7 @@
 // Everything is reachable by keyboard, and a key never does more than open a page.
 import { expect, hydrated, test } from '../support/story.ts';
 
-test('rows are walked with j and k and opened with Enter; g o goes to operations; a plan is a key away', async ({ page }) => {
+test('rows are walked with j and k and opened with Enter; g o goes to changes; a plan is a key away', async ({ page }) => {
   await page.goto('/?sort=name');
   await hydrated(page);
   await page.keyboard.press('j');
@@ -14,7 +14,7 @@ test('rows are walked with j and k and opened with Enter; g o goes to operations
   await expect(page).toHaveURL(/zk-events\/restart$/);
   await page.keyboard.press('g');
   await page.keyboard.press('o');
-  await expect(page).toHaveURL(/\/operations$/);
+  await expect(page).toHaveURL(/\/changes$/);
 });
 
 test('the list of keys opens with ? and closes with Escape, and typing in a field is only typing', async ({ page }) => {

@@ -82,6 +82,8 @@ const pages = {
   'ensemble operations': '/ensembles/beta/shop/zk-shop/operations',
   'ensemble audit': '/ensembles/beta/shop/zk-shop/audit',
   bulk: '/bulk?e=alpha/orders/zk-orders&e=beta/shop/zk-shop',
+  changes: '/changes',
+  'ensemble changes': '/ensembles/alpha/orders/zk-orders/changes',
   requests: '/requests',
   request: '/requests/FIRST',
   operation: '/operations/FIRST',

@@ -63,7 +63,7 @@ test.describe('lost', () => {
   test('a page whose own part fails to load works as it does without scripts', async ({ page }) => {
     await page.route('**/pkg/split_change.wasm', (route) => route.abort());
     await page.goto('/operations', { waitUntil: 'networkidle' });
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('Operations');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Changes');
     await page.getByRole('link', { name: 'Audit' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Audit');
     await hydrated(page);

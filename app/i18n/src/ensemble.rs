@@ -54,6 +54,13 @@ pub struct EnsembleMessages {
     pub operations: &'static str,
     pub no_operations: &'static str,
     pub all_operations: &'static str,
+    pub pending_request: &'static str,
+    pub scheduled_request: &'static str,
+    /// Takes the change and its requester.
+    pub request: fn(&str, &str) -> String,
+    pub decide_request: &'static str,
+    pub open_request: &'static str,
+    pub more_requests: fn(u64) -> String,
     pub events: &'static str,
     pub events_note: &'static str,
     pub no_events: &'static str,

@@ -9,7 +9,6 @@ use menagerie_model::{
 
 pub struct OperationMessages {
     pub title: &'static str,
-    pub note: &'static str,
     pub caption: &'static str,
     pub state: fn(OperationState) -> &'static str,
     pub action: fn(&OperationRow) -> String,

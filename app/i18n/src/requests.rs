@@ -12,7 +12,12 @@ use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 
 pub struct RequestMessages {
     pub title: &'static str,
-    pub note: &'static str,
+    /// The label of the links to the lists of changes.
+    pub kinds: &'static str,
+    pub no_changes: [&'static str; 2],
+    pub other_changes: &'static str,
+    pub whole_inbox: &'static str,
+    pub change_count: fn(u64) -> String,
     pub filter: &'static str,
     pub request_role: &'static str,
     pub clear_filter: &'static str,

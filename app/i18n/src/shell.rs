@@ -22,6 +22,8 @@ pub struct ShellMessages {
     pub problems: &'static str,
     pub objects: &'static str,
     pub password: &'static str,
+    pub changes: &'static str,
+    pub waiting: &'static str,
     pub requests: &'static str,
     pub operations: &'static str,
     pub teams: &'static str,

@@ -69,7 +69,7 @@ pub use list::ListQuery;
 pub use opensaola::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
 pub use page_kind::{PageKind, page_kind};
 pub use query::{clear_field, parse_query};
-pub use requests::{SubmitForm, bulk, bulk_of, control_bulk, decide_request, request, requests};
+pub use requests::{SubmitForm, bulk, bulk_of, changes, control_bulk, decide_request, request, requests};
 pub use runbook::Runbook;
 pub use search_results::search_result;
 pub use self_service::policies::{delete_policy, edit_policy, new_team, policies, policy};

@@ -18,7 +18,7 @@ pub enum PageKind {
 /// Returns the kind of page at a path, given without the base path.
 pub fn page_kind(path: &str) -> PageKind {
     match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
-        ["" | "operations" | "audit" | "access"] | ["ensembles", _, _, _, "operations" | "audit"] => PageKind::List,
+        ["" | "changes" | "operations" | "audit" | "access"] | ["ensembles", _, _, _, "changes" | "operations" | "audit"] => PageKind::List,
         ["ensembles", _, _, _] => PageKind::Ensemble,
         ["ensembles", _, _, _, "znodes"] => PageKind::Znodes,
         ["ensembles", _, _, _, "manifest" | "clients" | "backups" | "timeline" | "logs" | "alerts" | "status-links"]

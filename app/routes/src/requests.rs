@@ -1,14 +1,20 @@
 //! URLs of change requests, and the form fields that schedule a change.
 
-use menagerie_model::{operations::ControlRequest, requests::RequestId};
+use menagerie_model::{EnsembleName, operations::ControlRequest, requests::RequestId};
 use menagerie_view::requests::{
     bulk::page::{BulkQuery, ENSEMBLES_PARAM},
+    changes::ChangesQuery,
     page::RequestQuery,
     permissions::RequestAction,
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Href, encode_segment, query};
+use super::{Href, encode_segment, ensemble_path, query};
+
+/// Links to the changes of one ensemble, or of all.
+pub fn changes(ensemble: Option<&EnsembleName>, query: &ChangesQuery) -> Href {
+    Href(ensemble.map_or_else(|| "/changes".into(), |name| ensemble_path(name, "/changes")) + &query::suffix(query))
+}
 
 pub fn requests(query: &RequestQuery) -> Href {
     Href(format!("/requests{}", query::suffix(query)))

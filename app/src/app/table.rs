@@ -49,7 +49,8 @@ const IN_FRAME: &[(&str, Page)] = &[
     ("/znodes/usage", Page::ZnodeUsage),
     ("/znodes/:deed", Page::ZnodeChange),
     ("/alerts", Page::EnsembleAlerts),
-    ("/operations", Page::EnsembleOperations),
+    ("/changes", Page::Changes),
+    ("/operations", Page::Operations),
     ("/audit", Page::EnsembleAudit),
 ];
 
@@ -89,6 +90,7 @@ pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/search", Page::Search),
     ("/objects", Page::Objects),
     ("/objects/:cluster/:namespace/:name/:deed", Page::Object),
+    ("/changes", Page::Changes),
     ("/requests", Page::Requests),
     ("/requests/:id", Page::Request),
     ("/operations", Page::Operations),

@@ -5,12 +5,10 @@ use menagerie_model::{
     EnsembleName,
     actions::ActionKind,
     opensaola::{PackageAction, operator::OperatorAction},
-    operations::query::OperationQuery,
 };
 use menagerie_routes as routes;
 use menagerie_view::{
     fleet::{FleetQuery, object_action::ObjectAction},
-    requests::page::RequestQuery,
     self_service::policy_form::PoliciesQuery,
     znodes::{ZnodeQuery, change::action::ZnodeAction},
 };
@@ -81,15 +79,10 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["packages", cluster, rest @ ..] => {
             vec![Crumb(text.packages.into(), Some(routes::packages().to_string())), last(&package_page_name(cluster, rest))]
         }
-        ["requests"] => vec![last(text.requests)],
-        ["requests", id] => {
-            let list_url = routes::requests(&RequestQuery::default()).to_string();
-            vec![Crumb(text.requests.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
-        }
-        ["operations"] => vec![last(text.operations)],
-        ["operations", id] => {
-            let list_url = routes::operations(&OperationQuery::default()).to_string();
-            vec![Crumb(text.operations.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
+        ["changes" | "requests" | "operations"] => vec![last(text.changes)],
+        ["requests" | "operations", id] => {
+            let list_url = routes::changes(None, &Default::default()).to_string();
+            vec![Crumb(text.changes.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
         }
         ["teams", "new"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().onboarding.title)],
         ["policies"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().policy_editor.title)],
@@ -146,7 +139,7 @@ fn page_name(page: &str) -> &'static str {
     match page {
         "znodes" => text.znodes,
         "alerts" => messages().alerts.title,
-        "operations" => text.operations,
+        "changes" | "operations" => text.changes,
         "audit" => text.audit,
         "clients" => messages().clients.title,
         "logs" => messages().logs.title,

@@ -5,12 +5,11 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::{Timestamp, Verb, audit::AuditQuery, clusters::ClusterState, operations::query::OperationQuery};
+use menagerie_model::{Timestamp, Verb, audit::AuditQuery, clusters::ClusterState};
 use menagerie_routes as routes;
 use menagerie_view::{
     access::{account::UsersQuery, viewer::Viewer},
     fleet::FleetQuery,
-    requests::page::RequestQuery,
 };
 
 use super::{ViewerResource, language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
@@ -32,7 +31,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     let live = use_live();
     let could_read_audit = viewer.has(Verb::AuditRead);
     let fleet = routes::fleet(&FleetQuery::default()).to_string();
-    let operations = routes::operations(&OperationQuery::default()).to_string();
+    let changes = routes::changes(None, &Default::default()).to_string();
     let audit = routes::audit(&AuditQuery::default()).to_string();
     let can_read_audit = move || live.viewer().map_or(could_read_audit, |viewer| viewer.has(Verb::AuditRead));
     let access = if viewer.has(Verb::Admin) { routes::users(&UsersQuery::default()) } else { routes::tokens() }.to_string();
@@ -42,7 +41,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     let role = role_label(&viewer);
     let count = |extract: fn(&Viewer) -> Option<u32>| Count { rendered: extract(&viewer), extract };
     let ensembles = count(|viewer| Some(viewer.ensembles));
-    let open = count(|viewer| viewer.open_operations);
+    let waiting = count(|viewer| Some(viewer.waiting).filter(|waiting| *waiting > 0));
     let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0));
     let clusters = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
     let views = (!viewer.views.is_empty()).then(|| {
@@ -64,8 +63,7 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
                 <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" prefix="/ensembles" count=ensembles/>
                 <NavLink href=routes::problems("").to_string() icon=IconName::Bell name=text.problems key="i" prefix="/problems" count=alerts/>
                 <NavLink href=routes::what_if(&Default::default()).to_string() icon=IconName::Bolt name=messages().what_if.title prefix="/what-if"/>
-                <NavLink href=routes::requests(&RequestQuery::default()).to_string() icon=IconName::Check name=text.requests key="r" prefix="/requests"/>
-                <NavLink href=operations icon=IconName::Ops name=text.operations key="o" prefix="/operations" count=open/>
+                <NavLink href=changes icon=IconName::Ops name=text.changes key="o" prefix="/changes" count=waiting/>
                 <NavLink href=routes::teams().to_string() icon=IconName::User name=text.teams key="t" prefix="/teams"/>
                 <NavLink href=routes::packages().to_string() icon=IconName::Folder name=text.packages key="k" prefix="/packages"/>
                 {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" prefix="/audit"/> }))}

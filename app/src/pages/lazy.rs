@@ -98,9 +98,9 @@ lazy_pages! {
         actions::upgrade => Upgrade,
         opensaola::package_update => PackageUpdate,
         operations::detail => Operation,
-        operations::list => EnsembleOperations,
         operations::list => Operations,
         requests::bulk => Bulk,
+        requests::changes => Changes,
         requests::detail => Request,
         requests::list => Requests,
     }

@@ -69,6 +69,7 @@ impl EnsembleService {
         let accepted = self.fleet().accepted_findings(&status.name);
         Ok(EnsemblePage {
             client_access: self.client_access(&status, &rights),
+            requests: self.requests().waiting_requests(cx, &status),
             buttons: buttons::action_buttons(&abilities),
             diagnoses,
             can_read_znodes,

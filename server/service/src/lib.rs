@@ -125,6 +125,7 @@ pub struct Components {
     ensemble: ensemble::State,
     fleet: fleet::State,
     opensaola: opensaola::State,
+    requests: requests::State,
     znodes: znodes::State,
 }
 
@@ -139,6 +140,7 @@ impl Services {
             ensemble: ensemble::State::default(),
             fleet: fleet::State::default(),
             opensaola: opensaola::State::default(),
+            requests: requests::State::default(),
             znodes: znodes::State::default(),
             accounts: Arc::new(accounts),
             metrics: Arc::default(),

@@ -8,6 +8,7 @@
 
 mod admission;
 mod bulk;
+mod changes;
 mod decide;
 pub(crate) mod direct_change;
 mod event;
@@ -15,6 +16,7 @@ mod file;
 mod preconditions;
 mod review;
 mod start;
+mod waiting;
 
 use menagerie_core::{
     context::RequestContext,
@@ -44,6 +46,12 @@ const MAX_INBOX_COUNT: usize = 10_000;
 subject! {
     /// The use cases of change requests, bulk changes and direct changes.
     RequestService, requests
+}
+
+/// The state that only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    cache: waiting::RequestCache,
 }
 
 impl RequestService {

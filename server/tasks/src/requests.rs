@@ -1,4 +1,4 @@
-//! Starts the change requests that are due, and ends those that have expired. Every replica runs this task.
+//! Starts the change requests that are due, ends those that have expired, and caches the unfinished ones. Every replica runs this task.
 
 use std::time::Duration;
 
@@ -28,6 +28,9 @@ pub async fn run(services: Services, stop: CancellationToken) {
                 }
             };
             running.spawn(advance.instrument(span::change_request(id)));
+        }
+        if let Err(error) = services.requests().refresh_unfinished_requests().await {
+            debug!("{}", error.chain());
         }
         tokio::select! {
             () = stop.cancelled() => {}

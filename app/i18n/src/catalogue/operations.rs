@@ -20,7 +20,6 @@ use crate::{
 
 pub const OPERATION: OperationMessages = OperationMessages {
     title: text!("Operations", "操作"),
-    note: text!("newest first", "最新的在前"),
     caption: text!("Operations, newest first", "操作，最新的在前"),
     state,
     action: FLEET.running,

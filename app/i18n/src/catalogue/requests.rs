@@ -15,7 +15,14 @@ use crate::requests::RequestMessages;
 
 pub const REQUEST: RequestMessages = RequestMessages {
     title: text!("Requests", "申请"),
-    note: text!("Changes that wait for approval or for their start time", "等待审批或等待开始时间的变更"),
+    kinds: text!("Kind of change", "变更类型"),
+    no_changes: [
+        text!("No changes yet", "还没有变更"),
+        text!("Restarts, scaling and other actions on an ensemble appear here.", "对集群的重启、扩缩容等操作会显示在这里。"),
+    ],
+    other_changes: text!("Other changes", "其他变更"),
+    whole_inbox: text!("Show all waiting requests", "查看全部待处理的申请"),
+    change_count: |n| count!(n, ["change", "changes"], ["项变更"]),
     filter: text!("Filter requests", "筛选申请"),
     request_role: text!("Request a role", "申请角色"),
     clear_filter: text!("Clear the filter", "清除筛选"),
@@ -23,7 +30,7 @@ pub const REQUEST: RequestMessages = RequestMessages {
         text!("No requests match", "没有符合条件的申请"),
         text!("Clear the filter to see the others.", "清除筛选即可查看其他申请。"),
     ],
-    newest: text!("Back to the newest", "返回最新的申请"),
+    newest: text!("Back to the newest", "返回最新记录"),
     status: text!("State", "状态"),
     change: text!("Change", "变更"),
     scope: text!("Scope", "范围"),

@@ -11,6 +11,7 @@ mod members;
 mod spare_volumes;
 mod tabs;
 mod verdict;
+mod waiting;
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
@@ -25,7 +26,10 @@ use menagerie_view::ensemble::{
     page::EnsemblePage,
 };
 
-use self::{about::About, chain::OwnerChain, findings::Findings, members::Members, spare_volumes::SpareVolumes, verdict::Verdict};
+use self::{
+    about::About, chain::OwnerChain, findings::Findings, members::Members, spare_volumes::SpareVolumes, verdict::Verdict,
+    waiting::WaitingRequests,
+};
 use crate::{
     adaptations::reactive,
     components::{Forbidden, LogLine, OperationBadge, OverviewCharts, PageTitle},
@@ -64,6 +68,7 @@ fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
     view! {
         <div class="view ensemble-page" class:over=move || frame.is_gone.try_get().unwrap_or_default()>
             {reactive(move || view! { <Forbidden cluster=cluster.clone() missing=forbidden.get()/> })}
+            <WaitingRequests state/>
             <Verdict state/>
             <Findings state/>
             <CrashLog state/>

@@ -11,7 +11,8 @@ use menagerie_routes as routes;
 use menagerie_view::{live::LiveUpdate, operations::OperationsPage};
 
 use crate::{
-    components::{OperationBadge, PageTitle},
+    adaptations::reactive,
+    components::{ChangeKind, OperationBadge, PageTitle, changes_header},
     i18n::messages,
     server_fns,
     state::{Frame, subscribe, use_frame, use_query},
@@ -51,17 +52,9 @@ impl PageState {
 
 #[component]
 pub fn Operations() -> impl IntoView {
-    let text = &messages().operation;
+    let frame = use_frame();
     view! {
-        <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
-        <OperationList/>
-    }
-}
-
-#[component]
-pub fn EnsembleOperations() -> impl IntoView {
-    view! {
-        <h2 class="page-title">{messages().operation.title}</h2>
+        {reactive(move || changes_header(frame.and_then(|frame| frame.name.try_get()).as_ref(), ChangeKind::Operations))}
         <OperationList/>
     }
 }

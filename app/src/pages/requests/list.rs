@@ -9,7 +9,7 @@ use menagerie_view::requests::page::{RequestQuery, RequestView, RequestsPage};
 
 use crate::{
     adaptations::erased,
-    components::{PageTitle, RequestTable},
+    components::{ChangeKind, PageTitle, RequestTable, changes_header},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_interval, use_query},
@@ -32,11 +32,7 @@ pub fn Requests() -> impl IntoView {
     });
     view! {
         <PageTitle text=text.title/>
-        <header class="row">
-            <h1>{text.title}</h1>
-            <span class="dim">{text.note}</span>
-            <span class="row end"><a class="btn" href=routes::own_roles().to_string()>{text.request_role}</a></span>
-        </header>
+        {changes_header(None, ChangeKind::Requests)}
         <Loaded resource=page now=|page: &RequestsPage| Some(page.now) view=move |page| body(page, query.get_untracked())/>
     }
 }

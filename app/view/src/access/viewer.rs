@@ -31,8 +31,9 @@ pub struct Viewer {
     pub verbs: Vec<Verb>,
     /// Total number of ensembles.
     pub ensembles: u32,
-    /// Number of open operations. `None` if Postgres is unreachable.
-    pub open_operations: Option<u32>,
+    /// Number of changes that wait for this user.
+    #[serde(default)]
+    pub waiting: u32,
     /// Number of firing alerts that aren't muted.
     #[serde(default)]
     pub alerts: u32,

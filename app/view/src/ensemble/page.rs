@@ -10,6 +10,7 @@ use menagerie_model::{
     opensaola::ActionRow,
     operations::OperationRow,
     plan::GuardFact,
+    requests::RequestId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -97,6 +98,19 @@ impl Blocker {
     }
 }
 
+/// An open request to change the ensemble.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitingRequest {
+    pub id: RequestId,
+    /// In the order of [`Language::ALL`]. The server words them, as it does for a [`Blocker`].
+    pub titles: [String; Language::ALL.len()],
+    pub requested_by: String,
+    /// Whether it waits for an approval, and not for its time.
+    pub is_pending: bool,
+    /// Whether the viewer can decide it.
+    pub is_for_viewer: bool,
+}
+
 /// The content of an ensemble's page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct EnsemblePage {
@@ -119,6 +133,9 @@ pub struct EnsemblePage {
     pub polling: Option<Polling>,
     /// The accepted findings.
     pub accepted: Vec<Acceptance>,
+    /// Newest first.
+    #[serde(default)]
+    pub requests: Vec<WaitingRequest>,
     /// The most recent operations.
     pub operations: Vec<OperationRow>,
     /// The OpenSaola actions, newest first, including those that it has since garbage-collected.

@@ -107,6 +107,7 @@ pub enum GlobalPage {
     AlertRules,
     Receivers,
     WhatIf,
+    Changes,
     Requests,
     Operations,
     Create,
@@ -162,6 +163,7 @@ pub enum Subpage {
     Clients,
     Writes,
     Backups,
+    Changes,
     Operations,
     Audit,
     Usage,
@@ -178,7 +180,7 @@ impl Subpage {
 
     const fn verb(self) -> Verb {
         match self {
-            Self::Connect | Self::Timeline | Self::Alerts | Self::Backups | Self::Operations | Self::Manifest => Verb::View,
+            Self::Connect | Self::Timeline | Self::Alerts | Self::Backups | Self::Changes | Self::Operations | Self::Manifest => Verb::View,
             Self::Znodes | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
             Self::Logs => Verb::LogRead,
             Self::Audit => Verb::AuditRead,

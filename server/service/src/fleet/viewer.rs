@@ -1,12 +1,12 @@
 //! The data for the frame of every page: the signed-in user, their permissions and their counts.
 
-use std::{collections::HashMap, sync::Arc};
+use std::sync::Arc;
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, Verb, access::Scope, clusters::ClusterState, operations::OperationRow};
+use menagerie_model::{Verb, access::Scope, clusters::ClusterState};
 use menagerie_view::access::viewer::{CordonedNodes, Viewer};
 
-use super::{CacheKey, FleetService, Inputs, ResponseCache, covers};
+use super::{CacheKey, FleetService, Inputs, ResponseCache};
 
 /// Recently computed [`Counts`].
 pub type CountCache = ResponseCache<(), Arc<Counts>>;
@@ -14,7 +14,6 @@ pub type CountCache = ResponseCache<(), Arc<Counts>>;
 /// Totals over everything visible to a user.
 pub struct Counts {
     ensembles: u32,
-    open_operations: Option<u32>,
     alerts: u32,
     cordoned: Vec<CordonedNodes>,
     clusters: Vec<ClusterState>,
@@ -37,7 +36,7 @@ impl FleetService {
             bindings: rights.bindings().to_vec(),
             verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
             ensembles: counts.ensembles,
-            open_operations: counts.open_operations,
+            waiting: self.requests().count_waiting(cx, &rights),
             alerts: counts.alerts,
             cordoned: counts.cordoned.clone(),
             clusters: counts.clusters.clone(),
@@ -54,10 +53,8 @@ impl FleetService {
 
     fn compute_counts(&self, scopes: &[Scope], inputs: &Inputs) -> Counts {
         let statuses = self.visible_statuses(scopes);
-        let count_visible = |open: &HashMap<EnsembleName, OperationRow>| open.keys().filter(|name| covers(scopes, name)).count() as u32;
         Counts {
             ensembles: statuses.len() as u32,
-            open_operations: inputs.open.as_deref().map(count_visible),
             alerts: self.alerts().count_alerts(scopes),
             cordoned: self.cordoned_nodes(&statuses),
             clusters: crate::fleet::list::with_ensemble_counts(inputs.clusters.clone(), &statuses),

@@ -81,6 +81,7 @@ use menagerie_view::{
     operations::{OperationPage, OperationsPage},
     requests::{
         bulk::page::{BulkPage, BulkProgress, BulkQuery},
+        changes::{ChangesPage, ChangesQuery},
         page::{RequestPage, RequestQuery, RequestsPage},
     },
     self_service::{
@@ -357,6 +358,9 @@ impl Backend for UserBackend {
     }
     async fn get_pod_template(&self, name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError> {
         self.map_error(self.services.actions().get_pod_template(&self.cx, &name, form).await)
+    }
+    async fn list_changes(&self, name: Option<EnsembleName>, query: ChangesQuery) -> Result<ChangesPage, AppError> {
+        self.map_error(self.services.requests().list_changes(&self.cx, name.as_ref(), &query).await)
     }
     async fn list_requests(&self, query: RequestQuery) -> Result<RequestsPage, AppError> {
         self.map_error(self.services.requests().list_requests(&self.cx, &query).await)

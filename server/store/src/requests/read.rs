@@ -1,5 +1,7 @@
 //! Finds, lists and counts requests.
 
+use std::collections::BTreeMap;
+
 use menagerie_model::{
     OperationId, Timestamp, Verb,
     access::Scope,
@@ -82,6 +84,22 @@ impl Store {
         };
         let before = after.and_then(|id| id.0.parse().ok());
         Ok(self.list_requests(&filter, before, limit.try_into().unwrap_or_default()).await?.rows)
+    }
+
+    /// Returns the ID and the revision of the newest requests that haven't ended. That includes bulk changes in progress.
+    pub async fn unfinished_requests(&self, limit: i64) -> Result<BTreeMap<Uuid, i32>> {
+        let query = sqlx::query!("select id, revision from change_request where due_at is not null order by id desc limit $1", limit);
+        Ok(run_query("list the unfinished requests", query.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .map(|row| (row.id, row.revision))
+            .collect())
+    }
+
+    /// Returns the requests with these IDs. Skips those that this version can't read.
+    pub async fn find_requests(&self, ids: &[Uuid]) -> Result<Vec<StoredRequest>> {
+        let rows = run_query("read requests", fetch_rows(&self.pool, ids)).await?;
+        Ok(rows.into_iter().filter_map(|row| self.decode_request(row).ok()).collect())
     }
 
     fn decode_request(&self, row: Row) -> serde_json::Result<StoredRequest> {

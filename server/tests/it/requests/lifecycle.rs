@@ -3,6 +3,7 @@
 mod bulk;
 mod notices;
 mod second_person;
+mod waiting;
 
 use futures::future::join_all;
 use menagerie_core::context::RequestContext;

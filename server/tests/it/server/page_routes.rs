@@ -87,6 +87,8 @@ fn every_link_matches_a_page_route() {
         create(&CreateForm::default()),
         operations(&OperationQuery::default()),
         bulk_of(&[name().to_string()]),
+        changes(None, &Default::default()),
+        changes(Some(&name()), &Default::default()),
         requests(&RequestQuery::default()),
         request(&RequestId("0199c0de".into())),
         operation(&id),

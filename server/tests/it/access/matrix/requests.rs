@@ -21,7 +21,8 @@ use crate::support::members::Members;
 const REST: &str = "/api/v1";
 const DETAILS: [&str; 4] = ["/api/v1/requests/{r}", "/api/v1/requests/{r}/preview", "/requests/{r}", "/ui/get_request?id={r}"];
 const REST_LIST: [&str; 1] = ["/api/v1/requests"];
-const LISTS: [&str; 2] = ["/requests?view=all", "/ui/list_requests?query[view]=all"];
+const LISTS: [&str; 5] =
+    ["/requests?view=all", "/ui/list_requests?query[view]=all", "/changes", "/ensembles/{e}/changes", "/ui/list_changes"];
 const OPEN_LISTS: [&str; 2] = ["/teams/home?scope=test/{ns}", "/ui/get_team?query[scope]=test/{ns}"];
 const DECISIONS: [&str; 4] = ["approve", "decline", "withdraw", "override"];
 const BULK_CONTROLS: [&str; 3] = ["pause", "continue", "abort"];
