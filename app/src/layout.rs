@@ -29,6 +29,7 @@ use self::{
 };
 use crate::{
     adaptations::{erased, reactive},
+    components::checklist,
     i18n::{messages, punctuation},
     server_fns::{self, PageResource, RawError},
     state::{self, Connection, use_announcer, use_clock, use_live, use_path},
@@ -115,6 +116,7 @@ pub fn Layout() -> impl IntoView {
                 <main class="page" id="main" tabindex="-1">
                     <Banners viewer/>
                     <Outlet/>
+                    <FleetChecklist viewer/>
                 </main>
                 <ShortcutHints/>
             </div>
@@ -159,6 +161,19 @@ fn Banners(viewer: ViewerResource) -> impl IntoView {
         Some((read_only, unreadable, cordons))
     });
     (stale, warnings)
+}
+
+/// The checklist of a new installation. It follows the fleet, so that it never pushes a problem off the screen.
+#[component]
+fn FleetChecklist(viewer: ViewerResource) -> impl IntoView {
+    let live = use_live();
+    let path = use_path();
+    reactive(move || {
+        if path.try_get()? != "/" {
+            return None;
+        }
+        checklist(live.viewer().map(Arc::new).or_else(|| viewer.latest()?.ok())?.checklist.clone())
+    })
 }
 
 fn read_only(reason: &str) -> impl IntoView + use<> {

@@ -52,6 +52,7 @@ use menagerie_view::{
     },
     fleet::{
         FleetPage, FleetQuery,
+        installation::InstallationPage,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
         search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
@@ -159,6 +160,8 @@ reads! {
     "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, RawError>;
     /// Returns an ensemble with the guards that block its actions.
     "get_ensemble_summary" => fn get_ensemble_summary(name: EnsembleName) -> Result<EnsembleSummary, AppError>;
+    /// Returns the first page of the settings.
+    "get_installation" => fn get_installation() -> Result<InstallationPage, AppError>;
     /// Lists one page of ensembles.
     "list_fleet" => fn list_fleet(query: FleetQuery) -> Result<Shared<FleetPage>, RawError>;
     /// Returns the newest log entries of an ensemble's members.

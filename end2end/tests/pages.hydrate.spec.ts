@@ -66,6 +66,7 @@ const pages = {
   company: '/access/company',
   credentials: '/access/credentials',
   'own roles': '/access/roles',
+  settings: '/settings',
   clusters: '/clusters',
   teams: '/teams',
   'team home': '/teams/home?scope=alpha/orders',

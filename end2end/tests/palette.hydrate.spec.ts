@@ -53,7 +53,7 @@ test('what is typed before the palette has loaded still opens its result', async
 test('a slow page shows progress until it is there', async ({ page }) => {
   await open(page, '/');
   const release = await hold(page, /ui\/what_if/);
-  await page.locator('aside').getByRole('link', { name: 'What if' }).click();
+  await page.getByRole('link', { name: 'What if' }).click();
   const progress = page.getByRole('progressbar', { name: 'Working' });
   await expect(progress).toBeVisible();
   release();

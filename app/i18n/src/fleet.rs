@@ -1,6 +1,7 @@
 //! Messages of the fleet page.
 
 pub mod destinations;
+pub mod installation;
 pub mod objects;
 pub mod search;
 pub mod what_if;
@@ -78,6 +79,7 @@ pub struct FleetMessages {
     pub create_custom: &'static str,
     pub no_role: &'static str,
     pub no_role_detail: &'static str,
+    pub request_role: &'static str,
     pub no_clusters: &'static str,
     pub no_clusters_detail: &'static str,
     /// Shown when the list is empty because clusters are unreachable.

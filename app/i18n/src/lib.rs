@@ -102,6 +102,7 @@ pub struct PageMessages {
     pub clusters: clusters::ClusterMessages,
     pub access: access::AccessMessages,
     pub destinations: fleet::destinations::DestinationMessages,
+    pub installation: fleet::installation::InstallationMessages,
     pub lists: lists::ListMessages,
     pub alert_rules: alerts::rules::RuleMessages,
     pub roles: access::roles::RoleMessages,

@@ -2,6 +2,7 @@
 
 use menagerie_model::{Permission, Timestamp, access::Role, clusters::ClusterState, kubernetes::no_access::NoAccess};
 use menagerie_routes::PageKind;
+use menagerie_view::fleet::installation::{SettingsSection, SetupStep};
 
 use super::{punctuation::Punctuation, time::Span};
 
@@ -20,6 +21,7 @@ pub struct ShellMessages {
     pub breadcrumbs: &'static str,
     pub fleet: &'static str,
     pub problems: &'static str,
+    pub firing: &'static str,
     pub objects: &'static str,
     pub password: &'static str,
     pub changes: &'static str,
@@ -27,7 +29,11 @@ pub struct ShellMessages {
     pub requests: &'static str,
     pub operations: &'static str,
     pub teams: &'static str,
-    pub manage_clusters: &'static str,
+    pub settings: &'static str,
+    pub settings_section: fn(SettingsSection) -> &'static str,
+    pub checklist: &'static str,
+    pub setup_step: fn(SetupStep) -> [&'static str; 2],
+    pub step_done: &'static str,
     pub packages: &'static str,
     pub audit: &'static str,
     pub access: &'static str,

@@ -41,6 +41,7 @@ fn global_page(page: GlobalPage, cluster: &str) -> Href {
         GlobalPage::Operations => crate::operations(&Default::default()),
         GlobalPage::Create => crate::create(&Default::default()),
         GlobalPage::Bulk => crate::bulk_of(&[]),
+        GlobalPage::Settings => crate::settings(),
         GlobalPage::Teams => crate::teams(),
         GlobalPage::Onboarding => crate::new_team(),
         GlobalPage::Policies => crate::policies(&Default::default()),

@@ -84,6 +84,7 @@ pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/alerts/receivers", Page::Receivers),
     ("/teams", Page::Teams),
     ("/teams/home", Page::TeamHome),
+    ("/settings", Page::Installation),
     ("/clusters", Page::Clusters),
     ("/what-if", Page::WhatIf),
     ("/views", Page::Views),

@@ -3,12 +3,13 @@
 use std::{fs, path::Path};
 
 /// The sources of the fleet page, the layout and their components.
-const MAIN_BUNDLE: [&str; 11] = [
+const MAIN_BUNDLE: [&str; 12] = [
     "layout.rs",
     "layout",
     "pages/fleet/list.rs",
     "pages/fleet/list",
     "pages/not_found.rs",
+    "components/checklist.rs",
     "components/forbidden.rs",
     "components/operation_chip.rs",
     "components/page_title.rs",

@@ -58,15 +58,18 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
     let segments: Vec<&str> = segments.iter().map(String::as_str).collect();
     let fleet = || Crumb(text.fleet.into(), Some(routes::fleet(&FleetQuery::default()).to_string()));
     let last = |name: &str| Crumb(name.into(), None);
+    let settings = || Crumb(text.settings.into(), Some(routes::settings().to_string()));
     match segments.as_slice() {
         [] => vec![last(text.fleet)],
         ["create"] => vec![fleet(), last(text.create)],
         ["bulk"] => vec![fleet(), last(messages().bulk.title)],
         ["search"] => vec![fleet(), last(messages().search.title)],
+        ["settings"] => vec![last(text.settings)],
+        ["alerts", "receivers"] => vec![settings(), last(messages().alerts.receivers)],
         ["problems" | "findings" | "alerts", ..] => vec![last(text.problems)],
-        ["teams"] => vec![last(text.teams)],
+        ["teams"] => vec![settings(), last(text.teams)],
         ["teams", "home"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().team.team)],
-        ["clusters"] => vec![last(text.clusters)],
+        ["clusters"] => vec![settings(), last(text.clusters)],
         ["what-if"] => vec![fleet(), last(messages().what_if.title)],
         ["views"] => vec![fleet(), last(messages().fleet.views.title)],
         ["objects"] => vec![fleet(), last(messages().objects.title)],
@@ -75,7 +78,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
                 .map_or_else(|| text.not_found.into(), |action| (messages().objects.action_title)(action, name));
             vec![Crumb(messages().objects.title.into(), Some(routes::objects().to_string())), last(&title)]
         }
-        ["packages"] => vec![last(text.packages)],
+        ["packages"] => vec![settings(), last(text.packages)],
         ["packages", cluster, rest @ ..] => {
             vec![Crumb(text.packages.into(), Some(routes::packages().to_string())), last(&package_page_name(cluster, rest))]
         }
@@ -93,7 +96,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         }
         ["help", ..] => vec![last(text.help)],
         ["audit", ..] => vec![last(text.audit)],
-        ["access", ..] => vec![last(text.access)],
+        ["access", ..] => vec![settings(), last(text.access)],
         ["ensembles", cluster, namespace, name, rest @ ..] => {
             let name = EnsembleName::new(*cluster, *namespace, *name);
             let by_cluster = FleetQuery { cluster: name.cluster.clone(), ..FleetQuery::default() };

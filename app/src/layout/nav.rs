@@ -6,10 +6,10 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
 use menagerie_model::{Timestamp, Verb, audit::AuditQuery, clusters::ClusterState};
-use menagerie_routes as routes;
+use menagerie_routes::{self as routes, Area};
 use menagerie_view::{
-    access::{account::UsersQuery, viewer::Viewer},
-    fleet::FleetQuery,
+    access::viewer::Viewer,
+    fleet::{FleetQuery, installation::SettingsSection},
 };
 
 use super::{ViewerResource, language_switch::LanguageSwitch, theme_switch::ThemeSwitch};
@@ -34,16 +34,15 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     let changes = routes::changes(None, &Default::default()).to_string();
     let audit = routes::audit(&AuditQuery::default()).to_string();
     let can_read_audit = move || live.viewer().map_or(could_read_audit, |viewer| viewer.has(Verb::AuditRead));
-    let access = if viewer.has(Verb::Admin) { routes::users(&UsersQuery::default()) } else { routes::tokens() }.to_string();
-    let manage_clusters = viewer.is_global_admin().then(|| {
-        view! { <a href=routes::clusters(&Default::default()).to_string()><Icon name=IconName::Plus/><span>{text.manage_clusters}</span></a> }
-    });
     let role = role_label(&viewer);
-    let count = |extract: fn(&Viewer) -> Option<u32>| Count { rendered: extract(&viewer), extract };
-    let ensembles = count(|viewer| Some(viewer.ensembles));
-    let waiting = count(|viewer| Some(viewer.waiting).filter(|waiting| *waiting > 0));
-    let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0));
-    let clusters = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
+    let count = |extract: fn(&Viewer) -> Option<u32>, call| Count { rendered: extract(&viewer), extract, call };
+    let ensembles = count(|viewer| Some(viewer.ensembles), None);
+    let waiting = count(|viewer| Some(viewer.waiting).filter(|waiting| *waiting > 0), Some(text.waiting));
+    let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0), Some(text.firing));
+    let clusters = (!viewer.clusters.is_empty()).then(|| {
+        let links = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
+        view! { <nav class="nav" aria-label=text.clusters><h2>{text.clusters}</h2>{links}</nav> }
+    });
     let views = (!viewer.views.is_empty()).then(|| {
         let views_url = routes::save_view(&FleetQuery::default()).to_string();
         let links = viewer
@@ -60,22 +59,16 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     view! {
         <div class="navs">
             <nav class="nav" aria-label=text.main>
-                <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" prefix="/ensembles" count=ensembles/>
-                <NavLink href=routes::problems("").to_string() icon=IconName::Bell name=text.problems key="i" prefix="/problems" count=alerts/>
-                <NavLink href=routes::what_if(&Default::default()).to_string() icon=IconName::Bolt name=messages().what_if.title prefix="/what-if"/>
-                <NavLink href=changes icon=IconName::Ops name=text.changes key="o" prefix="/changes" count=waiting/>
-                <NavLink href=routes::teams().to_string() icon=IconName::User name=text.teams key="t" prefix="/teams"/>
-                <NavLink href=routes::packages().to_string() icon=IconName::Folder name=text.packages key="k" prefix="/packages"/>
-                {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" prefix="/audit"/> }))}
-                <NavLink href=access icon=IconName::Access name=text.access key="p" prefix="/access"/>
-                <NavLink href=routes::help().to_string() icon=IconName::File name=text.help prefix="/help"/>
+                <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" area=Area::Fleet count=ensembles/>
+                <NavLink href=routes::problems("").to_string() icon=IconName::Bell name=text.problems key="i" area=Area::Problems count=alerts/>
+                <NavLink href=changes icon=IconName::Ops name=text.changes key="o" area=Area::Changes count=waiting/>
+                {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" area=Area::Audit/> }))}
+                <NavLink href=routes::settings().to_string() icon=IconName::Sliders name=text.settings key="s" area=Area::Settings/>
+                <SettingsLinks sections=viewer.settings/>
+                <NavLink href=routes::help().to_string() icon=IconName::File name=text.help key="h" area=Area::Help/>
             </nav>
             {views}
-            <nav class="nav" aria-label=text.clusters>
-                <h2>{text.clusters}</h2>
-                {clusters}
-                {manage_clusters}
-            </nav>
+            {clusters}
             <div class="nav you" data-end="">
                 <details>
                     <summary>
@@ -113,6 +106,8 @@ fn role_label(viewer: &Viewer) -> String {
 struct Count {
     rendered: Option<u32>,
     extract: fn(&Viewer) -> Option<u32>,
+    /// Says what is counted, if that calls for the user.
+    call: Option<&'static str>,
 }
 
 #[component]
@@ -121,19 +116,19 @@ fn NavLink(
     icon: IconName,
     name: &'static str,
     /// The shortcut key, pressed after `g`.
-    #[prop(optional)]
-    key: Option<&'static str>,
-    /// The path prefix under which this link is marked as current.
-    prefix: &'static str,
+    key: &'static str,
+    area: Area,
     #[prop(optional)] count: Option<Count>,
 ) -> impl IntoView {
     let path = use_path();
-    let link_path = routes::strip_base(&href).to_owned();
     // The signal is disposed if the client disconnects during rendering.
-    let current = move || path.try_with(|p| *p == link_path || p.starts_with(prefix)).unwrap_or_default().then_some("page");
+    let current = move || path.try_with(|path| Area::of(path) == Some(area)).unwrap_or_default().then_some("page");
     let live = use_live();
-    let latest = move |Count { rendered, extract }| live.viewer().map_or(rendered, |viewer| extract(&viewer));
-    let count = reactive(move || count.and_then(latest).map(|n| view! { <span class="count">{thousands(n.into())}</span> }));
+    let count = reactive(move || {
+        let Count { rendered, extract, call } = count?;
+        let latest = live.viewer().map_or(rendered, |viewer| extract(&viewer))?;
+        Some(view! { <span class="count" class:call=call.is_some() title=call>{thousands(latest.into())}</span> })
+    });
     view! {
         <a href=href aria-current=current data-go=key>
             <Icon name=icon/>
@@ -141,6 +136,21 @@ fn NavLink(
             {count}
         </a>
     }
+}
+
+/// The sections of the settings, while one of their pages is open.
+#[component]
+fn SettingsLinks(sections: Vec<SettingsSection>) -> impl IntoView {
+    let path = use_path();
+    reactive(move || {
+        let path = path.try_get().filter(|path| Area::of(path) == Some(Area::Settings))?;
+        let link = |section: &SettingsSection| {
+            let href = routes::settings_section(*section).to_string();
+            let current = routes::is_in_section(&path, *section).then_some("true");
+            view! { <a class="sub" href=href aria-current=current>{(messages().shell.settings_section)(*section)}</a> }
+        };
+        Some(sections.iter().map(link).collect_view())
+    })
 }
 
 /// The cluster's latest streamed state. It shows as unknown while the stream is lost.

@@ -1,5 +1,6 @@
 //! The pages of the fleet as a whole.
 
+pub(super) mod installation;
 pub(super) mod list;
 pub(super) mod object;
 pub(super) mod objects;

@@ -132,6 +132,7 @@ lazy_pages! {
         audit => Audit,
         audit => EnsembleAudit,
         clusters => Clusters,
+        fleet::installation => Installation,
         fleet::search => Search,
         fleet::views => Views,
         help => Help,

@@ -5,7 +5,6 @@ use leptos::prelude::*;
 /// The icons of the sprite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IconName {
-    Access,
     Audit,
     Bell,
     Bolt,
@@ -25,6 +24,7 @@ pub enum IconName {
     Right,
     Scale,
     Search,
+    Sliders,
     Stop,
     Tree,
     Up,
@@ -35,7 +35,6 @@ pub enum IconName {
 impl IconName {
     const fn href(self) -> &'static str {
         match self {
-            IconName::Access => "#i-access",
             IconName::Audit => "#i-audit",
             IconName::Bell => "#i-bell",
             IconName::Bolt => "#i-bolt",
@@ -55,6 +54,7 @@ impl IconName {
             IconName::Right => "#i-right",
             IconName::Scale => "#i-scale",
             IconName::Search => "#i-search",
+            IconName::Sliders => "#i-sliders",
             IconName::Stop => "#i-stop",
             IconName::Tree => "#i-tree",
             IconName::Up => "#i-up",

@@ -1,6 +1,7 @@
 //! The fleet page: one row per ensemble, with counts by health. The server filters, sorts and paginates according to the URL.
 
 pub mod findings;
+pub mod installation;
 pub mod object_action;
 pub mod objects;
 pub mod search;

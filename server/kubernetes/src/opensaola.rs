@@ -56,9 +56,13 @@ impl Platform {
 }
 
 impl Cluster {
+    pub fn has_opensaola(&self) -> bool {
+        self.objects.owners.serves(DriverKind::OpenSaola)
+    }
+
     /// Returns the enabled package with a ready operator, or the first missing prerequisite.
     pub(super) fn package(&self) -> Result<Package, MissingPrerequisite> {
-        if !self.objects.owners.serves(DriverKind::OpenSaola) {
+        if !self.has_opensaola() {
             return Err(MissingPrerequisite::Platform);
         }
         let (name, version) = self.enabled_package().ok_or(MissingPrerequisite::Package)?;

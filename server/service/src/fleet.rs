@@ -1,6 +1,7 @@
 //! Lists the fleet from memory. `menagerie_tasks::operations` caches the open operations, so a page costs no query.
 
 mod cache;
+mod installation;
 pub mod list;
 pub mod metrics;
 pub mod note;

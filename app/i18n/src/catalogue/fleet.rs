@@ -1,4 +1,5 @@
 pub(super) mod destinations;
+pub(super) mod installation;
 pub(super) mod objects;
 pub(super) mod search;
 pub(super) mod what_if;
@@ -100,8 +101,8 @@ pub const FLEET: FleetMessages = FleetMessages {
     empty_detail: |clusters| {
         let clusters = count!(clusters, ["cluster", "clusters"], ["个 Kubernetes 集群"]);
         message!(
-            "No ZooKeeper found on {clusters}. To add one that is missing, label its StatefulSet menagerie.dev/zookeeper=true.",
-            "Menagerie 读取了 {clusters}，没有找到 ZooKeeper。如有遗漏，请为其 StatefulSet 加上标签 menagerie.dev/zookeeper=true。"
+            "No ZooKeeper that you may see was found on {clusters}. To add one that is missing, label its StatefulSet menagerie.dev/zookeeper=true.",
+            "Menagerie 读取了 {clusters}，没有找到你有权查看的 ZooKeeper。如有遗漏，请为其 StatefulSet 加上标签 menagerie.dev/zookeeper=true。"
         )
     },
     create_first: text!("Create your first ensemble", "创建第一个集群"),
@@ -112,12 +113,10 @@ pub const FLEET: FleetMessages = FleetMessages {
     create_first_reason: text!("First ensemble", "第一个集群"),
     create_custom: text!("Choose settings", "自定义设置"),
     no_role: text!("You have no role yet", "你还没有角色"),
-    no_role_detail: text!(
-        "Ask an administrator to give you a role under Access.",
-        "你已登录，但没有角色就看不到任何内容。管理员可在“访问权限”中为你绑定角色。"
-    ),
+    no_role_detail: text!("Without one you see no ensembles.", "没有角色就看不到任何集群。"),
+    request_role: text!("Request a role", "申请角色"),
     no_clusters: text!("No cluster connected", "没有接入 Kubernetes 集群"),
-    no_clusters_detail: text!("Add a cluster to Menagerie's configuration.", "请在 Menagerie 的配置中添加 Kubernetes 集群。"),
+    no_clusters_detail: text!("An administrator can connect one under Settings.", "管理员可在“设置”中接入 Kubernetes 集群。"),
     no_data: text!("No data yet", "状态未知"),
     no_match: text!("No matching ensembles", "没有匹配项"),
     no_match_detail: |total, query, has_filters| {

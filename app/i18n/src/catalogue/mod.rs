@@ -69,6 +69,7 @@ pub static PAGES: PageMessages = PageMessages {
     clusters: clusters::CLUSTERS,
     access: access::ACCESS,
     destinations: fleet::destinations::DESTINATIONS,
+    installation: fleet::installation::INSTALLATION,
     lists: lists::LISTS,
     alert_rules: alerts::rules::ALERT_RULES,
     roles: access::roles::ROLES,

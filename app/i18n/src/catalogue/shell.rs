@@ -1,5 +1,6 @@
 use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
+use menagerie_view::fleet::installation::{SettingsSection, SetupStep};
 
 use super::{SPACE, access::ACCESS, clusters::no_access::no_access, fleet::objects::OBJECTS, permissions, time::TIME};
 use crate::shell::{ClusterStatus, ShellMessages, Unavailable, is_current};
@@ -16,6 +17,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     breadcrumbs: text!("Breadcrumb", "当前位置"),
     fleet: text!("Fleet", "集群总览"),
     problems: text!("Problems", "问题"),
+    firing: text!("Firing alerts", "正在告警"),
     objects: OBJECTS.open,
     password: ACCESS.profile_page.password,
     changes: text!("Changes", "变更"),
@@ -23,7 +25,33 @@ pub const SHELL: ShellMessages = ShellMessages {
     requests: text!("Requests", "申请"),
     operations: text!("Operations", "操作"),
     teams: text!("Teams", "团队"),
-    manage_clusters: text!("Add or edit", "添加或编辑"),
+    settings: text!("Settings", "设置"),
+    settings_section: |section| match section {
+        SettingsSection::Clusters => text!("Clusters", "Kubernetes 集群"),
+        SettingsSection::Teams => text!("Teams", "团队"),
+        SettingsSection::Accounts | SettingsSection::OwnAccess => text!("Access", "访问权限"),
+        SettingsSection::Receivers => text!("Receivers", "接收方"),
+        SettingsSection::Packages => text!("Packages", "软件包"),
+    },
+    checklist: text!("Finish the setup", "完成初始设置"),
+    setup_step: |step| match step {
+        SetupStep::Cluster => [
+            text!("Connect a cluster", "接入 Kubernetes 集群"),
+            text!("Menagerie finds the ensembles that run there.", "Menagerie 会找到其中运行的集群。"),
+        ],
+        SetupStep::Ensemble => [
+            text!("Create or adopt an ensemble", "创建或接管集群"),
+            text!("Existing ones appear in the fleet.", "已有的集群会显示在集群总览中。"),
+        ],
+        SetupStep::Backups => {
+            [text!("Turn on backups", "开启备份"), text!("They need a folder or a bucket.", "备份需要一个目录或存储桶。")]
+        }
+        SetupStep::Receiver => [
+            text!("Add a receiver", "添加接收方"),
+            text!("Without one, alerts show only in the console.", "没有接收方时，告警只显示在控制台中。"),
+        ],
+    },
+    step_done: text!("(done)", "（已完成）"),
     packages: text!("Packages", "软件包"),
     audit: text!("Audit", "审计"),
     access: text!("Access", "访问权限"),
@@ -108,10 +136,9 @@ pub const SHELL: ShellMessages = ShellMessages {
         (&["g", "f"], text!("go to the fleet", "前往集群总览")),
         (&["g", "i"], text!("go to problems", "前往问题")),
         (&["g", "o"], text!("go to changes", "前往变更")),
-        (&["g", "t"], text!("go to teams", "前往团队")),
-        (&["g", "k"], text!("go to OpenSaola packages", "前往 OpenSaola 的软件包")),
         (&["g", "a"], text!("go to the audit", "前往审计")),
-        (&["g", "p"], text!("go to access: people, roles, tokens", "前往访问权限：人员、角色、令牌")),
+        (&["g", "s"], text!("go to the settings", "前往设置")),
+        (&["g", "h"], text!("go to the manual", "前往使用手册")),
         (&["r"], text!("restart this ensemble", "计划重启此集群")),
         (&["s"], text!("scale this ensemble", "计划扩缩容此集群")),
         (&["u"], text!("upgrade this ensemble", "计划变更此集群的版本")),

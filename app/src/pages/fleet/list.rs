@@ -93,7 +93,6 @@ fn Body(
         </section>
         <p class="row dim small">
             <a href=routes::objects().to_string()>{messages().shell.objects}</a>
-            <a href=routes::what_if(&WhatIfQuery::default()).to_string()>{messages().what_if.title}</a>
         </p>
         </div>
     }
@@ -155,7 +154,10 @@ fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
         <header class="stack tight">
             <div class="row">
                 <h1>{reactive(move || (text.headline)(&summary.get().tally))}</h1>
-                {can_create.then(create_button)}
+                <span class="row end">
+                    <a class="btn" href=routes::what_if(&WhatIfQuery::default()).to_string()><Icon name=IconName::Bolt/>{messages().what_if.title}</a>
+                    {can_create.then(create_button)}
+                </span>
             </div>
             <p class="soft">{reading} {punctuation().space} {reactive(move || outages.get())} {unknown}</p>
         </header>
@@ -164,7 +166,7 @@ fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
 
 fn create_button() -> impl IntoView {
     view! {
-        <a class="btn primary end" href=routes::create(&CreateForm::default()).to_string()>
+        <a class="btn primary" href=routes::create(&CreateForm::default()).to_string()>
             <Icon name=IconName::Plus/>
             {messages().shell.create}
         </a>

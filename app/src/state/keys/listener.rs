@@ -29,7 +29,7 @@ pub fn listen() {
         }
         let after_g = was_g.replace(event.key() == "g");
         let is_handled = match (after_g, event.key().as_str()) {
-            (true, key @ ("f" | "i" | "l" | "r" | "t" | "o" | "k" | "a" | "p")) => click(&format!("[data-go='{key}']")),
+            (true, key @ ("f" | "i" | "o" | "a" | "s" | "h")) => click(&format!("[data-go='{key}']")),
             (false, "j") => focus_row(1),
             (false, "k") => focus_row(-1),
             (false, "/") => focus("main [type=search]"),

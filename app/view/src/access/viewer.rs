@@ -1,12 +1,15 @@
 //! The signed-in user and the data shown around every page.
 
 use menagerie_model::{
-    access::{Binding, Scope, Verb},
+    access::{Binding, Verb},
     clusters::ClusterState,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::fleet::FleetQuery;
+use crate::fleet::{
+    FleetQuery,
+    installation::{Checklist, SettingsSection},
+};
 
 /// A named view of the fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,6 +47,12 @@ pub struct Viewer {
     /// The user's saved views and those shared by others.
     #[serde(default)]
     pub views: Vec<SavedView>,
+    /// The sections that the user can use.
+    #[serde(default)]
+    pub settings: Vec<SettingsSection>,
+    /// Only set for the global administrators of a new installation.
+    #[serde(default)]
+    pub checklist: Checklist,
     /// Whether actions can be recorded. If not, Menagerie is read-only.
     pub can_record: bool,
     /// The reason that the database is unusable. Only set for global administrators.
@@ -62,11 +71,6 @@ pub struct CordonedNodes {
 }
 
 impl Viewer {
-    /// Returns whether the user administers everything. Only used to hide links.
-    pub fn is_global_admin(&self) -> bool {
-        self.bindings.iter().any(|binding| binding.scope_for(Verb::Admin) == Some(Scope::Everything))
-    }
-
     /// Returns whether the user has `verb` in any scope.
     pub fn has(&self, verb: Verb) -> bool {
         self.verbs.contains(&verb)

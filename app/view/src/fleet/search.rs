@@ -86,6 +86,14 @@ pub enum SearchHit {
 }
 
 impl SearchHit {
+    pub const fn needs_opensaola(&self) -> bool {
+        matches!(
+            self,
+            Self::Page { page: GlobalPage::Packages | GlobalPage::Publish | GlobalPage::NewOperator, .. }
+                | Self::Subpage { page: Subpage::Package, .. }
+        )
+    }
+
     /// Returns whether a user who can see the result's ensemble may also open the result.
     pub fn is_permitted(&self, rights: &Rights) -> bool {
         match self {
@@ -112,6 +120,7 @@ pub enum GlobalPage {
     Operations,
     Create,
     Bulk,
+    Settings,
     Teams,
     Onboarding,
     Policies,

@@ -4,10 +4,10 @@ mod finding;
 pub mod finding_groups;
 mod view;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use menagerie_core::error::Result;
-use menagerie_model::ensemble::finding::acceptance::Acceptance;
+use menagerie_model::{Timestamp, ensemble::finding::acceptance::Acceptance};
 use menagerie_store::StoredView;
 use tokio::sync::watch;
 
@@ -18,6 +18,8 @@ use super::FleetService;
 pub struct Notes {
     accepted: watch::Sender<Arc<Vec<Acceptance>>>,
     views: watch::Sender<Arc<Vec<StoredView>>>,
+    /// When the first account was created.
+    pub(super) installed_at: OnceLock<Timestamp>,
 }
 
 impl FleetService {
@@ -29,6 +31,11 @@ impl FleetService {
         let views = self.store.saved_views().await?;
         self.fleet.notes.accepted.send_replace(Arc::new(accepted));
         self.fleet.notes.views.send_replace(Arc::new(views));
+        if self.fleet.notes.installed_at.get().is_none()
+            && let Some(at) = self.store.first_account_at().await?
+        {
+            self.fleet.notes.installed_at.get_or_init(|| at);
+        }
         Ok(())
     }
 }

@@ -30,10 +30,12 @@ impl FleetService {
             ensemble: statuses.iter().map(|status| &status.name).find(|name| name.to_string() == origin.ensemble),
             path: ZnodePath::parse(&origin.path).ok(),
         };
-        let mut hits = index::search(&context, &query, |hit| hit.is_permitted(&rights));
+        let has_opensaola = self.has_opensaola(&rights.scopes(Verb::View));
+        let is_offered = |hit: &SearchHit| hit.is_permitted(&rights) && (has_opensaola || !hit.needs_opensaola());
+        let mut hits = index::search(&context, &query, is_offered);
         if query.is_empty() {
             let pages = GlobalPage::ALL.iter().filter(|page| !page.is_per_cluster());
-            hits.extend(pages.map(|&page| SearchHit::Page { page, cluster: String::new() }).filter(|hit| hit.is_permitted(&rights)));
+            hits.extend(pages.map(|&page| SearchHit::Page { page, cluster: String::new() }).filter(is_offered));
             return hits;
         }
         let open = self.open_operations.borrow().clone();

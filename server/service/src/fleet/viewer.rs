@@ -41,6 +41,8 @@ impl FleetService {
             cordoned: counts.cordoned.clone(),
             clusters: counts.clusters.clone(),
             views: self.saved_views(cx),
+            settings: self.settings_sections(&rights),
+            checklist: if is_admin && self.is_new_installation() { self.checklist(counts.ensembles > 0) } else { Vec::new() },
             can_record,
             database_fault: if is_admin { self.database_error.borrow().clone() } else { None },
             unreadable_rows: if is_admin { self.unreadable_rows() } else { Vec::new() },

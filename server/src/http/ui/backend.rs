@@ -69,6 +69,7 @@ use menagerie_view::{
     },
     fleet::{
         FleetPage, FleetQuery,
+        installation::InstallationPage,
         object_action::ObjectAction,
         objects::{ObjectPlan, ObjectQuery, ObjectsPage},
         search::{NameKind, SearchHit, SearchOrigin},
@@ -267,6 +268,9 @@ impl Backend for UserBackend {
     }
     async fn search(&self, query: String, origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError> {
         Ok(self.services.fleet().search(&self.cx, &query, &origin).await)
+    }
+    async fn get_installation(&self) -> Result<InstallationPage, AppError> {
+        Ok(self.services.fleet().get_installation(&self.cx))
     }
     async fn list_alerts(&self, query: AlertQuery, time: TimeQuery) -> Result<AlertsPage, AppError> {
         self.map_error(self.services.alerts().get_alerts_page(&self.cx, &query, time).await)

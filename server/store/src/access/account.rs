@@ -42,6 +42,12 @@ impl Store {
         run_query("check for accounts", query.fetch_one(&self.pool)).await
     }
 
+    /// Returns when the first account was created.
+    pub async fn first_account_at(&self) -> Result<Option<Timestamp>> {
+        let query = sqlx::query_scalar!("select min(created_at) from account");
+        Ok(run_query("read the first account", query.fetch_one(&self.pool)).await?.map(Timestamp::from))
+    }
+
     /// Creates the first administrator if no account has a password, and returns whether it did. Safe when several replicas start at once.
     pub async fn ensure_first_admin(&self, name: &str, password_hash: &str, now: Timestamp) -> Result<bool> {
         run_query("create the first administrator", async {

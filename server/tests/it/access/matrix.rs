@@ -98,6 +98,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/alerts/receivers", Anywhere(Verb::Configure), Independent),
     ("GET", "/teams", SignedIn, Independent),
     ("GET", "/teams/home", SignedIn, RequestState),
+    ("GET", "/settings", SignedIn, Independent),
+    ("GET", "/ui/get_installation", SignedIn, Independent),
     ("GET", "/clusters", Global, Independent),
     ("GET", "/what-if", SignedIn, Independent),
     ("GET", "/ensembles/{e}/status-links", OnEnsemble(Verb::Configure), Independent),

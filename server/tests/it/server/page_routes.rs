@@ -54,6 +54,7 @@ fn every_link_matches_a_page_route() {
         policy(&"alpha/orders".parse().unwrap()),
         edit_policy("alpha/orders"),
         new_team(),
+        settings(),
         teams(),
         team_with(&Default::default()),
         clusters(&Default::default()),

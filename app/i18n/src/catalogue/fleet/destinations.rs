@@ -14,6 +14,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         GlobalPage::Operations => [text!("Operations", "操作"), ""],
         GlobalPage::Create => [text!("Create ensemble", "创建集群"), text!("new add", "新建")],
         GlobalPage::Bulk => [text!("Bulk change", "批量变更"), text!("many", "")],
+        GlobalPage::Settings => [text!("Settings", "设置"), text!("setup storage bucket versions images", "存储 版本 镜像")],
         GlobalPage::Teams => [text!("Teams", "团队"), text!("capacity", "容量")],
         GlobalPage::Onboarding => [text!("Onboard a team", "接入团队"), text!("new add", "新建")],
         GlobalPage::Policies => [text!("Policies", "策略"), text!("policy ceilings windows freezes", "上限 维护窗口")],

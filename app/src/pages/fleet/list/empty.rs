@@ -19,7 +19,7 @@ pub fn EmptyFleet(page: FleetPage, query: FleetQuery) -> impl IntoView {
     let text = &messages().fleet;
     let clear_link = (routes::fleet(&FleetQuery::default()).to_string(), text.clear_filter.to_owned());
     if !page.has_role {
-        let request_link = (routes::own_roles().to_string(), messages().shell.access.to_owned());
+        let request_link = (routes::own_roles().to_string(), text.request_role.to_owned());
         return empty(IconName::Lock, text.no_role, text.no_role_detail.into(), Some(links([request_link])));
     }
     if page.clusters.is_empty() {
