@@ -47,6 +47,7 @@ use menagerie_view::{
         logs::{LogPage, LogQuery, LogsInRange},
         manifest::{Manifest, ManifestQuery},
         page::{EnsemblePage, EnsembleSummary},
+        settings::SettingsPage,
         status_link::StatusLinksPage,
         writes::{WritesPage, WritesQuery},
     },
@@ -158,6 +159,8 @@ reads! {
     "get_create" => fn get_create(form: CreateForm) -> Result<CreatePage, AppError>;
     /// Returns the data of an ensemble's page.
     "get_ensemble" => fn get_ensemble(name: EnsembleName) -> Result<EnsemblePage, RawError>;
+    /// Returns an ensemble's settings, pod template, volumes and security.
+    "get_ensemble_settings" => fn get_ensemble_settings(name: EnsembleName) -> Result<SettingsPage, AppError>;
     /// Returns an ensemble with the guards that block its actions.
     "get_ensemble_summary" => fn get_ensemble_summary(name: EnsembleName) -> Result<EnsembleSummary, AppError>;
     /// Returns the first page of the settings.

@@ -32,6 +32,12 @@ export async function hydrated(page: Page) {
 /** Opens the menu of the actions that have no button of their own. */
 export const more = (page: Page) => page.locator('.ehead summary').click();
 
+/** Opens the form for one part of an ensemble's settings. */
+export async function change(page: Page, part: string): Promise<void> {
+  await page.locator('.ensemble-frame .tabs').getByRole('link', { name: 'Settings' }).click();
+  await page.getByRole('link', { name: `Change: ${part}` }).click();
+}
+
 /** Opens the menu behind the person's name. */
 export const you = (page: Page) => page.locator('aside .you summary').click();
 

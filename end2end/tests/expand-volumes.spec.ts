@@ -1,6 +1,6 @@
 // The demo has no CSI driver, so the story reports the new capacity in its place.
 import { kubectl } from '../support/node.ts';
-import { expect, more, test } from '../support/story.ts';
+import { change, expect, test } from '../support/story.ts';
 
 const events = '/ensembles/alpha/events/zk-events';
 
@@ -19,8 +19,7 @@ test('volumes grow once their class allows it, and a mistyped size is kept', asy
   allowExpansion(true);
   await expect(async () => {
     await page.goto(events);
-    await more(page);
-    await page.getByRole('link', { name: 'Expand volumes' }).click();
+    await change(page, 'Volumes');
     await expect(size).toBeVisible();
   }).toPass();
   const storage = await size.inputValue();

@@ -16,11 +16,13 @@ test('tabs and plans keep the frame and its one stream', async ({ page }) => {
   await page.goto(orders);
   await hydrated(page);
   const tabs = page.locator('.ensemble-frame .tabs');
-  for (const name of ['Znodes', 'Clients', 'Timeline', 'Logs', 'Alerts', 'Backups', 'Operations', 'Audit']) {
-    await tabs.getByRole('link', { name }).click();
+  const pages = [['Znodes'], ['Clients'], ['Monitoring', 'Timeline'], ['Monitoring', 'Logs'], ['Monitoring', 'Alerts'], ['Backups'], ['Settings'], ['Changes'], ['Changes', 'Audit']];
+  for (const [tab, name = tab] of pages) {
+    await tabs.getByRole('link', { name: tab }).click();
+    if (name !== tab) await page.locator('.subtabs').getByRole('link', { name }).click();
     await expect(page).toHaveURL(`${orders}/${name.toLowerCase()}`);
     await expect(page).toHaveTitle(new RegExp(name));
-    await expect(tabs.locator('[aria-current]')).toContainText(name);
+    await expect(tabs.locator('[aria-current]')).toContainText(tab);
     await expect(page.locator('h1')).toHaveText('orders/zk-orders');
   }
   await page.getByRole('link', { name: 'Yesterday' }).click();
@@ -69,7 +71,7 @@ test('on a phone the current tab is in view', async ({ page }) => {
 test('a tab keeps the focus through updates', async ({ page }) => {
   await page.goto(orders);
   await hydrated(page);
-  const tab = page.locator('.tabs').getByRole('link', { name: 'Logs' });
+  const tab = page.locator('.tabs').getByRole('link', { name: 'Monitoring' });
   await tab.focus();
   await updated(page);
   await expect(tab).toBeFocused();

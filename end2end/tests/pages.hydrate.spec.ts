@@ -50,6 +50,8 @@ const pages = {
   start: '/ensembles/beta/payments/zk-payments/start',
   upgrade: '/ensembles/alpha/events/zk-events/upgrade',
   'upgrade plan': '/ensembles/alpha/events/zk-events/upgrade?version=3.8.6',
+  'ensemble settings': '/ensembles/alpha/events/zk-events/settings',
+  'unmanaged settings': '/ensembles/alpha/orders/zk-orders/settings',
   configure: '/ensembles/alpha/events/zk-events/configure',
   configured: '/ensembles/alpha/events/zk-events/configure?syncLimit=7&maxClientCnxns=&review=yes',
   'pod template': '/ensembles/alpha/events/zk-events/pod-template',

@@ -1,11 +1,10 @@
-import { expect, more, test } from '../support/story.ts';
+import { change, expect, test } from '../support/story.ts';
 
 const events = '/ensembles/alpha/events/zk-events/pod-template';
 
 test('the form shows what stands there; what is wrong is said at its field, and nothing typed is lost', async ({ page }) => {
   await page.goto('/ensembles/alpha/events/zk-events');
-  await more(page);
-  await page.getByRole('link', { name: 'Pod template' }).click();
+  await change(page, 'Pod template');
   await expect(page.locator('#memory')).not.toHaveValue('');
   await expect(page.locator('#logLevel')).toBeDisabled();
   await expect(page.getByRole('main')).toContainText('choose Expand volumes');

@@ -1,6 +1,6 @@
 // Creates an ensemble of its own, so that the other stories still find theirs in plaintext.
 import { kubectl } from '../support/node.ts';
-import { expect, hydrated, more, test } from '../support/story.ts';
+import { change, expect, hydrated, test } from '../support/story.ts';
 
 const ensemble = '/ensembles/alpha/secured/zk';
 const sizes = 'members=1&version=3.9.7&cpu=20m&memory=384Mi&heap_mb=96&storage=100Mi';
@@ -16,8 +16,7 @@ test('an ensemble gets TLS and a user, which Connect shows, and then an observer
   await expect(main).toContainText('Stayed steady', { timeout: 120_000 });
 
   await page.goto(ensemble);
-  await more(page);
-  await page.getByRole('link', { name: 'Security', exact: true }).click();
+  await change(page, 'TLS and SASL');
   await expect(page).toHaveURL(/\/security$/);
   await hydrated(page);
   await page.getByLabel('TLS', { exact: true }).selectOption('menagerie');

@@ -261,7 +261,7 @@ for (const width of [1440, 390])
     test('the latency since this morning: two', async ({ page }) => {
       const task = counted(page);
       await page.goto(orders);
-      await task.link('Timeline');
+      await task.link('Monitoring');
       await task.link('6 h');
       await expect(page).toHaveURL(/range=6h/);
       await expect(page.getByRole('figure').filter({ hasText: 'Latency' })).toContainText(/peak[\d.,]+ ms/);

@@ -21,7 +21,7 @@ test('a dragged range follows to the other tabs', async ({ page }) => {
   const dragged = '2026-01-05 10:00:00 – 11:00:00';
   await expect(page.getByTitle('Custom range')).toHaveText(dragged);
   for (const tab of ['timeline', 'alerts', 'logs']) {
-    await page.locator(`.tabs a[href*="zk-orders/${tab}"]`).click();
+    await page.locator(`.subtabs a[href*="zk-orders/${tab}"]`).click();
     await expect(page.locator(`.${tab}-page`).getByTitle('Custom range')).toHaveText(dragged);
   }
 });

@@ -16,7 +16,7 @@ test('a member with a full volume is replaced from its alert, inside the frame',
   const frame = page.locator('.ensemble-frame');
   try {
     await page.getByRole('button', { name: 'Replace member 3' }).click();
-    await expect(frame.locator('.tabs [aria-current]')).toHaveText('Operations');
+    await expect(frame.locator('.tabs [aria-current]')).toContainText('Changes');
     await expect(page.locator('#verdict')).toContainText('Done:', { timeout: 180_000 });
     await expect(frame.locator('.pulse')).toContainText('Healthy');
     expect(volume()).not.toBe(before);

@@ -10,6 +10,7 @@ pub mod manifest;
 pub mod member_menu;
 pub mod owner;
 pub mod quorum_bar;
+pub mod settings;
 pub mod status;
 pub(crate) mod verdict;
 pub mod writes;
@@ -31,6 +32,7 @@ use menagerie_model::{
 pub struct EnsembleMessages {
     pub sections: &'static str,
     pub overview: &'static str,
+    pub monitoring: &'static str,
     pub members: &'static str,
     pub members_caption: fn(&str) -> String,
     pub members_note: &'static str,

@@ -112,6 +112,7 @@ pub struct PageMessages {
     pub bulk: requests::bulk::BulkMessages,
     pub clients: ensemble::clients::ClientMessages,
     pub writes: ensemble::writes::WriteMessages,
+    pub settings: ensemble::settings::SettingsMessages,
     pub configure: actions::configure::ConfigureMessages,
     pub pod_template: actions::pod_template::PodTemplateMessages,
     pub create: actions::create::CreateMessages,

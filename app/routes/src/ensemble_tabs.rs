@@ -19,3 +19,7 @@ pub fn ensemble_audit(name: &EnsembleName, query: &AuditQuery) -> Href {
     let query = AuditQuery { ensemble: String::new(), ..query.clone() };
     Href(format!("{}{}", ensemble_path(name, "/audit"), query::suffix(&query)))
 }
+
+pub fn ensemble_settings(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/settings"))
+}

@@ -6,6 +6,9 @@ use menagerie_view::fleet::installation::{SettingsSection, SetupStep};
 
 use crate::Href;
 
+/// The length of `/ensembles/CLUSTER/NAMESPACE/NAME`.
+const ENSEMBLE_SEGMENTS: usize = 4;
+
 /// An entry of the sidebar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Area {
@@ -29,6 +32,42 @@ impl Area {
             _ => return None,
         })
     }
+}
+
+/// A tab of an ensemble.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EnsembleTab {
+    Overview,
+    Znodes,
+    Clients,
+    Monitoring,
+    Backups,
+    Changes,
+    Settings,
+}
+
+impl EnsembleTab {
+    /// Returns `None` for the plan of an action in the header.
+    pub fn of(path: &str) -> Option<Self> {
+        if Area::of(path) == Some(Area::Changes) {
+            return Some(Self::Changes);
+        }
+        Some(match segments(path, ENSEMBLE_SEGMENTS) {
+            ["", _] => Self::Overview,
+            ["znodes", _] | ["backups", "znode"] => Self::Znodes,
+            ["clients", _] => Self::Clients,
+            ["timeline" | "logs" | "alerts", _] => Self::Monitoring,
+            ["backups" | "restore", _] => Self::Backups,
+            ["changes" | "operations" | "audit", _] => Self::Changes,
+            ["settings" | "configure" | "pod-template" | "expand-volumes" | "security" | "manifest" | "status-links", _] => Self::Settings,
+            _ => return None,
+        })
+    }
+}
+
+/// Returns the segment after an ensemble's name, which is empty on its overview.
+pub fn ensemble_page(path: &str) -> &str {
+    segments(path, ENSEMBLE_SEGMENTS)[0]
 }
 
 /// Links to the first page of the settings.
@@ -94,6 +133,20 @@ mod tests {
             ("/search", None),
         ] {
             assert_eq!(Area::of(path), area, "{path}");
+        }
+    }
+
+    #[test]
+    fn tab_ignores_names_and_subpages() {
+        for (path, tab) in [
+            ("/ensembles/logs/logs/logs", Some(EnsembleTab::Overview)),
+            ("/ensembles/a/b/c/", Some(EnsembleTab::Overview)),
+            ("/ensembles/a/b/c/znodes/delete", Some(EnsembleTab::Znodes)),
+            ("/ensembles/a/b/c/backups/znode", Some(EnsembleTab::Znodes)),
+            ("/ensembles/a/b/c/restart", None),
+            ("/operations/0199c0de", Some(EnsembleTab::Changes)),
+        ] {
+            assert_eq!(EnsembleTab::of(path), tab, "{path}");
         }
     }
 }

@@ -75,6 +75,7 @@ fn subpage(name: &EnsembleName, page: Subpage) -> Href {
         Subpage::Changes => crate::changes(Some(name), &Default::default()),
         Subpage::Operations => crate::ensemble_operations(name, &Default::default()),
         Subpage::Audit => crate::ensemble_audit(name, &Default::default()),
+        Subpage::Settings => crate::ensemble_settings(name),
         Subpage::Usage => crate::znode_usage(name, &Default::default()),
         Subpage::Find => crate::find_znodes(name, &Default::default()),
         Subpage::Compare => crate::compare_znodes(name, &Default::default()),

@@ -34,6 +34,7 @@ const IN_FRAME: &[(&str, Page)] = &[
     ("/restore", Page::Restore),
     ("/recover", Page::Recover),
     ("/package", Page::PackageUpdate),
+    ("/settings", Page::EnsembleSettings),
     ("/manifest", Page::Manifest),
     ("/clients", Page::Clients),
     ("/clients/writes", Page::Writes),

@@ -143,6 +143,7 @@ fn page_name(page: &str) -> &'static str {
         "znodes" => text.znodes,
         "alerts" => messages().alerts.title,
         "changes" | "operations" => text.changes,
+        "settings" => text.settings,
         "audit" => text.audit,
         "clients" => messages().clients.title,
         "logs" => messages().logs.title,

@@ -96,6 +96,7 @@ lazy_pages! {
         actions::security => Security,
         actions::simple_action => SimpleActionPlan,
         actions::upgrade => Upgrade,
+        ensemble::settings => EnsembleSettings,
         opensaola::package_update => PackageUpdate,
         operations::detail => Operation,
         operations::list => Operations,

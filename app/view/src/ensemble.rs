@@ -7,5 +7,6 @@ pub mod logs;
 pub mod manifest;
 pub mod page;
 pub mod report;
+pub mod settings;
 pub mod status_link;
 pub mod writes;

@@ -9,6 +9,7 @@ mod logs;
 pub mod manifest;
 pub(crate) mod ownership;
 pub mod report;
+mod settings;
 mod status_link;
 
 use std::sync::Arc;

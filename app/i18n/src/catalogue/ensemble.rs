@@ -13,6 +13,7 @@ pub(super) mod quorum_bar;
 pub(super) mod release;
 mod remedy;
 pub(super) mod server_fault;
+pub(super) mod settings;
 pub(super) mod status;
 pub(super) mod verdict;
 pub mod writes;
@@ -34,6 +35,7 @@ use crate::{
 pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     sections: text!("Sections", "栏目"),
     overview: text!("Overview", "概览"),
+    monitoring: text!("Monitoring", "监控"),
     members: text!("Members", "成员"),
     members_caption: |name| message!("Members of {name}", "{name} 的成员"),
     members_note: text!("polled every 2 s", "每两秒询问一次"),

@@ -79,6 +79,7 @@ pub static PAGES: PageMessages = PageMessages {
     bulk: requests::bulk::BULK,
     clients: ensemble::clients::CLIENTS,
     writes: ensemble::writes::WRITES,
+    settings: ensemble::settings::SETTINGS,
     configure: actions::configure::CONFIGURE,
     create: actions::create::CREATE,
     direct_change: requests::direct_change::DIRECT_CHANGE,

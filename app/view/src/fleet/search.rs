@@ -175,6 +175,7 @@ pub enum Subpage {
     Changes,
     Operations,
     Audit,
+    Settings,
     Usage,
     Find,
     Compare,
@@ -189,7 +190,14 @@ impl Subpage {
 
     const fn verb(self) -> Verb {
         match self {
-            Self::Connect | Self::Timeline | Self::Alerts | Self::Backups | Self::Changes | Self::Operations | Self::Manifest => Verb::View,
+            Self::Connect
+            | Self::Timeline
+            | Self::Alerts
+            | Self::Backups
+            | Self::Changes
+            | Self::Operations
+            | Self::Settings
+            | Self::Manifest => Verb::View,
             Self::Znodes | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
             Self::Logs => Verb::LogRead,
             Self::Audit => Verb::AuditRead,

@@ -40,8 +40,21 @@ impl ActionService {
         Ok(SecurityPage { name: name.clone(), overview, form, errors, blocked_by, plan, now: self.clock.now() })
     }
 
-    /// Returns the configuration without any secret, and who still connects in plaintext.
+    /// Like [`Self::read_security`], and lists who still connects in plaintext.
     pub async fn security_overview(&self, cx: &RequestContext, name: &EnsembleName) -> Result<SecurityOverview> {
+        let mut overview = self.read_security(cx, name).await?;
+        let (_, observed) = self.ensemble_state(name)?;
+        let state = observed.startup.security.as_ref();
+        let has_both_ports =
+            state.is_some_and(|state| state.template.certificate_source().is_some() && state.all().any(Security::allows_plaintext));
+        if has_both_ports && overview.platform.is_none() && cx.rights().may(Verb::ZnodeRead, name) {
+            overview.plaintext_clients = Some(self.ensembles().plaintext_clients(cx, name).await?);
+        }
+        Ok(overview)
+    }
+
+    /// Returns the configuration without any secret.
+    pub(crate) async fn read_security(&self, cx: &RequestContext, name: &EnsembleName) -> Result<SecurityOverview> {
         cx.authorize(Verb::View, name)?;
         let (status, observed) = self.ensemble_state(name)?;
         if security::platform::applies(&status) {
@@ -53,9 +66,6 @@ impl ActionService {
         if let Some(source) = state.template.certificate_source() {
             let validity = self.cluster(&name.cluster)?.certificate_validity(name, source).await;
             overview.certificate_expires_at = validity.ok().flatten().map(|validity| validity.until);
-            if state.all().any(Security::allows_plaintext) && cx.rights().may(Verb::ZnodeRead, name) {
-                overview.plaintext_clients = Some(self.ensembles().plaintext_clients(cx, name).await?);
-            }
         }
         Ok(overview)
     }

@@ -64,6 +64,7 @@ use menagerie_view::{
         logs::{LogPage, LogQuery, LogsInRange},
         manifest::{Manifest, ManifestQuery},
         page::{EnsemblePage, EnsembleSummary},
+        settings::SettingsPage,
         status_link::StatusLinksPage,
         writes::{WritesPage, WritesQuery},
     },
@@ -161,6 +162,9 @@ impl Backend for UserBackend {
     }
     async fn get_ensemble(&self, name: EnsembleName) -> Result<EnsemblePage, AppError> {
         self.map_error(self.services.ensembles().get_ensemble(&self.cx, &name).await)
+    }
+    async fn get_ensemble_settings(&self, name: EnsembleName) -> Result<SettingsPage, AppError> {
+        self.map_error(self.services.ensembles().get_settings_page(&self.cx, &name).await)
     }
     async fn get_ensemble_summary(&self, name: EnsembleName) -> Result<EnsembleSummary, AppError> {
         self.map_error(self.services.ensembles().get_ensemble_summary(&self.cx, &name).await)

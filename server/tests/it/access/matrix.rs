@@ -51,6 +51,8 @@ enum Dependency {
 const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/", SignedIn, Independent),
     ("GET", "/ensembles/{e}", OnEnsemble(Verb::View), Independent),
+    ("GET", "/ensembles/{e}/settings", OnEnsemble(Verb::View), Independent),
+    ("GET", "/ui/get_ensemble_settings?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ensembles/{e}/manifest", OnEnsemble(Verb::View), Independent),
     ("GET", "/ensembles/{e}/znodes", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/znodes/find?text=x", OnEnsemble(Verb::ZnodeRead), Independent),

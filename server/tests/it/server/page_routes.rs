@@ -44,6 +44,7 @@ fn every_link_matches_a_page_route() {
         logs(&name(), &Default::default()),
         import_znodes(&name()),
         manifest(&name(), &Default::default()),
+        ensemble_settings(&name()),
         objects(),
         problems("alpha"),
         from_path("/findings"),

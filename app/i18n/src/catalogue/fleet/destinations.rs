@@ -45,6 +45,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Changes => [text!("Changes", "变更"), ""],
         Subpage::Operations => [text!("Operations", "操作"), ""],
         Subpage::Audit => [text!("Audit", "审计"), ""],
+        Subpage::Settings => [text!("Settings", "设置"), text!("tls sasl zoo.cfg heap memory cpu volumes", "堆 内存 卷")],
         Subpage::Usage => [text!("Znode usage", "znode 用量"), text!("size largest", "大小")],
         Subpage::Find => [text!("Search znodes", "搜索 znode"), text!("find", "查找")],
         Subpage::Compare => [text!("Compare znodes", "比较 znode"), text!("diff", "差异")],

@@ -6,15 +6,12 @@
 
 use leptos::prelude::*;
 use leptos_router::components::Outlet;
-use menagerie_model::{EnsembleName, Health, operations::query::OperationQuery};
+use menagerie_model::{EnsembleName, Health};
 use menagerie_routes as routes;
 use menagerie_routes::PageKind;
 use menagerie_view::{ensemble::page::EnsemblePage, live::LiveUpdate};
 
-use super::{
-    header::Header,
-    tabs::{Tabs, section},
-};
+use super::{header::Header, tabs::Tabs};
 use crate::{
     adaptations::{erased, reactive, suspended},
     components::EnsembleTitle,
@@ -88,13 +85,16 @@ fn Head(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let live = use_live();
     let path = use_path();
     Effect::new(move |_| {
-        live.set_page_live(!matches!(section(&path.get()), "clients" | "logs" | "timeline" | "alerts" | "backups" | "audit"))
+        live.set_page_live(!matches!(
+            routes::ensemble_page(&path.get()),
+            "clients" | "logs" | "timeline" | "alerts" | "backups" | "changes" | "audit" | "settings"
+        ))
     });
     let state = frame.follow(page);
-    let operations = routes::ensemble_operations(&name, &OperationQuery::default()).to_string();
+    let operations = routes::changes(Some(&name), &Default::default()).to_string();
     let gone = reactive(move || {
         let operations = operations.clone();
-        let action = ViewFn::from(move || view! { <a class="btn s" href=operations.clone()>{messages().ensemble.operations}</a> });
+        let action = ViewFn::from(move || view! { <a class="btn s" href=operations.clone()>{messages().shell.changes}</a> });
         frame.is_gone.get().then(|| view! { <Note shape=Shape::Unknown title=messages().shell.gone detail="" action/> })
     });
     view! {

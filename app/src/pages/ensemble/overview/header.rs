@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 use menagerie_model::{EnsembleName, actions::ActionKind, ensemble::driver::DriverKind};
 use menagerie_routes as routes;
-use menagerie_view::ensemble::{connect::ConnectQuery, page::ActionButton};
+use menagerie_view::ensemble::{connect::ConnectQuery, page::ActionButton, settings::SETTINGS_ACTIONS};
 
-use super::{PageState, tabs::section};
+use super::PageState;
 use crate::{
     adaptations::reactive,
     components::{EnsembleTitle, OperationChip, QuorumBarView},
@@ -19,7 +19,7 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
     let path = use_path();
     reactive(move || {
         // Elsewhere a stray key would leave a form, or clash with the keys of the page.
-        let has_shortcuts = path.with(|path| section(path).is_empty());
+        let has_shortcuts = path.with(|path| routes::page_kind(path) == routes::PageKind::Ensemble);
         let class = if is_gone.get() { "ehead over" } else { "ehead" };
         state.with(|page| {
             let status = &page.status;
@@ -30,7 +30,7 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
             };
             let running = page.operations.iter().find(|operation| operation.state.is_open()).cloned();
             let (frequent, others): (Vec<_>, Vec<_>) =
-                page.buttons.iter().partition(|button| button.action.descriptor().has_button);
+                page.buttons.iter().filter(|button| !SETTINGS_ACTIONS.contains(&button.action)).partition(|button| button.action.descriptor().has_button);
             let links = |buttons: Vec<&ActionButton>, class| {
                 buttons.into_iter().map(|button| action_link(&status.name, button, class, has_shortcuts)).collect_view()
             };
@@ -75,8 +75,6 @@ fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, 
         ActionKind::Stop => (IconName::Stop, None),
         ActionKind::Repair => (IconName::Check, None),
         ActionKind::Replace | ActionKind::Restore | ActionKind::Recover => (IconName::Restart, None),
-        ActionKind::ExpandVolumes => (IconName::Plus, None),
-        ActionKind::Configure | ActionKind::PodTemplate | ActionKind::Security => (IconName::File, None),
         ActionKind::Scale => (IconName::Scale, Some("s")),
         _ => (IconName::Right, None),
     };

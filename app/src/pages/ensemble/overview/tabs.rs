@@ -1,10 +1,9 @@
-//! The tabs of an ensemble's frame. Each is a link to a page.
+//! The tabs of an ensemble's frame. Each is a link to a page, and two of them have a row of further pages.
 
 use leptos::{prelude::*, web_sys::Element};
 use menagerie_i18n::number::thousands;
-use menagerie_model::{EnsembleName, audit::AuditQuery, operations::query::OperationQuery};
-use menagerie_routes as routes;
-use menagerie_routes::Href;
+use menagerie_model::{EnsembleName, audit::AuditQuery};
+use menagerie_routes::{self as routes, EnsembleTab, Href};
 use menagerie_view::{ensemble::page::EnsemblePage, timeline::range::TimeQuery, znodes::ZnodeQuery};
 
 use super::PageState;
@@ -21,11 +20,13 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
     let query = use_query::<TimeQuery>();
     // The range is kept while other tabs are open. Their `from` and `to` mean something else.
     let time = Memo::new(move |previous: Option<&TimeQuery>| {
-        let has_range = path.with(|path| matches!(section(path), "timeline" | "logs" | "alerts"));
+        let has_range = path.with(|path| EnsembleTab::of(path) == Some(EnsembleTab::Monitoring));
         if has_range { query.get() } else { previous.cloned().unwrap_or_default() }
     });
     let offer = Memo::new(move |_| state.map_or(Offer::WITHOUT_ENSEMBLE, |state| state.with(Offer::new)));
-    let tabs = reactive(move || links(&name, offer.get(), section(&path.get()), &time.get()));
+    let ensemble = name.clone();
+    let tabs = reactive(move || tabs(&ensemble, offer.get(), &path.get(), &time.get()));
+    let pages = reactive(move || pages(&name, offer.get(), &path.get(), &time.get()));
     let nav = NodeRef::<leptos::html::Nav>::new();
     Effect::new(move |_| {
         path.track();
@@ -38,7 +39,7 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
             });
         }
     });
-    view! { <nav class="tabs" aria-label=messages().ensemble.sections node_ref=nav>{tabs}</nav> }
+    view! { <nav class="tabs" aria-label=messages().ensemble.sections node_ref=nav>{tabs}</nav>{pages} }
 }
 
 /// The part of an ensemble's page that the tabs depend on.
@@ -46,62 +47,81 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
 struct Offer {
     znodes: Option<u64>,
     alerts: u32,
+    requests: usize,
+    exists: bool,
     can_read_znodes: bool,
     can_read_logs: bool,
     can_read_audit: bool,
 }
 
 impl Offer {
-    const WITHOUT_ENSEMBLE: Self = Self { znodes: None, alerts: 0, can_read_znodes: false, can_read_logs: false, can_read_audit: true };
+    const WITHOUT_ENSEMBLE: Self =
+        Self { znodes: None, alerts: 0, requests: 0, exists: false, can_read_znodes: false, can_read_logs: false, can_read_audit: true };
 
     const fn new(page: &EnsemblePage) -> Self {
         let EnsemblePage { alerts, can_read_znodes, can_read_logs, can_read_audit, .. } = *page;
-        Self { znodes: page.status.znodes, alerts, can_read_znodes, can_read_logs, can_read_audit }
+        Self {
+            znodes: page.status.znodes,
+            alerts,
+            requests: page.requests.len(),
+            exists: true,
+            can_read_znodes,
+            can_read_logs,
+            can_read_audit,
+        }
     }
 }
 
-fn links(name: &EnsembleName, offer: Offer, current: &str, time: &TimeQuery) -> Vec<AnyView> {
-    let tab = |section: &str, label: &'static str, href: Href, is_offered: bool| {
-        let count = match section {
-            "znodes" => offer.znodes,
-            "alerts" if offer.alerts > 0 => Some(u64::from(offer.alerts)),
+fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery) -> Vec<AnyView> {
+    let current = EnsembleTab::of(path);
+    let tab = |tab: EnsembleTab, label: &'static str, href: Href, is_offered: bool| {
+        let count = match tab {
+            EnsembleTab::Znodes => offer.znodes,
+            EnsembleTab::Changes if offer.requests > 0 => Some(offer.requests as u64),
             _ => None,
         };
-        let count = count.map(|count| view! { " " <span class="count">{thousands(count)}</span> });
-        let key = (section == "znodes" && current.is_empty()).then_some("b");
-        let is_current = section == current;
+        let key = (tab == EnsembleTab::Znodes && current == Some(EnsembleTab::Overview)).then_some("b");
+        let is_current = Some(tab) == current;
         (is_offered || is_current)
-            .then(|| erased(view! { <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>{label}{count}</a> }))
+            .then(|| erased(view! { <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>{label}{count.map(count_view)}</a> }))
     };
     let tabs = [
-        tab("", messages().ensemble.overview, routes::ensemble(name), true),
-        tab("znodes", messages().shell.znodes, routes::znodes(name, &ZnodeQuery::default()), offer.can_read_znodes),
-        tab("clients", messages().excerpts.clients, routes::clients(name), offer.can_read_znodes),
-        tab("timeline", messages().timeline.title, routes::timeline_in(name, time), true),
-        tab("logs", messages().logs.title, routes::logs_in(name, time), offer.can_read_logs),
-        tab("alerts", messages().excerpts.alerts, routes::ensemble_alerts(name, time), true),
-        tab("backups", messages().excerpts.backups, routes::backups(name), true),
-        tab("operations", messages().ensemble.operations, routes::ensemble_operations(name, &OperationQuery::default()), true),
-        tab("audit", messages().shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), offer.can_read_audit),
+        tab(EnsembleTab::Overview, messages().ensemble.overview, routes::ensemble(name), true),
+        tab(EnsembleTab::Znodes, messages().shell.znodes, routes::znodes(name, &ZnodeQuery::default()), offer.can_read_znodes),
+        tab(EnsembleTab::Clients, messages().excerpts.clients, routes::clients(name), offer.can_read_znodes),
+        tab(EnsembleTab::Monitoring, messages().ensemble.monitoring, routes::timeline_in(name, time), true),
+        tab(EnsembleTab::Backups, messages().excerpts.backups, routes::backups(name), true),
+        tab(EnsembleTab::Changes, messages().shell.changes, routes::changes(Some(name), &Default::default()), true),
+        tab(EnsembleTab::Settings, messages().shell.settings, routes::ensemble_settings(name), offer.exists),
     ];
     tabs.into_iter().flatten().collect()
 }
 
-/// Returns the tab that a path belongs to: the segment after the ensemble's name, which is empty on the overview.
-pub fn section(path: &str) -> &str {
-    if path.starts_with("/operations/") {
-        return "operations";
-    }
-    path.split('/').nth(5).unwrap_or_default()
+/// Renders the pages of the current tab, if it has several.
+fn pages(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery) -> Option<AnyView> {
+    let current = routes::ensemble_page(path);
+    let link = |is_current: bool, label: &'static str, href: Href, count: u32| {
+        let count = (count > 0).then(|| count_view(count.into()));
+        erased(view! { <a href=href.to_string() aria-current=is_current.then_some("true")>{label}{count}</a> })
+    };
+    let (label, links) = match EnsembleTab::of(path)? {
+        EnsembleTab::Monitoring => {
+            let timeline = link(current == "timeline", messages().timeline.title, routes::timeline_in(name, time), 0);
+            let logs = offer.can_read_logs.then(|| link(current == "logs", messages().logs.title, routes::logs_in(name, time), 0));
+            let alerts = link(current == "alerts", messages().excerpts.alerts, routes::ensemble_alerts(name, time), offer.alerts);
+            (messages().ensemble.monitoring, [Some(timeline), logs, Some(alerts)].into_iter().flatten().collect())
+        }
+        // An operation's page isn't below the ensemble's address, and has no such row.
+        EnsembleTab::Changes if offer.can_read_audit && !current.is_empty() => {
+            let changes = link(current != "audit", messages().shell.changes, routes::changes(Some(name), &Default::default()), 0);
+            let audit = link(current == "audit", messages().shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), 0);
+            (messages().shell.changes, vec![changes, audit])
+        }
+        _ => return None,
+    };
+    Some(erased(view! { <nav class="subtabs" aria-label=label>{links}</nav> }))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::section;
-
-    #[test]
-    fn section_ignores_names_and_subpages() {
-        let paths = ["/ensembles/logs/logs/logs", "/ensembles/a/b/c/", "/ensembles/a/b/c/znodes/delete", "/operations/0199c0de"];
-        assert_eq!(paths.map(section), ["", "", "znodes", "operations"]);
-    }
+fn count_view(count: u64) -> impl IntoView {
+    view! { " " <span class="count">{thousands(count)}</span> }
 }

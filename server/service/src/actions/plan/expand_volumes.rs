@@ -47,7 +47,7 @@ impl ActionService {
         Ok(ExpansionInputs { quotas: cluster.storage_quotas(&name.namespace).await, template })
     }
 
-    pub(super) fn member_claims(&self, status: &EnsembleStatus) -> Vec<ClaimState> {
+    pub(crate) fn member_claims(&self, status: &EnsembleStatus) -> Vec<ClaimState> {
         let Some(cluster) = self.clusters.find(&status.name.cluster) else { return Vec::new() };
         let members = status.members.iter().filter(|member| status.health == Health::Stopped || !status.is_scaled_away(member));
         members
