@@ -18,9 +18,18 @@ test('the command for a full volume that cannot grow is copied by keyboard, and 
   const words = execFileSync('sh', ['-c', `printf '%s\\n' ${await copied()}`], { encoding: 'utf8' }).trim().split('\n');
   expect(words.slice(1, 4)).toEqual(['--context=beta', '--namespace=inventory', 'exec']);
   expect(words.slice(-2)).toEqual(['df', '-h']);
-  await expect(page.locator('.finds .clues').first()).toContainText('No space left on device');
+  await expect(verdict.locator('.clues')).toContainText('No space left on device');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   expect(await serious(page)).toEqual([]);
+});
+
+test('the cause, its evidence and the next step fit the first screen, once', async ({ page }) => {
+  await page.goto(inventory);
+  const main = page.getByRole('main');
+  for (const part of [main.getByText('Member 3 has no space left'), main.locator('.verdict .clues'), main.locator('.remedies').getByRole('link', { name: 'Replace member 3' })]) {
+    await expect(part).toHaveCount(1);
+    await expect(part).toBeInViewport({ ratio: 1 });
+  }
 });
 
 test('every problem of the fleet has a button, and a fault with an alert is listed once', async ({ page }) => {

@@ -22,7 +22,7 @@ test('a member with a full volume is replaced from its alert, inside the frame',
     expect(volume()).not.toBe(before);
     expect(await serious(page)).toEqual([]);
     await frame.getByRole('link', { name: 'Overview' }).click();
-    await expect(page.locator('.finds')).not.toContainText('no space left');
+    await expect(page.locator('.verdict')).not.toContainText('no space left');
   } finally {
     fillInventoryVolume();
   }

@@ -13,6 +13,9 @@ use crate::{ensemble::explanation::ExplanationMessages, punctuation::Punctuation
 
 pub struct FindingMessages {
     pub title: &'static str,
+    /// Replace `title` and `none` while the verdict has a finding.
+    pub others: &'static str,
+    pub no_others: &'static str,
     pub open: fn(u64) -> String,
     pub none: &'static str,
     /// Replaces `none` while the members are unreachable.

@@ -1,7 +1,7 @@
 //! Data of an ensemble's page: its status and the available actions.
 
 use menagerie_model::{
-    EnsembleStatus, Language, Permission, Timestamp, Verb,
+    EnsembleStatus, Health, Language, Permission, Timestamp, Verb,
     actions::{ActionKind, remedy::Diagnosis},
     ensemble::{
         finding::{Finding, acceptance::Acceptance},
@@ -162,6 +162,20 @@ impl EnsemblePage {
     /// Returns the open finding to fix first. A cause goes before its symptoms.
     pub fn leading_finding(&self) -> Option<(&Finding, &Diagnosis)> {
         self.open_findings().min_by_key(|(finding, _)| (!matches!(finding, Finding::VotersScaledAway { .. }), !finding.is_root_cause()))
+    }
+
+    /// Returns the finding that explains the verdict. A healthy ensemble has none, and neither has one that is being changed.
+    pub fn cause(&self) -> Option<(&Finding, &Diagnosis)> {
+        if self.status.health == Health::Healthy || self.status.maintenance.is_some() {
+            return None;
+        }
+        self.leading_finding()
+    }
+
+    /// Returns the open findings other than [`Self::cause`].
+    pub fn other_findings(&self) -> impl Iterator<Item = (&Finding, &Diagnosis)> {
+        let cause = self.cause().map(|(finding, _)| finding);
+        self.open_findings().filter(move |(finding, _)| Some(*finding) != cause)
     }
 
     /// Groups the unavailable actions by reason, lasting reasons first.

@@ -23,6 +23,8 @@ use crate::{
 
 pub const FINDINGS: FindingMessages = FindingMessages {
     title: text!("Findings", "问题"),
+    others: text!("Other findings", "其他问题"),
+    no_others: text!("No other problems found.", "没有发现其他问题。"),
     open: |n| match n {
         0 => message!("none open", "没有未解决的问题"),
         1 => message!("1 open", "1 个未解决"),

@@ -1,4 +1,4 @@
-//! The ensemble's findings, most severe first, each with advice and remedies.
+//! The ensemble's findings, most severe first, each with advice and remedies. The verdict has the one that explains it.
 
 use leptos::prelude::*;
 use menagerie_model::Health;
@@ -25,11 +25,11 @@ pub fn Findings(state: PageState) -> impl IntoView {
                 _ if page.status.members.iter().all(|member| member.state.is_serving()) => None,
                 _ => page.status.findings.iter().any(|finding| page.status.is_expected(finding)).then_some(text.expected),
             };
-            (page.open_findings().count(), accepted, caveat, routes::diagnosis_file(&page.status.name).to_string())
+            (page.other_findings().count(), page.cause().is_some(), accepted, caveat, routes::diagnosis_file(&page.status.name).to_string())
         })
     });
     reactive(move || {
-        let (open, accepted, caveat, file) = summary.get();
+        let (open, has_cause, accepted, caveat, file) = summary.get();
         let end = move || view! { <a class="btn s" href=file.clone() download>{text.explanation.download}</a> };
         let accepted = (accepted > 0).then(|| {
             view! { <p class="more"><a href=routes::problems("").to_string()>{(text.accepted)(accepted as u64)}</a></p> }
@@ -37,11 +37,12 @@ pub fn Findings(state: PageState) -> impl IntoView {
         let rows: Vec<_> = (0..open).map(|index| row(state, index)).collect();
         let (icon, label, note) = match caveat {
             Some(caveat) if open == 0 => (IconName::Info, caveat, String::new()),
+            _ if open == 0 && has_cause => (IconName::Check, text.no_others, String::new()),
             _ => (IconName::Check, text.none, (text.open)(open as u64)),
         };
         let empty = (open == 0).then(|| view! { <li class="soft"><span><Icon name=icon/></span><div><p>{label}</p></div></li> });
         view! {
-            <Panel id="findings" title=text.title note end>
+            <Panel id="findings" title=if has_cause { text.others } else { text.title } note end>
                 <ol class="finds">{rows}{empty}</ol>
                 {accepted}
             </Panel>
@@ -53,7 +54,7 @@ fn row(state: PageState, index: usize) -> AnyView {
     let text = &messages().finding;
     let description = reactive(move || {
         state.with(|page| {
-            let (finding, diagnosis) = page.open_findings().nth(index)?;
+            let (finding, diagnosis) = page.other_findings().nth(index)?;
             let shape = finding_shape(finding);
             let fact = (text.fact)(finding, page.now);
             let advice = text.advice_for(finding, &diagnosis.remedies);
@@ -66,7 +67,7 @@ fn row(state: PageState, index: usize) -> AnyView {
     });
     // The evidence changes with every update. The buttons must not, or they would lose the focus.
     let buttons = Memo::new(move |_| {
-        state.with(|page| page.open_findings().nth(index).map(|(_, diagnosis)| (page.status.name.clone(), diagnosis.remedies.clone())))
+        state.with(|page| page.other_findings().nth(index).map(|(_, diagnosis)| (page.status.name.clone(), diagnosis.remedies.clone())))
     });
     let buttons = reactive(move || buttons.try_get().flatten().map(|(name, remedies)| remedy_buttons(&name, &remedies)));
     erased(view! { <li>{description}{buttons}</li> })

@@ -2,18 +2,18 @@
 
 use leptos::prelude::*;
 use menagerie_model::{Health, actions::remedy::lacks_cure};
-use menagerie_routes as routes;
+use menagerie_routes::{self as routes, Runbook};
 use menagerie_view::ensemble::page::{BlockerKind, EnsemblePage};
 
 use super::PageState;
 use crate::{
     adaptations::reactive,
-    components::{VerdictPanel, remedy_buttons},
+    components::{VerdictPanel, explanation_list, remedy_buttons, runbook_link},
     i18n::{language, messages, punctuation},
     ui::{Icon, IconName, Shape},
 };
 
-/// The verdict: the ensemble's state, what it means for the quorum, and what is safe to do next.
+/// The verdict: the ensemble's state, what it means for the quorum, its cause with the evidence, and what is safe to do next.
 #[component]
 pub fn Verdict(state: PageState) -> impl IntoView {
     // Counters change with every update. The buttons must not, or they would lose the focus.
@@ -29,10 +29,7 @@ pub fn Verdict(state: PageState) -> impl IntoView {
     });
     let buttons = Memo::new(move |_| {
         state.with(|page| {
-            if !shows_cause(page) {
-                return None;
-            }
-            let (_, diagnosis) = page.leading_finding()?;
+            let (_, diagnosis) = page.cause()?;
             Some((page.status.name.clone(), diagnosis.remedies.clone()))
         })
     });
@@ -49,18 +46,13 @@ pub fn Verdict(state: PageState) -> impl IntoView {
     })
 }
 
-/// Returns whether a finding explains the verdict. Otherwise it would only repeat the list below.
-fn shows_cause(page: &EnsemblePage) -> bool {
-    page.status.health != Health::Healthy && page.status.maintenance.is_none()
-}
-
 fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let text = &messages().health;
     let finding_text = &messages().finding;
     let separator = punctuation().space.unwrap_or_default();
     let status = &page.status;
     let verdict = (messages().verdict)(status, page.now);
-    let leading = if shows_cause(page) { page.leading_finding() } else { None };
+    let leading = page.cause();
     let fact = leading.map(|(finding, _)| (finding_text.fact)(finding, page.now)).unwrap_or_default();
     let unknown = leading.and_then(|(_, diagnosis)| finding_text.unknown_cause(&diagnosis.explanation)).unwrap_or_default();
     let detail = punctuation().join(&[verdict.detail, fact, unknown]);
@@ -71,6 +63,10 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let sentence = |label: &'static str, content: String| {
         (!content.is_empty()).then(|| view! { <strong>{label}</strong>{format!("{separator}{content}{separator}")} })
     };
+    // The list of findings leaves this one out.
+    let own_advice = leading.filter(|_| cure.is_none()).map(|(finding, diagnosis)| finding_text.advice_text(finding, &diagnosis.remedies));
+    let own_advice = own_advice.filter(|advice| !advice.is_empty() && !verdict.advice.contains(advice.as_str()));
+    let own_advice = own_advice.map(|advice| view! { <p>{punctuation().join(&[finding_text.advice_label, &advice])}</p> });
     let advice = if has_only_alerts { None } else { sentence(text.advice, cure.unwrap_or(verdict.advice)) };
     let avoid = verdict.avoid.and_then(|avoid| sentence(text.avoid, avoid));
     let alerts = has_only_alerts.then(|| {
@@ -79,7 +75,9 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     });
     view! {
         <p>{detail}</p>
-        <p class="next">{advice}{alerts}{avoid}</p>
+        {leading.and_then(|(_, diagnosis)| explanation_list(&diagnosis.explanation, page.now))}
+        <p class="next">{advice}{alerts}{avoid}{leading.map(|(finding, _)| runbook_link(Runbook::for_finding(finding)))}</p>
+        {own_advice}
     }
 }
 
