@@ -1,5 +1,6 @@
 //! Domain components shared by several pages. They render the model's types and don't depend on any page.
 
+mod adopt_offer;
 mod binding;
 pub(crate) mod blocked_action;
 mod change_kinds;
@@ -36,6 +37,7 @@ mod time_bar;
 mod verdict;
 mod zxid;
 
+pub use adopt_offer::adopt_offer;
 pub use binding::describe_binding;
 pub use blocked_action::blocked_action;
 pub use change_kinds::{ChangeKind, changes_header};

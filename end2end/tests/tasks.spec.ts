@@ -88,6 +88,7 @@ for (const width of [1440, 390])
         await task.link(/aged\/zk-search/);
         await task.link('Upgrade', true);
         await expect(page).toHaveURL(/\/upgrade$/);
+        await expect(page.getByRole('link', { name: 'Adopt it to change it here' })).toHaveAttribute('href', /zk-search\/adopt$/);
         await task.on('summary:has-text("Change the image")');
         await expect(page.locator('.remedies pre')).toContainText(/patch statefulset\.apps\/zk-search .*zookeeper:3\.7\.2.*zookeeper:3\.8\.6/);
         await expect(page.getByRole('button', { name: 'Review plan' })).toHaveCount(0);

@@ -33,6 +33,7 @@ pub struct EnsembleMessages {
     pub sections: &'static str,
     pub overview: &'static str,
     pub monitoring: &'static str,
+    pub adopt_to_change: &'static str,
     pub members: &'static str,
     pub members_caption: fn(&str) -> String,
     pub members_note: &'static str,

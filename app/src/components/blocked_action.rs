@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 
-use super::remedy_buttons;
+use super::{adopt_offer, remedy_buttons};
 use crate::{
     adaptations::erased,
     i18n::{messages, punctuation},
@@ -31,13 +31,14 @@ pub fn blocked_action(name: &EnsembleName, action: ActionKind, fact: &GuardFact,
         _ => None,
     };
     let link = link.map(|(href, label)| view! { <a class="btn" href=href.to_string()>{label}</a> });
+    let adopt = if fact.is_permanent() { adopt_offer() } else { None };
     let command = command.map(|command| remedy_buttons(name, &[command]));
     let back = routes::ensemble(name).to_string();
     erased(view! {
         <div class="stack gap">
             <Note shape=Shape::Warn title detail/>
             {command}
-            <div class="row">{link}<a class="btn" data-key="Escape" href=back>{text.operation.to_ensemble}</a></div>
+            <div class="row">{adopt}{link}<a class="btn" data-key="Escape" href=back>{text.operation.to_ensemble}</a></div>
         </div>
     })
 }

@@ -13,6 +13,7 @@ pub struct UpgradeMessages {
     /// Shown when no version is available.
     pub none: &'static str,
     pub none_detail: &'static str,
+    pub missing_version: &'static str,
     /// Explains where to change the image when Menagerie cannot.
     pub managed_elsewhere: fn(DriverKind) -> &'static str,
 }

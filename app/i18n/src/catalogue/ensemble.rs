@@ -36,6 +36,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     sections: text!("Sections", "栏目"),
     overview: text!("Overview", "概览"),
     monitoring: text!("Monitoring", "监控"),
+    adopt_to_change: text!("Adopt it to change it here", "接管后即可在此变更"),
     members: text!("Members", "成员"),
     members_caption: |name| message!("Members of {name}", "{name} 的成员"),
     members_note: text!("polled every 2 s", "每两秒询问一次"),

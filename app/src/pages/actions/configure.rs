@@ -12,7 +12,7 @@ use menagerie_view::actions::{pages::ConfigurePage, settings::form::ConfigureFor
 use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;
 use crate::{
-    components::{Confirming, PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
+    components::{Confirming, PageTitle, PlanForm, PlanView, adopt_offer, blocked_action, use_confirming},
     i18n::{messages, punctuation},
     server_fns,
     state::{use_ensemble_name, use_query},
@@ -46,7 +46,8 @@ fn Body(page: ConfigurePage, confirming: Confirming) -> impl IntoView {
         cancel: if plan.steps.is_empty() { routes::ensemble(&name) } else { routes::configure_with(&name, &edit) },
         ..PlanForm::new(&plan, routes::configure_with(&name, &form), form.pairs())
     };
-    view! { <PlanView plan plan_form confirming/> }.into_any()
+    let adopt = page.object.is_none().then(|| view! { <div class="row">{adopt_offer()}</div> });
+    view! { <PlanView plan plan_form confirming/>{adopt} }.into_any()
 }
 
 #[component]

@@ -15,7 +15,7 @@ use menagerie_view::actions::{
 use self::fields::Fields;
 use super::create::ErrorSummary;
 use crate::{
-    components::{Confirming, PageTitle, PlanForm, PlanView, blocked_action, use_confirming},
+    components::{Confirming, PageTitle, PlanForm, PlanView, adopt_offer, blocked_action, use_confirming},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
@@ -49,7 +49,8 @@ fn Body(page: PodTemplatePage, confirming: Confirming) -> impl IntoView {
         cancel: if plan.steps.is_empty() { routes::ensemble(&name) } else { routes::pod_template_with(&name, &edit) },
         ..PlanForm::new(&plan, routes::pod_template_with(&name, &form), form.pairs())
     };
-    view! { <PlanView plan plan_form confirming/> }.into_any()
+    let adopt = page.object.is_none().then(|| view! { <div class="row">{adopt_offer()}</div> });
+    view! { <PlanView plan plan_form confirming/>{adopt} }.into_any()
 }
 
 #[component]

@@ -195,6 +195,16 @@ impl EnsemblePage {
         groups
     }
 
+    /// Returns whether the ensemble is of a kind that can be adopted. The plan says what blocks that.
+    pub fn can_be_adopted(&self) -> bool {
+        self.buttons.iter().any(|button| button.action == ActionKind::Adopt)
+    }
+
+    /// Returns whether nothing is known to block an adoption.
+    pub fn can_be_adopted_now(&self) -> bool {
+        self.buttons.iter().any(|button| button.action == ActionKind::Adopt && button.blocker.is_none())
+    }
+
     /// Returns the permissions that the viewer lacks for the listed actions.
     pub fn missing_verbs(&self) -> impl Iterator<Item = Verb> {
         self.buttons.iter().filter_map(|button| match button.blocker.as_ref()?.kind {

@@ -18,6 +18,7 @@ pub const UPGRADE: UpgradeMessages = UpgradeMessages {
         "Add one under [[versions]] in the configuration, with its image and driver.",
         "请在配置的 [[versions]] 中添加版本，写明镜像和运行它的驱动。"
     ),
+    missing_version: text!("Is a version missing? See the configured ones, and how to add one", "缺少某个版本？查看已配置的版本及添加方法"),
     managed_elsewhere,
 };
 

@@ -53,6 +53,7 @@ fn Versions(page: UpgradePage) -> impl IntoView {
                     <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{plan_text.cancel}</a>
                 </div>
             </form>
+            <p class="more"><a rel="external" href=routes::configured_versions().to_string()>{text.missing_version}</a></p>
         </Panel>
     }
     .into_any()

@@ -1,7 +1,10 @@
 //! The verdict at the top of the overview.
 
 use leptos::prelude::*;
-use menagerie_model::{Health, actions::remedy::lacks_cure};
+use menagerie_model::{
+    Health,
+    actions::{ActionKind, remedy::lacks_cure},
+};
 use menagerie_routes::{self as routes, Runbook};
 use menagerie_view::ensemble::page::{BlockerKind, EnsemblePage};
 
@@ -92,5 +95,11 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
         view! { {punctuation().space} <a href=href>{messages().excerpts.explain_access}</a> }
     });
-    (!blocked.is_empty()).then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked}{explain_link}</span></p> })
+    let is_unsupported = page.blockers().iter().any(|(blocker, _)| blocker.kind == BlockerKind::Unsupported);
+    let adopt_link = (is_unsupported && page.can_be_adopted_now()).then(|| {
+        let href = routes::action(&page.status.name, ActionKind::Adopt).to_string();
+        view! { {punctuation().space} <a href=href>{messages().ensemble.adopt_to_change}</a> }
+    });
+    (!blocked.is_empty())
+        .then(|| view! { <p class="blk" id="blocked"><Icon name=IconName::Lock/><span>{blocked}{adopt_link}{explain_link}</span></p> })
 }
