@@ -14,8 +14,9 @@ async function submit(page: Page, button: string): Promise<void> {
 
 async function choose(page: Page, action: string): Promise<void> {
   if (hasScripts()) await hydrated(page);
-  await page.locator('section:has(#znode)').getByLabel('More actions').click();
-  await page.getByRole('link', { name: action, exact: true }).click();
+  const panel = page.locator('section:has(#znode)');
+  if (!['Create child', 'Delete'].includes(action)) await panel.getByText('Znode tools').click();
+  await panel.getByRole('link', { name: action, exact: true }).click();
 }
 
 async function create(page: Page, name: string, data: Buffer): Promise<void> {

@@ -55,7 +55,7 @@ test('znodes are found, selected and deleted by keyboard alone', async ({ page }
   const tree = page.getByRole('tree');
   await press(page, 't');
   await expect(tree).toBeFocused();
-  await press(page, '/', 'Tab', 'Tab');
+  await press(page, '/', 'Tab', 'Tab', 'Tab');
   await expect(tree).toBeFocused();
   // Outside the tree, e starts editing.
   await press(page, 'e', 'ArrowRight');

@@ -57,6 +57,8 @@ pub struct ZnodeMessages {
     /// Takes the usage, the soft limit above which servers warn, and the hard limit above which they reject writes.
     pub quota_used: fn(String, Option<String>, Option<String>) -> String,
     pub deleted: &'static str,
+    pub history: &'static str,
+    pub show_history: &'static str,
     pub changed_mark: &'static str,
     pub bookmarks: &'static str,
     pub bookmark: &'static str,

@@ -116,6 +116,11 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
                         _ => text.not_found,
                     })));
                 }
+                ["backups", "znode"] => {
+                    crumbs.push(Crumb(title, Some(routes::ensemble(&name).to_string())));
+                    crumbs.push(Crumb(text.znodes.into(), Some(routes::znodes(&name, &ZnodeQuery::default()).to_string())));
+                    crumbs.push(last(messages().exact_backups.past_title));
+                }
                 [page, ..] => {
                     crumbs.push(Crumb(title, Some(routes::ensemble(&name).to_string())));
                     crumbs.push(last(page_name(page)));

@@ -26,11 +26,14 @@ use menagerie_model::{
     znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
-use menagerie_view::znodes::{
-    ZnodeQuery,
-    explorer::{ExplorerOptions, ExplorerPage},
-    pasted::extract_path,
-    usage::UsageQuery,
+use menagerie_view::{
+    backups::past::PastQuery,
+    znodes::{
+        ZnodeQuery,
+        explorer::{ExplorerOptions, ExplorerPage},
+        pasted::extract_path,
+        usage::UsageQuery,
+    },
 };
 
 use self::{detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree};
@@ -126,10 +129,14 @@ fn PathBar(name: Memo<EnsembleName>, query: Memo<ZnodeQuery>) -> impl IntoView {
         let current = current().unwrap_or_else(ZnodePath::root);
         current.ancestry().iter().map(|path| segment(&name.get(), path, *path == current)).collect_view()
     });
-    let usage = reactive(move || {
+    let tools = reactive(move || {
         let query = UsageQuery { path: current().unwrap_or_else(ZnodePath::root).to_string(), ..UsageQuery::default() };
         let href = routes::znode_usage(&name.get(), &query).to_string();
-        view! { <a class="btn" href=href><Icon name=IconName::Fleet/>{messages().znode_usage.open}</a> }
+        let history = routes::past_znode(&name.get(), &PastQuery { path: query.path, ..PastQuery::default() }).to_string();
+        view! {
+            <a class="btn" href=history><Icon name=IconName::Restart/>{text.history}</a>
+            <a class="btn" href=href><Icon name=IconName::Fleet/>{messages().znode_usage.open}</a>
+        }
     });
     // A malformed path stays in the field, to be corrected.
     let malformed = untrack(current).is_none().then(|| query.get_untracked().path);
@@ -159,7 +166,7 @@ fn PathBar(name: Memo<EnsembleName>, query: Memo<ZnodeQuery>) -> impl IntoView {
                 </label>
                 <button class="vh" tabindex="-1">{text.submit}</button>
             </form>
-            {usage}
+            {tools}
         </div>
     }
 }

@@ -92,6 +92,8 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
         if limits.is_empty() { used } else { message!("{used}, {}", "{used}，{}", limits.join(text!(", ", "，"))) }
     },
     deleted: text!("This znode was deleted.", "此 znode 已被删除。"),
+    history: text!("History", "历史"),
+    show_history: text!("Show its history", "查看其历史"),
     changed_mark: text!("changed", "已变化"),
     bookmarks: text!("Bookmarks", "书签"),
     bookmark: text!("Bookmark this znode", "为此 znode 添加书签"),

@@ -103,7 +103,7 @@ fn toolbar(page: &ZnodePage, data: &DataView, query: &ZnodeQuery) -> AnyView {
     })
 }
 
-/// The selected znode's actions: the most common as a button, the others in a menu. If none is allowed, the button links to the reason.
+/// The selected znode's actions: the common ones as buttons, the others in a menu. If none is allowed, a button links to the reason.
 #[component]
 fn Actions(editing: Editing, name: EnsembleName, path: ZnodePath, actions: Vec<ZnodeAction>) -> impl IntoView {
     let text = &messages().znode_change;
@@ -129,13 +129,16 @@ fn Actions(editing: Editing, name: EnsembleName, path: ZnodePath, actions: Vec<Z
         };
         view! { <a class=class href=href data-key=key on:click=open><Icon name=icon/>{(text.open)(action)}</a> }
     };
-    let first = match actions.first() {
-        Some(first) => Either::Right(link(*first, "btn s", Some("e"))),
-        None => {
-            let explain_url = routes::explain_access(Verb::ZnodeWrite, &format!("{name}:{path}")).to_string();
-            Either::Left(view! { <a class="btn s" href=explain_url><Icon name=IconName::Lock/>{(text.open)(ZnodeAction::Write)}</a> })
-        }
-    };
+    let edit = actions.contains(&ZnodeAction::Write).then(|| link(ZnodeAction::Write, "btn s", Some("e")));
+    let locked = actions.is_empty().then(|| {
+        let explain_url = routes::explain_access(Verb::ZnodeWrite, &format!("{name}:{path}")).to_string();
+        view! { <a class="btn s" href=explain_url><Icon name=IconName::Lock/>{(text.open)(ZnodeAction::Write)}</a> }
+    });
+    let (buttons, others): (Vec<ZnodeAction>, Vec<ZnodeAction>) = actions
+        .iter()
+        .filter(|action| **action != ZnodeAction::Write)
+        .partition(|action| matches!(action, ZnodeAction::Create | ZnodeAction::Delete));
+    let buttons = buttons.into_iter().map(|action| link(action, "btn s", None)).collect_view();
     let import = (!actions.is_empty()).then(|| {
         let href = routes::import_znodes(&name).to_string();
         view! { <a href=href><Icon name=IconName::Up/>{messages().znode_import.open}</a> }
@@ -144,14 +147,16 @@ fn Actions(editing: Editing, name: EnsembleName, path: ZnodePath, actions: Vec<Z
         let href = routes::znode_change(&name, ZnodeAction::Write, path.as_str()).to_string();
         view! { <a href=href><Icon name=IconName::Up/>{text.edit_in_form}</a> }
     });
-    let others = actions.iter().skip(1).map(|action| link(*action, "", None)).collect_view();
+    let others = others.into_iter().map(|action| link(action, "", None)).collect_view();
     let export = routes::export_znodes(&name, path.as_str()).to_string();
     let compare = routes::compare_znodes(&name, &CompareQuery { path: path.to_string(), ..CompareQuery::default() }).to_string();
     let find = routes::find_znodes(&name, &FindQuery { path: path.to_string(), ..FindQuery::default() }).to_string();
     view! {
-        {first}
+        {edit}
+        {locked}
+        {buttons}
         <details class="facet">
-            <summary class="btn s" aria-label=text.more>{messages().shell.more}<Icon name=IconName::Down/></summary>
+            <summary class="btn s">{text.more}<Icon name=IconName::Down/></summary>
             <div class="float menu">
                 {others}
                 {form}

@@ -3,7 +3,7 @@
 use leptos::{ev::SubmitEvent, prelude::*};
 use menagerie_model::{error::AppError, znodes::escape_invisible};
 use menagerie_routes as routes;
-use menagerie_view::znodes::page::ZnodePage;
+use menagerie_view::{backups::past::PastQuery, znodes::page::ZnodePage};
 
 use super::{
     children::ChildrenTable,
@@ -92,7 +92,7 @@ fn failure_note(explorer: Explorer, Failure { error, ancestor }: Failure, has_zn
         true => (text.stalled.to_owned(), description.message),
         false => (description.message, description.advice),
     };
-    let action = ViewFn::from(move || match &ancestor {
+    let way_on = move || match &ancestor {
         Some(ancestor) => {
             let label = match explorer.path.get_untracked().parent().as_ref() == Some(ancestor) {
                 true => messages().problem.open_parent.to_owned(),
@@ -105,7 +105,12 @@ fn failure_note(explorer: Explorer, Failure { error, ancestor }: Failure, has_zn
             erased(view! { <a class="btn s" href=routes::login("").to_string() target="_blank">{messages().problem.sign_in}</a> })
         }
         None => erased(view! { <button class="btn s" on:click=move |_| explorer.load()>{messages().shell.retry}</button> }),
-    });
+    };
+    let history = move || {
+        let query = PastQuery { path: explorer.path.get_untracked().to_string(), ..PastQuery::default() };
+        view! { <a class="btn s" href=routes::past_znode(&explorer.name.get_value(), &query).to_string()>{text.show_history}</a> }
+    };
+    let action = ViewFn::from(move || (is_missing.then(history), way_on()));
     let shape = if is_missing { Shape::Warn } else { Shape::Down };
     erased(view! { <Note shape title detail action/> })
 }

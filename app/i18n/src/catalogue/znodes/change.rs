@@ -26,7 +26,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         ZnodeAction::Delete => text!("Delete", "删除"),
     },
     export: text!("Export with everything below", "连同其下内容导出"),
-    more: text!("More actions", "更多操作"),
+    more: text!("Znode tools", "znode 工具"),
     title: |action, path| match action {
         ZnodeAction::Create => message!("Create a child of {path}", "在 {path} 下新建子节点"),
         ZnodeAction::Write => message!("Edit {path}", "编辑 {path}"),
