@@ -59,6 +59,7 @@ fn global_page(page: GlobalPage, cluster: &str) -> Href {
         GlobalPage::Credentials => crate::credentials(&Default::default()),
         GlobalPage::OwnRoles => crate::own_roles(),
         GlobalPage::Sessions => crate::sessions(),
+        GlobalPage::Help => crate::help(),
     }
 }
 
@@ -66,6 +67,7 @@ fn subpage(name: &EnsembleName, page: Subpage) -> Href {
     match page {
         Subpage::Connect => crate::connect(name, &Default::default()),
         Subpage::Znodes => crate::znodes(name, &Default::default()),
+        Subpage::History => crate::past_znode(name, &Default::default()),
         Subpage::Timeline => crate::timeline(name, &Default::default()),
         Subpage::Logs => crate::logs(name, &Default::default()),
         Subpage::Alerts => crate::ensemble_alerts(name, &Default::default()),

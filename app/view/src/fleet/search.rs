@@ -138,6 +138,7 @@ pub enum GlobalPage {
     Credentials,
     OwnRoles,
     Sessions,
+    Help,
 }
 
 impl GlobalPage {
@@ -166,6 +167,7 @@ impl GlobalPage {
 pub enum Subpage {
     Connect,
     Znodes,
+    History,
     Timeline,
     Logs,
     Alerts,
@@ -198,7 +200,7 @@ impl Subpage {
             | Self::Operations
             | Self::Settings
             | Self::Manifest => Verb::View,
-            Self::Znodes | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
+            Self::Znodes | Self::History | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
             Self::Logs => Verb::LogRead,
             Self::Audit => Verb::AuditRead,
             Self::Import => Verb::ZnodeWrite,

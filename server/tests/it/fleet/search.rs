@@ -9,7 +9,7 @@ use menagerie_view::{
 use crate::support::{kube::offline_cluster, test_server::signed_in_to, users::signed_in_user};
 
 /// Pages that are no destination of their own.
-const NOT_SEARCHED: [&str; 16] = [
+const NOT_SEARCHED: [&str; 14] = [
     "/login",
     "/status",
     "/search",
@@ -17,11 +17,9 @@ const NOT_SEARCHED: [&str; 16] = [
     "/alerts",
     "/findings",
     // The manual has its own table of contents.
-    "/help",
     "/help/{*path}",
     // Each of these shows one row of a list that the search reaches, or one refusal.
     "/access/why",
-    "/ensembles/{cluster}/{namespace}/{name}/backups/znode",
     "/objects/{cluster}/{namespace}/{name}/{deed}",
     "/operations/{id}",
     "/packages/{cluster}/operators/{namespace}/{name}/{deed}",

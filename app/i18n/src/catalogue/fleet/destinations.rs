@@ -1,3 +1,4 @@
+use menagerie_model::actions::ActionKind;
 use menagerie_view::fleet::search::{GlobalPage, Subpage};
 
 use crate::fleet::destinations::DestinationMessages;
@@ -32,11 +33,13 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         GlobalPage::Credentials => [text!("ZooKeeper credentials", "ZooKeeper 凭据"), text!("digest sasl tls", "证书")],
         GlobalPage::OwnRoles => [text!("Your roles", "你的角色"), text!("access permissions request", "权限")],
         GlobalPage::Sessions => [text!("Your sessions", "你的会话"), text!("change password", "修改密码")],
+        GlobalPage::Help => [text!("Help", "帮助"), text!("manual docs documentation runbooks", "手册 文档")],
     },
     subpage: |page| match page {
         Subpage::Connect => [text!("Connect", "连接"), text!("address string", "地址")],
         Subpage::Znodes => [text!("Znodes", "浏览 znode"), text!("browse tree explorer export", "导出")],
-        Subpage::Timeline => [text!("Timeline", "时间线"), text!("charts metrics history", "图表 指标")],
+        Subpage::History => [text!("Znode history", "znode 历史"), text!("undelete bring back", "找回")],
+        Subpage::Timeline => [text!("Timeline", "时间线"), text!("monitoring charts metrics history", "监控 图表 指标")],
         Subpage::Logs => [text!("Logs", "日志"), ""],
         Subpage::Alerts => [text!("Alerts", "告警"), text!("mute", "静默")],
         Subpage::Clients => [text!("Clients", "客户端"), text!("sessions connections", "会话")],
@@ -53,5 +56,13 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Manifest => [text!("YAML", "YAML"), text!("manifests", "清单")],
         Subpage::StatusLinks => [text!("Status page", "状态页"), text!("share links", "分享 链接")],
         Subpage::Package => [text!("Change package", "更换软件包"), text!("update", "更新")],
+    },
+    action: |action| match action {
+        ActionKind::Security => text!("tls sasl ssl certificates passwords", "证书 密码 认证"),
+        ActionKind::Configure => text!("zoo.cfg", "参数"),
+        ActionKind::PodTemplate => text!("heap memory cpu resources affinity", "堆 内存 资源"),
+        ActionKind::ExpandVolumes => text!("disk storage", "磁盘 存储"),
+        ActionKind::Upgrade => text!("version downgrade", "版本 降级"),
+        action => action.key(),
     },
 };

@@ -189,6 +189,19 @@ mod tests {
     }
 
     #[test]
+    fn features_are_found_by_everyday_words() {
+        for (word, expected) in [
+            ("tls", "security zk-payments"),
+            ("tls", "Settings zk-payments"),
+            ("restore", "restore zk-payments"),
+            ("history", "History zk-payments"),
+            ("help", "Help"),
+        ] {
+            assert!(labels_from(Some("/app"), word).iter().take(3).any(|label| label == expected), "{word}");
+        }
+    }
+
+    #[test]
     fn pasted_name_is_not_taken_for_a_title() {
         let all = ["shop", "logs"].map(|namespace| Arc::new(status("zk").namespace(namespace).status()));
         let context = SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };

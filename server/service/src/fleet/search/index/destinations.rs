@@ -41,7 +41,9 @@ pub fn find(context: &SearchContext, terms: &[String], scorer: Scorer) -> Vec<(u
         hits.extend(ensembles(context, &names, scorer).into_iter().map(|(score, ensemble)| (score, SearchHit::Subpage { ensemble, page })));
     }
     for action in ActionKind::MENU {
-        let Some(names) = remaining_terms(terms, |text| [(text.plan.action_title)(action), action.key()]) else { continue };
+        let Some(names) = remaining_terms(terms, |text| [(text.plan.action_title)(action), (text.destinations.action)(action)]) else {
+            continue;
+        };
         hits.extend(
             ensembles(context, &names, scorer).into_iter().map(|(score, ensemble)| (score, SearchHit::Action { ensemble, action })),
         );
