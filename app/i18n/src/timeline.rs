@@ -43,6 +43,8 @@ pub struct TimelineMessages {
     pub about_member: fn(MyId, &str) -> String,
     pub peak: &'static str,
     pub yesterday: &'static str,
+    pub operation: &'static str,
+    pub enlarge: &'static str,
     /// The labels of the markers, indexed by their discriminant.
     pub markers: [&'static str; 2],
     pub marked_since: fn(&str) -> String,

@@ -1,5 +1,7 @@
 //! SVG paths for charts, in a view box that is one unit wide per point and 100 units high.
 
+use std::ops::Range;
+
 use menagerie_model::timeline::series::{Metric, Series};
 
 use super::member_class;
@@ -28,10 +30,15 @@ pub fn bar_path(values: &[Option<u32>], target: u32) -> String {
     runs(values).filter(|run| run.2 == Some(target)).map(|(from, to, _)| format!("M{from} 50H{to}")).collect()
 }
 
-/// Returns a round number above `peak`.
+/// Builds a rectangle of the whole height.
+pub fn band_path(points: Range<usize>) -> String {
+    format!("M{} 0V100H{}V0Z", points.start, points.end)
+}
+
+/// Returns a round number above `peak`. It is even, so that the middle of an axis has a whole number too.
 pub fn axis_max(peak: u32) -> u32 {
     let unit = 10_u32.pow(peak.max(1).ilog10());
-    (peak / unit + 1).saturating_mul(unit)
+    (peak / unit + 1).saturating_mul(unit).checked_next_multiple_of(2).unwrap_or(u32::MAX)
 }
 
 fn runs(values: &[Option<u32>]) -> impl Iterator<Item = (usize, usize, Option<u32>)> {
@@ -50,6 +57,6 @@ mod tests {
         let values = [None, Some(0), Some(0), Some(5), None, Some(5)];
         assert_eq!(step_path(&values, 10), "M1 100H3V50H4M5 50H6");
         assert_eq!(bar_path(&values, 5), "M3 50H4M5 50H6");
-        assert_eq!([0, 9, 10, 1_842, u32::MAX].map(axis_max), [1, 10, 20, 2_000, u32::MAX]);
+        assert_eq!([0, 9, 10, 1_842, u32::MAX].map(axis_max), [2, 10, 20, 2_000, u32::MAX]);
     }
 }

@@ -12,6 +12,7 @@ use menagerie_model::Timestamp;
 use menagerie_routes::Href;
 use menagerie_view::timeline::range::{TimeQuery, TimeWindow};
 
+use super::chart_geometry::band_path;
 use crate::i18n::messages;
 
 /// A shorter movement is a click.
@@ -85,7 +86,7 @@ pub fn Plot(axis: TimeAxis, label: String, paths: Vec<(String, String)>, #[prop(
     let input = axis.input.clone();
     let cursor = move || {
         let point = input.cursor.get()?;
-        let band = |(start, _): (usize, i32)| format!("M{} 0V100H{}V0Z", start.min(point), start.max(point) + 1);
+        let band = |(start, _): (usize, i32)| band_path(start.min(point)..start.max(point) + 1);
         Some(input.anchor.get().map_or_else(|| vertical_line(point), band))
     };
     let navigate = use_navigate();

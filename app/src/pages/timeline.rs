@@ -5,10 +5,10 @@ mod entries;
 mod roles;
 mod snapshot;
 
-use std::{sync::Arc, time::Duration};
+use std::{ops::Range, sync::Arc, time::Duration};
 
 use leptos::prelude::*;
-use menagerie_model::{Timestamp, timeline::Marker};
+use menagerie_model::{Timestamp, operations::OperationRow, timeline::Marker};
 use menagerie_routes as routes;
 use menagerie_view::timeline::{TimelinePage, TimelineQuery, range::TimeQuery};
 
@@ -20,7 +20,7 @@ use self::{
 };
 use crate::{
     adaptations::erased,
-    components::{PageTitle, Plot, TimeAxis, TimeBar, TimeInput, form_target, vertical_line},
+    components::{PageTitle, Plot, TimeAxis, TimeBar, TimeInput, chart_geometry::band_path, form_target, vertical_line},
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_interval, use_query},
@@ -29,12 +29,15 @@ use crate::{
 
 const POLL_INTERVAL: Duration = Duration::from_secs(15);
 const MARKERS: [(Marker, &str); 2] = [(Marker::Change, "e-change"), (Marker::Fault, "e-fault")];
+const BAND: &str = "e-operation";
 
 /// The state that this page's components share.
 #[derive(Clone)]
 struct PageState {
     page: Arc<TimelinePage>,
     axis: TimeAxis,
+    /// The names of the enlarged charts. They outlive a refresh.
+    enlarged: ArcRwSignal<Vec<&'static str>>,
 }
 
 impl PageState {
@@ -43,8 +46,19 @@ impl PageState {
         self.axis.url(&self.page.window.select(at))
     }
 
-    /// Renders a plot, with the events marked on it.
+    /// Returns the points during which an operation ran.
+    fn band(&self, row: &OperationRow) -> Range<usize> {
+        let series = &self.page.series;
+        let end = row.ended_at.unwrap_or(self.page.window.now);
+        series.point(row.requested_at).unwrap_or(0)..series.point(end).map_or(series.points, |point| point + 1)
+    }
+
+    /// Renders a plot, with the operations behind it and the other events marked on it.
     fn plot(&self, label: String, mut paths: Vec<(String, String)>) -> AnyView {
+        let bands: String = self.page.operations.iter().map(|row| band_path(self.band(row))).collect();
+        if !bands.is_empty() {
+            paths.insert(0, (BAND.to_owned(), bands));
+        }
         for (marker, class) in MARKERS {
             let events = self.page.marked.iter().filter(|(_, event)| event.marker() == Some(marker));
             let data: String = events.filter_map(|(at, _)| self.page.series.point(*at)).map(vertical_line).collect();
@@ -62,6 +76,7 @@ pub fn Timeline() -> impl IntoView {
     let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_timeline(name, query));
     let input = TimeInput::default();
     let toggled = Toggled::default();
+    let enlarged = ArcRwSignal::default();
     let polled_input = input.clone();
     use_interval(POLL_INTERVAL, move || {
         let is_live = query.with_untracked(|query| query.at.is_empty() && query.to.is_empty() && query.before.is_empty());
@@ -72,7 +87,11 @@ pub fn Timeline() -> impl IntoView {
     let body = move |page: TimelinePage| {
         let href = routes::timeline_in(&page.ensemble, &TimeQuery::default());
         let axis = TimeAxis { window: Arc::new(page.window.clone()), page: href, input: input.clone() };
-        body(&PageState { page: Arc::new(page), axis }, &toggled, query.with_untracked(|query| query.before.is_empty()))
+        body(
+            &PageState { page: Arc::new(page), axis, enlarged: ArcRwSignal::clone(&enlarged) },
+            &toggled,
+            query.with_untracked(|query| query.before.is_empty()),
+        )
     };
     view! {
         <PageTitle text=text.title/>

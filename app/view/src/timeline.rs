@@ -5,6 +5,7 @@ pub mod range;
 
 use menagerie_model::{
     EnsembleName, MyId, Timestamp,
+    operations::OperationRow,
     timeline::{
         Entry,
         past::PastState,
@@ -82,7 +83,9 @@ pub struct TimelinePage {
     pub groups: Vec<EntryGroup>,
     /// The cursor for older events, if there might be any.
     pub older: Option<Timestamp>,
-    /// The first event for each marker and point, oldest first.
+    /// The operations that were requested in the range. Charts shade the time of each.
+    pub operations: Vec<OperationRow>,
+    /// The first event for each marker and point, oldest first. It lacks the changes during an operation.
     pub marked: Vec<Entry>,
     /// Set if the range has too many events to mark those before this time.
     pub marked_since: Option<Timestamp>,

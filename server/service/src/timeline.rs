@@ -6,6 +6,7 @@ pub(crate) mod time_window;
 use std::{cmp::Reverse, collections::HashSet, ops::Range};
 
 use menagerie_core::{
+    config::PrometheusConfig,
     context::RequestContext,
     error::{LogError, Result},
     time_zone::Zone,
@@ -13,8 +14,9 @@ use menagerie_core::{
 use menagerie_integrations::prometheus::Prometheus;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb,
+    operations::OperationRow,
     timeline::{
-        Entry, Event,
+        Entry, Event, Marker,
         past::PastState,
         series::{Metric, Series},
     },
@@ -29,7 +31,7 @@ use menagerie_view::timeline::{
 
 use super::timeline::{
     time_param::parse_time,
-    time_window::{page_window, resolve_window},
+    time_window::{page_window, resolve_window, starting_at},
 };
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are sought in up to `MAX_SEARCHED_ENTRIES`.
@@ -59,12 +61,20 @@ struct History {
 impl TimelineService {
     pub async fn get_timeline_page(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
         self.authorize_timeline(cx, name).await?;
-        let window = page_window(&query.time(), self.clock.now())?;
+        let mut window = page_window(&query.time(), self.clock.now())?;
         let range = window.from..window.to;
         let since = self.ensembles().timeline_start(&cx.rights(), name);
-        let (mut history, (series, prometheus_failed)) =
+        let (mut history, (mut series, prometheus_failed)) =
             tokio::try_join!(self.read_history(name, since, &range, MAX_SEARCHED_ENTRIES), self.load_series(name, since, window.series()))?;
-        let marked = marked_entries(&history.entries.items, &series);
+        // A shorter range would lose what Prometheus has added, or hide that it has failed.
+        if self.backfill_source(name, &series).is_none()
+            && let Some(shorter) = data_start(&history.entries, &series).and_then(|start| starting_at(&window, start))
+        {
+            window = shorter;
+            (series, _) = self.load_series(name, since, window.series()).await?;
+        }
+        let operations = operations_in(&history.entries.items);
+        let marked = marked_entries(&history.entries.items, &operations, &series);
         let marked_since = history.entries.older;
         let mut members = std::mem::take(&mut history.members);
         if let Some(before) = parse_time("before", &query.before)? {
@@ -104,6 +114,7 @@ impl TimelineService {
             yesterday,
             groups,
             older,
+            operations,
             marked,
             marked_since,
             members,
@@ -163,13 +174,17 @@ impl TimelineService {
     /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also returns whether that query failed.
     async fn load_series(&self, name: &EnsembleName, since: Timestamp, window: Series) -> Result<(Series, bool)> {
         let mut series = self.store.read_series(name, window).await?;
-        let needs_backfill = series.step_ms * CHART_POINTS > DAY && series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
-        let source = if needs_backfill { self.config.prometheus_for(&name.cluster) } else { None };
+        let has_gaps = || series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
+        let source = self.backfill_source(name, &series).filter(|_| has_gaps());
         let Some((source, status)) = source.zip(self.status_of(name).ok()) else { return Ok((series.without_before(since), false)) };
         let pods: Vec<_> = status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
         let past = Prometheus(source).history(&name.namespace, &pods, &series).await;
         past.iter().for_each(|past| series.fill_gaps(past));
         Ok((series.without_before(since), past.is_err()))
+    }
+
+    fn backfill_source(&self, name: &EnsembleName, series: &Series) -> Option<&PrometheusConfig> {
+        if series.step_ms * CHART_POINTS > DAY { self.config.prometheus_for(&name.cluster) } else { None }
     }
 
     /// Lists events, newest first.
@@ -240,13 +255,63 @@ impl TimelineService {
     }
 }
 
-/// Returns the first event for each marker and point of `series`, oldest first.
-fn marked_entries(entries: &[Entry], series: &Series) -> Vec<Entry> {
+/// Returns the time of the first measurement or event, unless there are none, or older events are unread.
+fn data_start(entries: &Entries, series: &Series) -> Option<Timestamp> {
+    if entries.older.is_some() {
+        return None;
+    }
+    let measured_at = series.at(series.lines.iter().filter_map(|line| line.values.iter().position(Option::is_some)).min()?);
+    Some(entries.items.last().map_or(measured_at, |(at, _)| measured_at.min(*at)))
+}
+
+fn operations_in(entries: &[Entry]) -> Vec<OperationRow> {
+    entries.iter().filter_map(|(_, event)| if let Event::Operation(row) = event { Some(row.clone()) } else { None }).collect()
+}
+
+/// Returns the first event for each marker and point of `series`, oldest first. The band of an operation stands for the changes during it.
+fn marked_entries(entries: &[Entry], operations: &[OperationRow], series: &Series) -> Vec<Entry> {
+    let is_in_band =
+        |at: Timestamp| operations.iter().any(|row| row.requested_at.floor_to_second() <= at && row.ended_at.is_none_or(|end| at <= end));
     let mut taken = HashSet::new();
-    entries
-        .iter()
-        .rev()
-        .filter(|(at, event)| event.marker().is_some_and(|marker| taken.insert((marker, series.point(*at)))))
-        .cloned()
-        .collect()
+    let mut marked = Vec::new();
+    for (at, event) in entries.iter().rev() {
+        let Some(marker) = event.marker() else { continue };
+        if (marker == Marker::Fault || !is_in_band(*at)) && taken.insert((marker, series.point(*at))) {
+            marked.push((*at, event.clone()));
+        }
+    }
+    marked
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_model::{OperationId, actions::ActionKind, operations::OperationState, timeline::MemberEvent};
+
+    use super::*;
+
+    #[test]
+    fn operation_hides_the_markers_of_its_changes_but_not_of_faults() {
+        let at = |minute: i64| Timestamp::from_ms(minute * MINUTE);
+        let member = |minute, event| (at(minute), Event::Member { pod: "zk-0".into(), event });
+        let restart = OperationRow {
+            id: OperationId("1".into()),
+            ensemble: EnsembleName::new("alpha", "orders", "zk"),
+            action: ActionKind::Restart,
+            sizes: None,
+            state: OperationState::Succeeded,
+            done: 1,
+            steps: 1,
+            requested_by: "mei".into(),
+            requested_at: at(10).plus_ms(500),
+            ended_at: Some(at(20)),
+        };
+        let entries = [
+            member(21, MemberEvent::PodDeleted),
+            member(15, MemberEvent::Restarted(None)),
+            member(12, MemberEvent::PodDeleted),
+            (at(10), Event::Operation(restart)),
+        ];
+        let marked = marked_entries(&entries, &operations_in(&entries), &Series::new(at(0), HOUR, MINUTE));
+        assert_eq!(marked.into_iter().map(|(time, _)| time).collect::<Vec<_>>(), [at(15), at(21)]);
+    }
 }

@@ -79,7 +79,9 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     about_member: |myid, text| message!("Member {myid}: {text}", "成员 {myid}：{text}"),
     peak: text!("peak", "峰值"),
     yesterday: text!("a day earlier", "前一天"),
-    markers: [text!("change", "变更"), text!("fault or alert", "故障或告警")],
+    operation: text!("operation", "操作"),
+    enlarge: text!("Enlarge", "放大图表"),
+    markers: [text!("other change", "其他变更"), text!("fault or alert", "故障或告警")],
     marked_since: |time| {
         message!("Only events since {time} are marked. Zoom in for earlier ones.", "仅标出 {time} 之后的事件，放大可查看更早的事件。")
     },

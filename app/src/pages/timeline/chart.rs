@@ -1,22 +1,26 @@
 //! A chart for each metric that the members report, with a line for each member and one for the previous day.
 
-use leptos::prelude::*;
+use leptos::{prelude::*, web_sys::Event};
 use menagerie_i18n::{time::Span, timeline::quantity};
 use menagerie_model::{
-    timeline::series::{Metric, Series},
+    timeline::series::{Line, Metric},
     znodes::escape_invisible,
 };
+use menagerie_view::timeline::PathSeries;
 
-use super::{MARKERS, PageState, roles::legend_item};
+use super::{BAND, MARKERS, PageState, roles::legend_item};
 use crate::{
     adaptations::{erased, reactive},
     components::{
         MemberName,
-        chart_geometry::{axis_max, member_paths, step_path},
+        chart_geometry::{axis_max, step_path},
         member_class, time_labels,
     },
     i18n::{messages, punctuation},
+    ui::{Icon, IconName},
 };
+
+const YESTERDAY: &str = "yesterday";
 
 #[component]
 pub(super) fn Charts(timeline: PageState) -> impl IntoView {
@@ -33,7 +37,8 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
         <div class="charts">{charts}</div>
         <p class="more">
             {members.map(|myid| view! { <MemberName myid/> }).collect_view()}
-            {(!page.yesterday.is_empty()).then(|| legend_item("yesterday", text.yesterday))}
+            {(!page.yesterday.is_empty()).then(|| legend_item(YESTERDAY, text.yesterday))}
+            {(!page.operations.is_empty()).then(|| legend_item(BAND, text.operation))}
             {markers.map(|(marker, class)| legend_item(class, text.markers[marker as usize])).collect_view()}
             <span>{(text.peaks)(&(messages().time.span)(Span::from_secs(page.series.step_ms / 1_000)))} {punctuation().space} {mntr_hint}</span>
             {page.marked_since.map(|since| view! { <span>{(text.marked_since)(&page.window.format(since))}</span> })}
@@ -42,60 +47,99 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
     }
 }
 
-fn chart(timeline: &PageState, metric: Metric) -> Option<impl IntoView + use<>> {
-    let name = messages().timeline.metric(metric);
+fn chart(timeline: &PageState, metric: Metric) -> Option<AnyView> {
+    let text = &messages().timeline;
     let page = &timeline.page;
-    let peak = page.series.peaks(metric).into_iter().flatten().max()?;
-    let yesterday = page.yesterday.iter().find(|(other, _)| *other == metric).map_or(&[][..], |(_, values)| values);
-    let max = axis_max(yesterday.iter().flatten().copied().fold(peak, u32::max));
-    let mut paths = vec![("yesterday".to_owned(), step_path(yesterday, max))];
-    paths.extend(member_paths(&page.series, metric, max));
+    let line = |line: &Line| ChartLine { class: member_class(line.myid), label: (text.member)(line.myid), values: line.values.clone() };
+    let mut lines: Vec<ChartLine> = page.series.lines_for(metric).map(line).collect();
+    let peak = lines.iter().filter_map(ChartLine::peak).max()?;
+    let yesterday = page.yesterday.iter().find(|(other, _)| *other == metric);
+    lines.extend(yesterday.map(|(_, values)| ChartLine { class: YESTERDAY, label: text.yesterday.to_owned(), values: values.clone() }));
+    Some(figure(timeline, text.metric(metric), metric, peak, lines, None))
+}
+
+/// Renders a line for each of the busiest top-level znodes, and below it their peaks.
+fn path_chart(timeline: &PageState, metric: Metric, name: &'static str) -> Option<AnyView> {
+    let line = |(hue, path): (u8, &PathSeries)| ChartLine {
+        class: member_class(hue),
+        label: escape_invisible(&path.path),
+        values: path.series.peaks(metric),
+    };
+    let lines: Vec<ChartLine> = (1..).zip(&timeline.page.paths).map(line).filter(|line| line.peak() > Some(0)).collect();
+    let peak = lines.iter().filter_map(ChartLine::peak).max()?;
+    let legend = lines.iter().map(|line| line.row(metric, line.peak())).collect_view();
+    Some(figure(timeline, name, metric, peak, lines, Some(erased(view! { <ul class="values">{legend}</ul> }))))
+}
+
+struct ChartLine {
+    /// Gives it its colour.
+    class: &'static str,
+    label: String,
+    values: Vec<Option<u32>>,
+}
+
+impl ChartLine {
+    fn peak(&self) -> Option<u32> {
+        self.values.iter().flatten().copied().max()
+    }
+
+    fn row(&self, metric: Metric, value: Option<u32>) -> AnyView {
+        let value = value.map_or_else(|| "–".to_owned(), |value| quantity(metric, value));
+        let class = format!("member-name {}", self.class);
+        erased(view! { <li><span class=class title=self.label.clone()>{self.label.clone()}</span><strong>{value}</strong></li> })
+    }
+}
+
+fn figure(timeline: &PageState, name: &'static str, metric: Metric, peak: u32, lines: Vec<ChartLine>, legend: Option<AnyView>) -> AnyView {
+    let max = axis_max(lines.iter().filter_map(ChartLine::peak).fold(peak, u32::max));
+    let paths = lines.iter().map(|line| (format!("series {}", line.class), step_path(&line.values, max))).collect();
+    let ticks = [max, max / 2, 0].map(|value| view! { <span>{quantity(metric, value)}</span> });
     let state = timeline.clone();
-    let readout = reactive(move || highest(&state.page.series, metric, state.axis.input.cursor.get()));
-    Some(view! {
+    let tooltip = reactive(move || tooltip(&state, metric, &lines));
+    erased(view! {
         <figure>
-            <figcaption><h3>{name}</h3>{readout}</figcaption>
-            <span class="axis">{quantity(metric, max)}</span>
-            {timeline.plot(name.into(), paths)}
-            {time_labels(&page.window, 2)}
+            <figcaption>
+                <h3>{name}</h3>
+                <span class="dim">{messages().timeline.peak}</span>
+                <strong>{quantity(metric, peak)}</strong>
+                {enlarge_switch(timeline, name)}
+            </figcaption>
+            <div class="graph">
+                <div class="ticks-y" aria-hidden="true">{ticks}</div>
+                <div class="area">{timeline.plot(name.into(), paths)}{tooltip}</div>
+                {time_labels(&timeline.page.window, 2)}
+            </div>
+            {legend}
         </figure>
     })
 }
 
-/// Renders a line for each of the busiest top-level znodes, and below it their values at the cursor, or their peaks.
-fn path_chart(timeline: &PageState, metric: Metric, name: &'static str) -> Option<AnyView> {
-    let paths =
-        (1..).zip(&timeline.page.paths).map(|(hue, path)| (member_class(hue), escape_invisible(&path.path), path.series.peaks(metric)));
-    let lines: Vec<_> = paths.filter(|(.., values)| values.iter().flatten().any(|value| *value > 0)).collect();
-    let max = axis_max(lines.iter().flat_map(|(.., values)| values.iter().flatten()).copied().max()?);
-    let plot = timeline.plot(name.into(), lines.iter().map(|(hue, _, values)| (format!("series {hue}"), step_path(values, max))).collect());
-    let cursor = timeline.axis.input.cursor.clone();
-    let is_peak = cursor.clone();
-    let caption = reactive(move || is_peak.get().is_none().then_some(messages().timeline.peak));
-    let legend = reactive(move || {
-        let item = |(hue, path, values): &(&str, String, Vec<Option<u32>>)| {
-            let value = cursor.get().map_or_else(|| values.iter().flatten().copied().max(), |point| *values.get(point)?);
-            let value = value.map_or_else(|| "–".to_owned(), |value| quantity(metric, value));
-            view! { <li><span class=format!("member-name mono {hue}") title=path.clone()>{path.clone()}</span><strong>{value}</strong></li> }
-        };
-        lines.iter().map(item).collect::<Vec<_>>()
-    });
-    Some(erased(view! {
-        <figure>
-            <figcaption><h3>{name}</h3><span class="dim">{caption}</span></figcaption>
-            <span class="axis">{quantity(metric, max)}</span>
-            {plot}
-            {time_labels(&timeline.page.window, 2)}
-            <ul class="by-path">{legend}</ul>
-        </figure>
-    }))
+/// Renders the values at the cursor, which all charts share. It keeps to the side that the cursor isn't on.
+fn tooltip(timeline: &PageState, metric: Metric, lines: &[ChartLine]) -> Option<AnyView> {
+    let page = &timeline.page;
+    let point = timeline.axis.input.cursor.get()?;
+    let rows = lines.iter().map(|line| line.row(metric, line.values.get(point).copied().flatten())).collect_view();
+    let class = if point * 2 < page.series.points { "float chart-tip at-end" } else { "float chart-tip" };
+    Some(erased(
+        view! { <div class=class><span class="dim">{page.window.format(page.series.at(point))}</span><ul class="values">{rows}</ul></div> },
+    ))
 }
 
-/// Renders the highest value at the cursor with its member or, without a cursor, the peak of the whole range.
-fn highest(series: &Series, metric: Metric, cursor: Option<usize>) -> Option<impl IntoView + use<>> {
-    let points = cursor.map_or(0..series.points, |point| point..point + 1);
-    let (value, myid) =
-        series.lines_for(metric).filter_map(|line| Some((*line.values.get(points.clone())?.iter().flatten().max()?, line.myid))).max()?;
-    let note = if cursor.is_some() { view! { <MemberName myid/> }.into_any() } else { messages().timeline.peak.into_any() };
-    Some(view! { <span class="dim">{note}</span><strong>{quantity(metric, value)}</strong> })
+/// The style sheet enlarges the chart whose box is checked, so that works without scripts.
+fn enlarge_switch(timeline: &PageState, name: &'static str) -> AnyView {
+    let label = messages().timeline.enlarge;
+    let enlarged = timeline.enlarged.clone();
+    let is_enlarged = enlarged.with_untracked(|enlarged| enlarged.contains(&name));
+    let toggle = move |event: Event| {
+        enlarged.update(|enlarged| {
+            enlarged.retain(|other| *other != name);
+            enlarged.extend(event_target_checked(&event).then_some(name));
+        });
+    };
+    erased(view! {
+        <label class="enlarge btn plain icon s" title=label>
+            <input type="checkbox" checked=is_enlarged aria-label=format!("{label}{}{name}", punctuation().colon) on:change=toggle/>
+            <Icon name=IconName::Enlarge/>
+        </label>
+    })
 }

@@ -38,12 +38,13 @@ pub(super) fn Roles(timeline: PageState) -> impl IntoView {
     }
 }
 
-/// Returns the time at the cursor, and the events that are marked near it.
+/// Returns the time at the cursor, the operation that ran then, and the events that are marked near it.
 fn readout(timeline: &PageState) -> Option<String> {
     let page = &timeline.page;
     let cursor = timeline.axis.input.cursor.get()?;
     let near = page.marked.iter().filter(|(at, _)| page.series.point(*at).is_some_and(|point| point.abs_diff(cursor) <= 1));
     let mut parts = vec![page.window.zone.format(page.series.at(cursor))];
+    parts.extend(page.operations.iter().filter(|row| timeline.band(row).contains(&cursor)).map(messages().operation.action));
     parts.extend(near.map(|entry| describe(page, entry).0));
     Some(parts.join(" · "))
 }

@@ -118,12 +118,17 @@ impl TimeWindow {
 
     /// Returns the query for the next shorter preset span, if there is one.
     pub fn zoomed_in(&self) -> Option<TimeQuery> {
-        RANGES.into_iter().rfind(|(_, span)| *span < self.span_ms()).map(|range| self.resized(range))
+        RANGES.into_iter().rfind(|(_, span)| *span < self.chosen_span_ms()).map(|range| self.resized(range))
     }
 
     /// Returns the query for the next longer preset span, if there is one.
     pub fn zoomed_out(&self) -> Option<TimeQuery> {
-        RANGES.into_iter().find(|(_, span)| *span > self.span_ms()).map(|range| self.resized(range))
+        RANGES.into_iter().find(|(_, span)| *span > self.chosen_span_ms()).map(|range| self.resized(range))
+    }
+
+    /// Returns the span of the preset, which is longer than the window if that starts with the data.
+    fn chosen_span_ms(&self) -> i64 {
+        RANGES.into_iter().find(|(key, _)| *key == self.query.range).map_or(self.span_ms(), |(_, span)| span)
     }
 
     /// Keeps the present, the selected time or else the middle in view.

@@ -48,6 +48,16 @@ pub(crate) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> 
     Ok(TimeWindow { from, to, at, query, zone: zone.offsets(&period), error: None, now })
 }
 
+/// Shortens a preset range that ends now, if more than a tenth of it precedes `start`. It keeps its query, so it grows with the data.
+pub(crate) fn starting_at(window: &TimeWindow, start: Timestamp) -> Option<TimeWindow> {
+    if !window.is_live() || window.query.range.is_empty() || start <= window.from.plus_ms(window.span_ms() / 10) {
+        return None;
+    }
+    let latest = window.now.floor_to_second().plus_ms(1_000);
+    let (from, to) = clamp(start, latest, latest);
+    Some(TimeWindow { from, to, ..window.clone() })
+}
+
 /// Orders two times, and makes their range one of a permitted length that ends by `latest`.
 fn clamp(first: Timestamp, second: Timestamp, latest: Timestamp) -> (Timestamp, Timestamp) {
     let requested = (second.ms() - first.ms()).abs();
@@ -102,6 +112,19 @@ mod tests {
             assert!(charted.start <= window.from && window.to <= charted.end, "{query}");
             let elsewhere = resolve(&TimeQuery { tz: "Asia/Tokyo".into(), ..window.query });
             assert_eq!((elsewhere.from, elsewhere.to), (utc(from), utc(to)), "another zone moved {query}");
+        }
+    }
+
+    #[test]
+    fn only_a_preset_that_ends_now_starts_with_the_data() {
+        for (query, start, from) in [
+            ("range=7d", "2026-12-25T10:00", Some("2026-12-25T10:00")),
+            ("", "2026-12-25T11:59", Some("2026-12-25T11:55:06")),
+            ("", "2026-12-25T11:02", None),
+            ("from=2026-12-25T09:00", "2026-12-25T11:00", None),
+            ("at=2026-12-25T11:58", "2026-12-25T11:50", None),
+        ] {
+            assert_eq!(starting_at(&window(query), utc(start)).map(|window| window.from), from.map(utc), "{query}");
         }
     }
 

@@ -50,9 +50,7 @@ async fn charts_show_roles_peaks_gaps_and_previous_day() {
     database.store.save_series(&[incident(), yesterday].map(|series| (name.clone(), PackedSeries::pack(&series).unwrap()))).await.unwrap();
 
     let page = server.get(&format!("{url}/timeline?range=1h&at={}", NOON.plus_ms(30 * MINUTE).rfc3339())).await.text().await.unwrap();
-    let chart_parts =
-        Regex::new(r#"(?s)<figcaption>.*?</figcaption>|<svg role="img".*?</svg>|<(span|div) class="axis">.*?</(span|div)>(</div>)?"#)
-            .unwrap();
+    let chart_parts = Regex::new(r#"(?s)<h3>.*?</strong>|<svg role="img".*?</svg>|<div [^>]*class="(axis|ticks-y)".*?</div>"#).unwrap();
     let hydration_markers = Regex::new("<!(--[^>]*)?>").unwrap();
     let rendered: Vec<_> =
         chart_parts.find_iter(&page).map(|part| hydration_markers.replace_all(part.as_str(), "").replace("<path", "\n  <path")).collect();
