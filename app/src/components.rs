@@ -61,7 +61,7 @@ pub use page_title::PageTitle;
 pub use palette::{PaletteState, palette_results};
 pub use plan::{BulkPlanView, Confirming, PlanForm, PlanPreview, PlanView, diff_line, plan_page, use_confirming, values_to_deploy};
 pub use policy_checks::PolicyChecks;
-pub use quorum_bar::{LargeQuorumBar, MemberCell, QuorumBarView};
+pub use quorum_bar::{LargeQuorumBar, MemberCell, QuorumBarView, QuorumLegend};
 pub use reason_field::ReasonField;
 pub use remedies::remedy_buttons;
 pub use request_table::{RequestTable, request_state};

@@ -89,3 +89,18 @@ pub fn MemberCell(cell: VoterState, votes: bool) -> impl IntoView {
     let group = if votes { Either::Left(view! { <span>{cell}</span> }) } else { Either::Right(view! { <span class="obs">{cell}</span> }) };
     view! { <span class="qs" aria-hidden="true">{group}</span> }
 }
+
+/// Explains the symbols of the bar.
+#[component]
+pub fn QuorumLegend() -> impl IntoView {
+    let text = &messages().quorum_bar;
+    let item = |cell: VoterState, votes: bool, label: &'static str| view! { <li><MemberCell cell votes/>{label}</li> };
+    let voters = text.legend.into_iter().map(|(cell, label)| item(cell, true, label)).collect_view();
+    view! {
+        <ul class="legend" aria-label=messages().fleet.quorum>
+            {voters}
+            {item(VoterState::Follower, false, text.observer)}
+            <li><span class="qs" aria-hidden="true"><i></i></span>{text.divider}</li>
+        </ul>
+    }
+}

@@ -13,6 +13,9 @@ pub struct QuorumBarMessages {
     pub observers: fn(u64) -> String,
     /// For example `survives 1`.
     pub survives: fn(&QuorumBar) -> String,
+    pub legend: [(VoterState, &'static str); 7],
+    pub observer: &'static str,
+    pub divider: &'static str,
 }
 
 pub(crate) enum Description {

@@ -25,7 +25,7 @@ use self::{
 };
 use crate::{
     adaptations::reactive,
-    components::{Forbidden, PageTitle},
+    components::{Forbidden, PageTitle, QuorumLegend},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe, use_announcer, use_clock, use_live, use_query},
@@ -74,11 +74,11 @@ fn Body(
             .map(|cluster| view! { <Forbidden cluster=cluster.name missing=cluster.forbidden/> })
             .collect_view()
     });
+    let has_rows = !page.rows.is_empty();
     let can_create = page.can_create;
     let empty = page.rows.is_empty().then(|| view! { <EmptyFleet page=(*page).clone() query=query.clone()/> });
     let is_selectable = page.can_change && page.rows.len() > 1;
-    let table =
-        (!page.rows.is_empty()).then(|| view! { <Table state=state.clone() query=query.clone() page=page.page is_selectable refetch/> });
+    let table = has_rows.then(|| view! { <Table state=state.clone() query=query.clone() page=page.page is_selectable refetch/> });
     view! {
         <div class="view fleet-page">
         <Alarm state=state.clone() refetch/>
@@ -91,9 +91,10 @@ fn Body(
             {table}
             {empty}
         </section>
-        <p class="row dim small">
-            <a href=routes::objects().to_string()>{messages().shell.objects}</a>
-        </p>
+        <div class="row dim small">
+            {has_rows.then(QuorumLegend)}
+            <a class="end" href=routes::objects().to_string()>{messages().shell.objects}</a>
+        </div>
         </div>
     }
 }

@@ -5,6 +5,17 @@ use crate::ensemble::quorum_bar::{Description, Needed, QuorumBarMessages, Spare,
 
 pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
     describe,
+    legend: [
+        (VoterState::Leader, text!("leader", "Leader")),
+        (VoterState::Follower, text!("follower", "Follower")),
+        (VoterState::Lagging, text!("lags", "落后")),
+        (VoterState::Syncing, text!("syncs", "同步中")),
+        (VoterState::Electing, text!("elects", "选举中")),
+        (VoterState::Down, text!("down", "宕机")),
+        (VoterState::Unknown, text!("unknown", "未知")),
+    ],
+    observer: text!("observer", "观察者"),
+    divider: text!("a quorum needs those to its left", "其左侧为法定人数所需的成员"),
     needed: |bar| match Needed::choose(bar) {
         Needed::ByWeight => message!("counted by weight", "按权重计算"),
         Needed::Majority => message!("{} needed", "需要 {}", bar.needed),
