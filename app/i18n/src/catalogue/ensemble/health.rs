@@ -4,7 +4,7 @@ use crate::ensemble::health::HealthMessages;
 
 pub const HEALTH: HealthMessages = HealthMessages {
     label: |health| match health {
-        Health::NoQuorum => text!("No quorum", "无法定人数"),
+        Health::NoQuorum => text!("No quorum", "失去法定人数"),
         Health::AtRisk => text!("At risk", "有风险"),
         Health::Degraded => text!("Degraded", "降级"),
         Health::Unknown => text!("Unknown", "未知"),

@@ -39,7 +39,7 @@ fn size_choice(key: &'static str, name: &'static str, hint: String, rule: Rule, 
     let choice = view! {
         <label>
             <b><input type="radio" name="preset" value=key checked=is_selected/>{name}</b>
-            <span class="soft small wraps">{hint}</span>
+            <span class="soft small">{hint}</span>
             {note}
         </label>
     };

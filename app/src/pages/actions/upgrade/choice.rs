@@ -82,7 +82,7 @@ fn version_option(choice: UpgradeChoice, proposed: Option<&str>) -> impl IntoVie
                 {choice.version}
             </b>
             <span class="soft small" data-s=shape.map(Shape::key)>{(text.change)(choice.change)}</span>
-            <span class="dim small mono wraps">{choice.image}</span>
+            <span class="dim small mono">{choice.image}</span>
         </label>
     }
 }
