@@ -55,7 +55,7 @@ async fn all_urls_start_with_base_path() {
     assert_eq!(response.0, "/a/menagerie/audit?open=3");
     assert!(response.1.unwrap().contains("Path=/a/menagerie"), "the cookie is hidden from other applications on the host");
     let audit = get_text(&client, &format!("{base_url}/audit")).await;
-    assert!(audit.contains("href=\"/a/menagerie/operations\""), "{audit}");
+    assert!(audit.contains("href=\"/a/menagerie/changes\""), "{audit}");
     let document: serde_json::Value = client.get(format!("{base_url}/api/v1/openapi.json")).send().await.unwrap().json().await.unwrap();
     assert_eq!(document["servers"][0]["url"], "/a/menagerie");
 }
