@@ -163,3 +163,88 @@ async fn jump_of_written_bytes_names_the_path() {
         () = wait_until("a jump names the path", 150, names_path) => {}
     }
 }
+
+impl Fixture {
+    /// Starts a member with so small a heap that a minute of growth supports a forecast. It equals `ZK_SERVER_HEAP`, or the size would be
+    /// unknown.
+    async fn with_small_heap() -> Self {
+        Self::start(EnsembleOptions { heap_mb: Some(96), zoo_cfg: "maxClientCnxns=0", ..EnsembleOptions::default() }).await
+    }
+
+    /// Calls `grow` ten times a second until a finding about growth has these words and this many clues. Returns that finding.
+    async fn grow_until_reported(&self, words: &str, clue_count: usize, mut grow: impl AsyncFnMut(u32)) -> Value {
+        let growth = async {
+            let mut ticks = tokio::time::interval(Duration::from_millis(100));
+            for step in 0.. {
+                ticks.tick().await;
+                grow(step).await;
+            }
+        };
+        let mut reported = Value::Null;
+        let is_reported = async || {
+            reported = self.find(&self.admin, "keeps_growing").await.unwrap_or_default();
+            reported["fact"].as_str().is_some_and(|fact| fact.starts_with(words))
+                && reported["diagnosis"]["evidence"].as_array().map_or(0, Vec::len) >= clue_count
+        };
+        let description = format!("a finding says {words:?}");
+        tokio::select! {
+            () = growth => {}
+            () = wait_until(&description, 200, is_reported) => {}
+        }
+        reported
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn growing_branch_fires_an_alert_and_leads_to_its_clean_up() {
+    let fixture = Fixture::with_small_heap().await;
+    let at_once = json!({"scope": "*", "rule": "growth", "limit": 7, "seconds": 1});
+    assert_eq!(fixture.admin.post("/alert-thresholds", &at_once).await.0, 201);
+    let editor = api_client(&fixture.server, "editor", "*").await;
+    let client = fixture.connect().await;
+    for path in ["/app", "/app/config", "/app/jobs"] {
+        create(&client, path).await.unwrap();
+    }
+    let mode = CreateMode::PersistentSequential.with_acls(Acls::anyone_all());
+    let mut add_job = async |_| _ = client.create("/app/jobs/job-", &[0; 12_000], &mode).await.unwrap();
+
+    let finding = fixture.grow_until_reported("The znodes keep growing", 1, &mut add_job).await;
+    assert!(finding["fact"].as_str().unwrap().ends_with("could fill a member's heap in about 1 h."), "{finding}");
+    assert_eq!(clues(&finding), [Some("/app/jobs")]);
+    let page = fixture.server.get(&fixture.url()).await.text().await.unwrap();
+    assert!(page.contains("/znodes/clear?path=%2Fapp%2Fjobs") || page.contains("/znodes/clear?path=/app/jobs"), "{page}");
+
+    let fires = async || {
+        add_job(0).await;
+        fixture.admin.get("/alerts").await.1["items"].as_array().unwrap().iter().any(|alert| alert["rule"] == "growth")
+    };
+    wait_until("the alert fires", 60, fires).await;
+    let clear = json!({ "path": "/app/jobs", "confirm": "jobs", "keepNewest": 10, "reason": "x" });
+    assert_eq!(editor.post(&format!("{}/znode/clear", fixture.url()), &clear).await.0, 200);
+    fixture.await_end("keeps_growing").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn growing_watches_give_the_time_until_the_heap_is_full() {
+    let fixture = Fixture::with_small_heap().await;
+    let client = fixture.connect().await;
+    let mut watchers = Vec::new();
+    let leak = async |step| {
+        let watches = (0..25).map(|n| client.check_and_watch_stat(&format!("/missing-{step}-{n}")));
+        watchers.push(futures::future::try_join_all(watches.collect::<Vec<_>>()).await.unwrap());
+    };
+    // A member that has this many is asked for their holders only on request.
+    let finding = fixture.grow_until_reported("Watches keep growing", 0, leak).await;
+    assert!(finding["fact"].as_str().unwrap().ends_with("could fill a member's heap in about 1 h."), "{finding}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn growing_sessions_name_their_address() {
+    let fixture = Fixture::with_small_heap().await;
+    let address = fixture.ensemble.client_address().await;
+    let connector = connector();
+    let mut clients = Vec::new();
+    let leak = async |_| clients.extend(futures::future::try_join_all((0..2).map(|_| connector.clone().connect(&address))).await.unwrap());
+    let finding = fixture.grow_until_reported("Sessions keep growing", 1, leak).await;
+    assert!(clues(&finding)[0].is_some_and(|holder| holder.starts_with("127.")), "{finding}");
+}
