@@ -66,7 +66,7 @@ impl PathsBySession {
         for line in lines {
             match (line.strip_prefix('\t'), session) {
                 (Some(path), Some(session)) => paths.add(session, path),
-                _ => match parse_session_id(line.trim_end_matches(':')) {
+                _ => match parse_session_id(line.trim_end_matches(':')).filter(|id| *id != 0) {
                     Some(id) => session = Some(id),
                     None => break,
                 },
