@@ -1,6 +1,6 @@
 //! Names the client behind a session: from the members' lists while it is connected, and otherwise from what the survey has recorded.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_model::{
@@ -77,19 +77,22 @@ impl EnsembleService {
     /// Adds each session's pod and user, and labels those of other replicas.
     async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
         self.resolve_client_pods(name, sessions).await;
-        let known = self.recall_sessions(name, sessions).await;
+        let known = self.recall_sessions(name, sessions).await.unwrap_or_default();
         add_records(sessions, &known);
     }
 
-    /// Like [`Self::describe_sessions`] for the whole list, whose records are cached.
+    /// Like [`Self::describe_sessions`] for the whole list, whose records are cached. If Postgres doesn't answer, the earlier ones stay.
     pub(super) async fn describe_all_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession], max_age: Duration) {
         self.resolve_client_pods(name, sessions).await;
-        let known = self.ensemble.client_cache.known.get(name, max_age, |_| self.recall_sessions(name, sessions)).await;
+        let recall = async |previous: Option<Arc<BTreeMap<String, KnownClient>>>| {
+            self.recall_sessions(name, sessions).await.or_else(|| previous.as_deref().cloned()).unwrap_or_default()
+        };
+        let known = self.ensemble.client_cache.known.get(name, max_age, recall).await;
         add_records(sessions, &known);
     }
 
-    async fn recall_sessions(&self, name: &EnsembleName, sessions: &[ClientSession]) -> BTreeMap<String, KnownClient> {
-        self.recall(name, &sessions.iter().map(|session| session.session.as_str()).collect::<Vec<_>>()).await.unwrap_or_default()
+    async fn recall_sessions(&self, name: &EnsembleName, sessions: &[ClientSession]) -> Option<BTreeMap<String, KnownClient>> {
+        self.recall(name, &sessions.iter().map(|session| session.session.as_str()).collect::<Vec<_>>()).await
     }
 
     /// Returns what is recorded of these sessions, by their ID in hex. The caller must have authorized the request.
