@@ -24,6 +24,7 @@ pub struct AlertsPage {
     /// The most urgent first.
     pub firing: AlertList,
     /// Those that no firing alert reports. Only the fleet's first page has them.
+    #[serde(default)]
     pub findings: FleetFindings,
     /// The rules of all alerts before filtering, each with the number that are firing.
     pub rules: Vec<(Rule, usize)>,

@@ -106,6 +106,7 @@ pub struct QueueEntry {
     pub session: String,
     pub client: Option<KnownClient>,
     /// Whether neither the members' lists nor the records have the session. It is false if they couldn't be read.
+    #[serde(default)]
     pub is_unseen: bool,
 }
 
