@@ -51,9 +51,14 @@ impl EnsembleService {
             .ok_or_debug("could not list the recent operations")
             .unwrap_or_default();
         let rights = cx.rights();
-        let abilities = self.actions().abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
+        let abilities = self.permitted_abilities(&rights, &status);
         let diagnoses = status.findings.iter().map(|finding| self.actions().diagnose_finding(Some(&rights), &status, finding)).collect();
         Ok(EnsembleSummary { status: (*status).clone(), diagnoses, abilities, operations, now: self.clock.now() })
+    }
+
+    /// Returns the ensemble's actions, with those blocked that the caller has no role for.
+    fn permitted_abilities(&self, rights: &Rights, status: &EnsembleStatus) -> Vec<ActionAvailability> {
+        self.actions().abilities(status).into_iter().map(|ability| apply_permissions(ability, rights, &status.name)).collect()
     }
 
     /// Loads an ensemble's page.

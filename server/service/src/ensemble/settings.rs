@@ -6,7 +6,7 @@ use menagerie_planner::security;
 use menagerie_view::ensemble::settings::SettingsPage;
 use tracing::debug;
 
-use super::{EnsembleService, apply_permissions, buttons::action_buttons};
+use super::{EnsembleService, buttons::action_buttons};
 
 impl EnsembleService {
     pub async fn get_settings_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<SettingsPage> {
@@ -17,8 +17,7 @@ impl EnsembleService {
             async { if security::is_offered(&status) { actions.read_security(cx, name).await.map(Some) } else { Ok(None) } };
         let (settings, pod_template, security) =
             tokio::join!(Box::pin(actions.get_settings(cx, name)), Box::pin(actions.read_pod_template(cx, name)), Box::pin(read_security));
-        let rights = cx.rights();
-        let abilities: Vec<_> = actions.abilities(&status).into_iter().map(|ability| apply_permissions(ability, &rights, name)).collect();
+        let abilities = self.permitted_abilities(&cx.rights(), &status);
         Ok(SettingsPage {
             name: name.clone(),
             settings: to_part(settings).map(|page| page.settings),
