@@ -43,19 +43,19 @@ fn body(page: &SettingsPage) -> AnyView {
     erased(view! {
         <div class="parts">
             <div class="stack gap">
-                {panel(page, "zookeeper", text.zookeeper, ActionKind::Configure, settings)}
-                {panel(page, "security", text.security, ActionKind::Security, security)}
+                {section(page, "zookeeper", text.zookeeper, ActionKind::Configure, settings)}
+                {section(page, "security", text.security, ActionKind::Security, security)}
             </div>
             <div class="stack gap">
-                {panel(page, "pod-template", messages().pod_template.title, ActionKind::PodTemplate, pod_template)}
-                {panel(page, "volumes", text.volumes, ActionKind::ExpandVolumes, volumes)}
+                {section(page, "pod-template", messages().pod_template.title, ActionKind::PodTemplate, pod_template)}
+                {section(page, "volumes", text.volumes, ActionKind::ExpandVolumes, volumes)}
             </div>
         </div>
     })
 }
 
 /// A blocked button still leads to its page, which gives the reason and the way forward.
-fn panel(page: &SettingsPage, id: &'static str, title: &'static str, action: ActionKind, content: AnyView) -> AnyView {
+fn section(page: &SettingsPage, id: &'static str, title: &'static str, action: ActionKind, content: AnyView) -> AnyView {
     let button = page.buttons.iter().find(|button| button.action == action);
     let reason = button.and_then(|button| button.blocker.as_ref()).map(|blocker| language().select(&blocker.reasons).clone());
     let icon = if button.is_some() && reason.is_none() { IconName::Edit } else { IconName::Lock };
