@@ -69,7 +69,9 @@ pub use help::{help, help_file, help_page};
 pub use list::ListQuery;
 pub use opensaola::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
 pub use page_kind::{PageKind, page_kind};
-pub use places::{Area, EnsembleTab, configured_versions, ensemble_page, is_in_section, settings, settings_section, setup_step};
+pub use places::{
+    Area, EnsembleTab, configured_versions, ensemble_page, follows_ensemble, is_in_section, settings, settings_section, setup_step,
+};
 pub use query::{clear_field, parse_query};
 pub use requests::{SubmitForm, bulk, bulk_of, changes, control_bulk, decide_request, request, requests};
 pub use runbook::Runbook;

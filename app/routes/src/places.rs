@@ -65,6 +65,11 @@ impl EnsembleTab {
     }
 }
 
+/// Returns whether an ensemble's page follows its event stream. The others show what was read when they opened.
+pub fn follows_ensemble(path: &str) -> bool {
+    !matches!(ensemble_page(path), "clients" | "logs" | "timeline" | "alerts" | "backups" | "changes" | "audit" | "settings")
+}
+
 /// Returns the segment after an ensemble's name, which is empty on its overview.
 pub fn ensemble_page(path: &str) -> &str {
     segments(path, ENSEMBLE_SEGMENTS)[0]

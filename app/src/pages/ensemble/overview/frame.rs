@@ -81,15 +81,9 @@ fn Head(frame: Frame, page: EnsemblePage) -> impl IntoView {
         LiveUpdate::Gone => frame.is_gone.set(true),
         _ => {}
     });
-    // These pages show what was read when they opened, so they must not claim to be live.
     let live = use_live();
     let path = use_path();
-    Effect::new(move |_| {
-        live.set_page_live(!matches!(
-            routes::ensemble_page(&path.get()),
-            "clients" | "logs" | "timeline" | "alerts" | "backups" | "changes" | "audit" | "settings"
-        ))
-    });
+    Effect::new(move |_| live.set_page_live(routes::follows_ensemble(&path.get())));
     let state = frame.follow(page);
     let operations = routes::changes(Some(&name), &Default::default()).to_string();
     let gone = reactive(move || {
