@@ -143,6 +143,8 @@ pub enum AuditAction {
     UploadBackup,
     /// Set or reset an ensemble's backup schedule.
     SetBackupSchedule,
+    /// Turn an ensemble's backups or shipped logs on or off.
+    SetBackupMode,
     /// Begin a rehearsal of a restore. Its operations have rows of their own.
     Rehearse,
     /// Set or remove an ensemble's rehearsal schedule.

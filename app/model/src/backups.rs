@@ -1,6 +1,7 @@
 //! Backups in a folder or a bucket, and their restores. This module has the portable ones, which are exports through the client API.
 
 pub mod exact;
+pub mod mode;
 pub mod past;
 pub mod schedule;
 pub mod stored;
@@ -155,8 +156,10 @@ impl Restore {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BackupBlocker {
-    /// No folder or bucket is configured for this ensemble.
+    /// The ensemble gets no backups of this kind.
     Off,
+    /// No folder or bucket is configured.
+    NoStorage,
     /// Another one is in progress.
     Running,
     /// No backup with that time exists.
@@ -183,7 +186,7 @@ pub enum BackupBlocker {
     SnapshotTooSoon,
     /// A lower retention would remove these stored backups, and that was not confirmed.
     DeletesBackups { count: u32, oldest: Timestamp, newest: Timestamp },
-    /// `backup.exact.ensembles` doesn't cover the ensemble, or there is no folder or bucket.
+    /// The ensemble gets no exact backups, or there is no folder or bucket.
     ExactOff,
     /// No exact backup has that time, and the shipped logs don't cover it.
     NotCovered,

@@ -7,6 +7,7 @@ mod create;
 mod earlier;
 mod exact;
 mod file;
+mod mode;
 mod replaced;
 mod restore;
 mod retention;
@@ -26,15 +27,15 @@ use menagerie_model::{
     access::{Rights, Scope},
     backups::{Backup, BackupBlocker, BackupState, Restore},
     error::AppError,
-    name::is_temporary,
 };
 use menagerie_state::metrics::LastBackup;
+use menagerie_store::BackupModes;
 use menagerie_view::backups::{
     page::{BackupSummary, BackupsPage},
     rehearsal::Rehearsals,
 };
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
-use tokio::sync::watch;
+use tokio::sync::{Mutex, watch};
 
 use super::ensemble::ownership::may_see_deleted;
 
@@ -81,6 +82,8 @@ pub struct Download {
 pub struct BackupCache {
     latest: watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>,
     schedules: watch::Sender<schedule::Schedules>,
+    modes: watch::Sender<Arc<BackupModes>>,
+    reading_modes: Mutex<()>,
     exact: exact::ExactCache,
     exports: slots::ExportSlots,
 }
@@ -97,6 +100,7 @@ struct LatestBackups {
 impl BackupService {
     /// Reloads the cache of latest backups and schedules.
     pub async fn refresh_backups(&self) -> Result<()> {
+        self.refresh_modes().await?;
         self.refresh_schedules().await?;
         self.refresh_exact_backups().await?;
         let mut cache: HashMap<EnsembleName, LatestBackups> = HashMap::new();
@@ -241,15 +245,21 @@ impl BackupService {
 
     /// Returns the storage for backup files, or an error if backups are disabled.
     pub fn archive(&self) -> Result<&dyn Archive> {
-        self.backups.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::Off))
+        self.backups.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::NoStorage))
+    }
+
+    /// Returns the error for an ensemble that gets no backups. Without storage, nobody can turn them on.
+    fn backups_are_off(&self) -> Error {
+        self.archive().err().unwrap_or_else(|| blocked(BackupBlocker::Off))
     }
 
     fn has_schedule(&self, name: &EnsembleName) -> bool {
-        self.is_backed_up(name) || self.has_exact_backups(name)
+        self.coverage(name).kinds().any()
     }
 
+    /// Returns whether the ensemble gets portable backups.
     pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
-        self.backups.archive.is_some() && !is_temporary(name) && self.config.backup.ensembles.iter().any(|scope| scope.covers(name))
+        self.coverage(name).kinds().portable
     }
 }
 

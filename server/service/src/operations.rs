@@ -27,7 +27,7 @@ use menagerie_view::{
 
 use super::actions::create::requested_name;
 
-pub(super) use self::confirm::{invalid, validate_reason, validate_reason_in};
+pub(super) use self::confirm::{invalid, validate_optional_reason, validate_reason, validate_reason_in};
 
 subject! {
     /// The use cases of starting, controlling and listing operations.

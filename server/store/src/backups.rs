@@ -3,6 +3,7 @@
 mod earlier;
 mod exact;
 mod log_chain;
+mod mode;
 mod rehearsal;
 mod restore;
 mod scan;
@@ -19,6 +20,7 @@ use super::{Error, Result, Store, error::run_query, sanitize_text};
 pub use self::{
     earlier::BackupGroup,
     log_chain::{LogChain, LogSegment},
+    mode::BackupModes,
     rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
 };
 

@@ -74,9 +74,6 @@ async fn check_older(services: &Services) {
 }
 
 async fn rehearse(services: Services) {
-    if services.config.backup.exact.ensembles.is_empty() {
-        return;
-    }
     loop {
         if let Err(error) = services.backups().begin_due_rehearsal().await {
             debug!("{}", error.chain());
@@ -88,9 +85,6 @@ async fn rehearse(services: Services) {
 }
 
 async fn ship_logs(services: &Services) {
-    if services.config.backup.exact.ensembles.is_empty() {
-        return;
-    }
     let mut busy: Vec<i64> = Vec::new();
     let mut shipments = JoinSet::new();
     loop {

@@ -98,6 +98,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::UndoZnodeChange => text!("Undo znode change", "撤销 znode 修改"),
         AuditAction::BackUp => text!("Back up", "备份"),
         AuditAction::RestoreBackup => text!("Restore backup", "恢复备份"),
+        AuditAction::SetBackupMode => text!("Set backup mode", "设置备份模式"),
         AuditAction::SetBackupSchedule => text!("Set backup schedule", "设置备份计划"),
         AuditAction::Rehearse => text!("Rehearse a restore", "恢复演练"),
         AuditAction::SetRehearsalSchedule => text!("Set rehearsal schedule", "设置演练计划"),

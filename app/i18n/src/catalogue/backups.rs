@@ -178,11 +178,12 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             text!("Try again when the cluster can be reached.", "请在能连接该 Kubernetes 集群后重试。"),
         ),
         BackupBlocker::Off => (
-            text!("Backups are not set up for this ensemble.", "此集群未配置备份。"),
-            text!(
-                "Set backup.folder or backup.s3 in Menagerie's configuration, and check backup.ensembles.",
-                "请在 Menagerie 的配置中设置 backup.folder 或 backup.s3，并检查 backup.ensembles。"
-            ),
+            text!("Backups of this kind are not set up for this ensemble.", "此集群未配置这种备份。"),
+            text!("Its Backups tab says which it gets, and turns them on.", "其“备份”页会说明它有哪些备份，也可在那里开启。"),
+        ),
+        BackupBlocker::NoStorage => (
+            text!("Menagerie has no storage for backups.", "Menagerie 没有用于备份的存储。"),
+            text!("Set backup.folder or backup.s3 in its configuration.", "请在其配置中设置 backup.folder 或 backup.s3。"),
         ),
         BackupBlocker::Running => (
             text!("Another backup or restore is running.", "另一个备份或恢复正在进行。"),
@@ -252,7 +253,10 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         ),
         BackupBlocker::ExactOff => (
             text!("Exact backups are not set up for this ensemble.", "此集群未配置精确备份。"),
-            text!("Set backup.exact.ensembles in Menagerie's configuration.", "请在 Menagerie 的配置中设置 backup.exact.ensembles。"),
+            text!(
+                "Turn them on in its Backups tab, or with menagerie backups mode.",
+                "请在其“备份”页开启，或使用 menagerie backups mode。"
+            ),
         ),
         BackupBlocker::NotCovered => (
             text!(

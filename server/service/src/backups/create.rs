@@ -42,7 +42,7 @@ impl BackupService {
         cx.authorize(Verb::Admin, name)?;
         let uid = self.status_of(name)?.uid.clone();
         if !self.is_backed_up(name) {
-            return Err(blocked(BackupBlocker::Off));
+            return Err(self.backups_are_off());
         }
         let at = self.clock.now().floor_to_second();
         let claim = BackupClaim { name: name.clone(), uid, slot_ms: at.ms(), at };

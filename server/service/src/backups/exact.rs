@@ -35,7 +35,6 @@ use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Timestamp, Uid, Verb,
     access::Rights,
-    actions::restore::EXEC,
     audit::AuditAction,
     backups::{
         BackupBlocker,
@@ -140,9 +139,6 @@ impl BackupService {
 
     /// Returns the serving ensembles that have no exact backup for the current period, or whose log shipping needs a new one.
     pub fn due_exact_backups(&self) -> Vec<EnsembleName> {
-        if self.config.backup.exact.ensembles.is_empty() {
-            return Vec::new();
-        }
         let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
         let is_due = |name: &EnsembleName, uid: &Uid| {
             let is_shipping = self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
@@ -153,9 +149,6 @@ impl BackupService {
 
     /// Returns the state of each ensemble that should have exact backups.
     pub fn last_exact_backups(&self) -> Vec<LastExactBackup> {
-        if self.config.backup.exact.ensembles.is_empty() {
-            return Vec::new();
-        }
         let covered = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
         let lasts = covered.map(|status| {
             let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
@@ -173,7 +166,7 @@ impl BackupService {
     }
 
     pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
-        if !self.config.backup.exact.ensembles.is_empty() {
+        if self.may_have_exact_backups() {
             let newest = self.store.newest_exact_backups().await?;
             self.backups.cache.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
             self.backups.cache.exact.proven.send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
@@ -200,15 +193,20 @@ impl BackupService {
     }
 
     pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
-        self.backups.archive.is_some() && !is_temporary(name) && self.config.backup.exact.ensembles.iter().any(|scope| scope.covers(name))
+        self.coverage(name).kinds().exact
     }
 
     fn ships_logs(&self, name: &EnsembleName) -> bool {
-        self.has_exact_backups(name) && self.config.backup.exact.ship_logs.iter().any(|scope| scope.covers(name))
+        self.coverage(name).kinds().logs
     }
 
     fn lacks_exec(&self, name: &EnsembleName) -> bool {
-        self.clusters.find(&name.cluster).is_some_and(|cluster| !cluster.missing_permissions(&[EXEC], &name.namespace).is_empty())
+        self.may_read_files(name) == Some(false)
+    }
+
+    /// Returns whether any ensemble may get exact backups.
+    pub(crate) fn may_have_exact_backups(&self) -> bool {
+        !self.config.backup.exact.ensembles.is_empty() || self.has_any_mode()
     }
 
     pub(super) async fn visible_exact_backups(&self, rights: &Rights, name: &EnsembleName) -> Result<Vec<ExactBackup>> {

@@ -1,4 +1,4 @@
-//! The schedule and retention of single ensembles. The configuration file gives the default, and decides which ensembles are backed up.
+//! The schedule and retention of single ensembles. The configuration file gives the default.
 //!
 //! # Invariants
 //!
@@ -22,7 +22,7 @@ use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan, ScheduleSett
 use serde_json::{Value, json};
 
 use super::{BackupService, HOUR_MS, blocked, retention};
-use crate::{access::validate, operations::validate_reason};
+use crate::{access::validate, operations::validate_optional_reason};
 
 /// The custom schedules, each with the UID of its ensemble.
 pub(super) type Schedules = HashMap<EnsembleName, (Uid, BackupSchedule)>;
@@ -47,7 +47,7 @@ impl BackupService {
             return self.plan_backup_schedule(cx, name, form).await;
         }
         if !self.has_schedule(name) {
-            return Err(blocked(BackupBlocker::Off));
+            return Err(self.backups_are_off());
         }
         // A stored schedule is that of a deleted ensemble, whose retention stays valid.
         let current = self.schedule_settings(None, self.store.find_backup_schedule(name).await?.as_ref());
@@ -67,7 +67,7 @@ impl BackupService {
         let uid = self.status_of(name)?.uid.clone();
         let current = self.load_schedule(name).await?;
         let plan = self.plan_schedule(name, current, form).await?;
-        let reason = if reason.trim().is_empty() { "" } else { validate_reason(reason)? };
+        let reason = validate_optional_reason(reason)?;
         if plan.settings == current {
             return Ok(plan);
         }
@@ -99,7 +99,11 @@ impl BackupService {
     pub(super) async fn load_schedule(&self, name: &EnsembleName) -> Result<ScheduleSettings> {
         let uid = self.status_of(name)?.uid.clone();
         if !self.has_schedule(name) {
-            return Err(blocked(BackupBlocker::Off));
+            // Another replica may have just turned them on.
+            self.refresh_modes().await?;
+        }
+        if !self.has_schedule(name) {
+            return Err(self.backups_are_off());
         }
         Ok(self.schedule_settings(Some(&uid), self.store.find_backup_schedule(name).await?.as_ref()))
     }

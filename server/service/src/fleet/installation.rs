@@ -52,10 +52,11 @@ impl FleetService {
 
     pub(super) fn checklist(&self, has_ensembles: bool) -> Checklist {
         let backup = &self.config.backup;
+        let is_turned_on = !backup.ensembles.is_empty() || self.backups().may_have_exact_backups();
         let steps = [
             (SetupStep::Cluster, self.clusters.iter().next().is_some()),
             (SetupStep::Ensemble, has_ensembles),
-            (SetupStep::Backups, self.backups().is_enabled() && !(backup.ensembles.is_empty() && backup.exact.ensembles.is_empty())),
+            (SetupStep::Backups, self.backups().is_enabled() && is_turned_on),
             (SetupStep::Receiver, !self.alerts().receivers().current().entries.is_empty()),
         ];
         if steps.iter().all(|(_, is_done)| *is_done) { Vec::new() } else { steps.into() }

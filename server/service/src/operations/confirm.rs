@@ -150,6 +150,11 @@ pub(crate) fn validate_reason(reason: &str) -> Result<&str> {
     validate_reason_in(Field::Reason, reason)
 }
 
+/// Like [`validate_reason`], but accepts an empty one.
+pub(crate) fn validate_optional_reason(reason: &str) -> Result<&str> {
+    if reason.trim().is_empty() { Ok("") } else { validate_reason(reason) }
+}
+
 pub(crate) fn validate_reason_in(field: Field, reason: &str) -> Result<&str> {
     match reason.trim() {
         "" => Err(invalid(field, FieldError::Missing)),

@@ -25,7 +25,7 @@ use uuid::Uuid;
 use super::PolicyService;
 use crate::{
     access::secret,
-    operations::{invalid, validate_reason},
+    operations::{invalid, validate_optional_reason},
 };
 
 /// A team's grants without repetitions, with their accounts looked up.
@@ -67,7 +67,7 @@ impl PolicyService {
     pub async fn onboard_team(&self, cx: &RequestContext, team: &NewTeam, reason: &str) -> Result<OnboardedTeam> {
         let policy = self.prepare_policy(cx, team.policy.clone())?;
         let roster = self.check_team(cx, team).await?;
-        let reason = if reason.trim().is_empty() { "" } else { validate_reason(reason)? };
+        let reason = validate_optional_reason(reason)?;
         let intent = self.policy_intent(cx, AuditAction::SetPolicy, &policy.scope).with_reason(reason);
 
         let mut batch = Batch { scope: &policy.scope, intent: &intent, changes: Vec::new() };

@@ -165,7 +165,10 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let name = ensemble.name();
     let store = tempfile::tempdir().unwrap();
-    let fixture = Fixture::with_folder(&store, Some(&ensemble)).await;
+    // Shipping is off, so its next turn would close the chain.
+    let exact = ExactBackupConfig { ship_every_s: u16::MAX, ..ExactBackupConfig::default() };
+    let fixture =
+        Fixture::start(BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() }, Some(&ensemble)).await;
     let services = &fixture.server.app.services;
     let uid = services.status_of(&name).unwrap().uid.clone();
     let now = services.clock.now().floor_to_second();

@@ -90,6 +90,36 @@ pub struct NewPassword {
     pub new: SecretString,
 }
 
+/// Your e-mail address, and whether you get mail about requests. A response can be sent back unchanged.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"address": "mei@example.com", "enabled": true, "language": "en"}))]
+pub struct Email {
+    /// An address in an allowed domain. Empty for the one that the OIDC provider reports.
+    #[serde(default)]
+    pub address: String,
+    pub enabled: bool,
+    /// `en` (the default) or `zh-Hans`.
+    #[serde(default)]
+    pub language: String,
+    /// Where mail goes; absent if you get none. Ignored in requests.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub recipient: Option<String>,
+}
+
+impl From<EmailSettings> for Email {
+    fn from(settings: EmailSettings) -> Self {
+        Self { address: settings.typed, enabled: settings.is_wanted, language: settings.language, recipient: settings.recipient }
+    }
+}
+
+impl From<Email> for EmailForm {
+    fn from(email: Email) -> Self {
+        Self { address: email.address, wanted: email.enabled, language: email.language }
+    }
+}
+
 /// A request to bind a role.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

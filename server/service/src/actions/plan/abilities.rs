@@ -35,7 +35,7 @@ impl ActionService {
             ActionKind::Adopt => adopt::is_adoptable(status),
             ActionKind::Security => security::is_offered(status),
             ActionKind::UndoAdoption => adopt::can_undo(&context),
-            ActionKind::Restore => !self.config.backup.exact.ensembles.is_empty() && status.is_native(),
+            ActionKind::Restore => self.backups().may_have_exact_backups() && status.is_native(),
             ActionKind::Recover => self.backups().is_enabled() && running.is_none() && restore::is_recovery_offered(&context),
             ActionKind::Replace => running.is_none() && replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),

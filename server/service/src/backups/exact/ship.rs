@@ -42,7 +42,11 @@ impl BackupService {
         if !self.state.is_listed(&name.cluster) {
             return Ok(());
         }
-        if !self.ships_logs(name) || self.state.observed(name).is_some_and(|observed| observed.uid != chain.ensemble_uid) {
+        // Closing can't be taken back, and another replica may have just turned shipping on.
+        if !self.coverage(name).wants_logs() {
+            self.refresh_modes().await?;
+        }
+        if !self.coverage(name).wants_logs() || self.state.observed(name).is_some_and(|observed| observed.uid != chain.ensemble_uid) {
             return Ok(self.store.close_log_chain(&chain.ensemble_uid).await?);
         }
         let limit = self.config.backup.time_limit();

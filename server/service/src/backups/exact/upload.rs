@@ -213,7 +213,7 @@ impl BackupService {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
         if self.backups.archive.is_none() || is_temporary(name) {
-            return Err(blocked(BackupBlocker::Off));
+            return Err(self.backups_are_off());
         }
         self.check_upload_count(name).await?;
         let permit = self.backups.cache.exact.uploads.clone().try_acquire_owned().map_err(|_| blocked(BackupBlocker::Running))?;

@@ -1,0 +1,109 @@
+//! Which backups an ensemble gets. The configuration file, policies and the ensemble's administrators can each turn them on.
+//!
+//! None of the three can turn off what another has turned on.
+
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use crate::{access::Scope, variants::variants};
+
+/// What a policy or an administrator asks for, weakest first. Menagerie chooses the kind of backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum BackupMode {
+    Scheduled,
+    /// Logs are also shipped between the backups.
+    Continuous,
+}
+
+impl BackupMode {
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
+    /// Stands for an ensemble that has no mode of its own.
+    pub const INHERITED: &str = "inherited";
+
+    /// Returns the key used in forms, REST and the database.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupKinds {
+    pub portable: bool,
+    pub exact: bool,
+    /// Whether logs are shipped, which needs exact backups.
+    pub logs: bool,
+}
+
+impl BackupKinds {
+    pub const fn any(self) -> bool {
+        self.portable || self.exact
+    }
+}
+
+/// Everything that decides on one ensemble's backups.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Coverage {
+    /// Whether there is a folder or a bucket that may hold this ensemble's data. Without one, the other fields are empty.
+    pub has_storage: bool,
+    /// What the configuration file turns on.
+    pub configured: BackupKinds,
+    /// The policy that asks for the most.
+    pub policy: Option<(Scope, BackupMode)>,
+    pub own: Option<BackupMode>,
+    /// Whether Menagerie may run commands in the members' pods. `None` until Kubernetes has answered that.
+    pub may_read_files: Option<bool>,
+    /// Whether a key encrypts backups. Portable ones can't be encrypted, so Menagerie then never chooses them.
+    pub is_encrypted: bool,
+}
+
+impl Coverage {
+    pub fn requested(&self) -> Option<BackupMode> {
+        self.own.max(self.policy.as_ref().map(|(_, mode)| *mode))
+    }
+
+    /// Returns whether shipped logs are asked for, even if they aren't possible now.
+    pub fn wants_logs(&self) -> bool {
+        self.configured.logs || self.requested() == Some(BackupMode::Continuous)
+    }
+
+    pub fn kinds(&self) -> BackupKinds {
+        let is_requested = self.requested().is_some();
+        let exact = self.configured.exact || (is_requested && self.may_read_files == Some(true));
+        let portable = self.configured.portable || (is_requested && !exact && !self.is_encrypted);
+        BackupKinds { portable, exact, logs: exact && self.wants_logs() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BackupMode::*, *};
+
+    fn kinds(coverage: &Coverage) -> [bool; 3] {
+        let BackupKinds { portable, exact, logs } = coverage.kinds();
+        [portable, exact, logs]
+    }
+
+    #[test]
+    fn exact_backups_are_chosen_where_files_can_be_read() {
+        for (own, may_read_files, is_encrypted, expected) in [
+            (None, Some(true), false, [false, false, false]),
+            (Some(Scheduled), Some(true), false, [false, true, false]),
+            (Some(Continuous), Some(true), true, [false, true, true]),
+            (Some(Continuous), Some(false), false, [true, false, false]),
+            (Some(Scheduled), None, false, [true, false, false]),
+            (Some(Scheduled), Some(false), true, [false, false, false]),
+        ] {
+            let coverage = Coverage { has_storage: true, own, may_read_files, is_encrypted, ..Coverage::default() };
+            assert_eq!(kinds(&coverage), expected, "{coverage:?}");
+        }
+    }
+
+    #[test]
+    fn weaker_mode_turns_nothing_off() {
+        let own = Coverage { has_storage: true, own: Some(Scheduled), may_read_files: Some(true), ..Coverage::default() };
+        assert_eq!(kinds(&Coverage { policy: Some((Scope::Everything, Continuous)), ..own.clone() }), [false, true, true]);
+        assert_eq!(kinds(&Coverage { configured: BackupKinds { portable: true, exact: true, logs: true }, ..own }), [true; 3]);
+    }
+}

@@ -1,0 +1,105 @@
+//! Decides which backups an ensemble gets, and lets its administrators turn them on.
+
+use std::sync::Arc;
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::Scope,
+    actions::restore::EXEC,
+    audit::AuditAction,
+    backups::{
+        BackupBlocker,
+        mode::{BackupKinds, BackupMode, Coverage},
+    },
+    form_field::Field,
+    name::is_temporary,
+    self_service::policy::enclosing_scopes,
+};
+use menagerie_store::AuditIntent;
+use serde_json::json;
+
+use super::{BackupService, blocked};
+use crate::{access::validate::not_offered, operations::validate_optional_reason};
+
+impl BackupService {
+    pub async fn get_backup_coverage(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Coverage> {
+        cx.authorize(Verb::View, name)?;
+        self.status_of(name)?;
+        self.refresh_modes().await?;
+        Ok(self.coverage(name))
+    }
+
+    /// Returns what [`Self::save_backup_mode`] would lead to.
+    pub async fn plan_backup_mode(&self, cx: &RequestContext, name: &EnsembleName, mode: &str) -> Result<Coverage> {
+        cx.authorize(Verb::Admin, name)?;
+        let own = match mode.trim() {
+            BackupMode::INHERITED => None,
+            key => Some(key.parse().map_err(|_| not_offered(Field::Mode, key))?),
+        };
+        let current = self.get_backup_coverage(cx, name).await?;
+        if !current.has_storage {
+            return Err(blocked(BackupBlocker::NoStorage));
+        }
+        Ok(Coverage { own, ..current })
+    }
+
+    /// Sets an ensemble's own mode. Stored backups stay if that turns backups off. The reason may be empty.
+    pub async fn save_backup_mode(&self, cx: &RequestContext, name: &EnsembleName, mode: &str, reason: &str) -> Result<Coverage> {
+        let planned = self.plan_backup_mode(cx, name, mode).await?;
+        let reason = validate_optional_reason(reason)?;
+        let before = self.coverage(name).own;
+        if before != planned.own {
+            let audit_state = |mode: Option<BackupMode>| Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, BackupMode::key) }));
+            let intent = AuditIntent::new(cx, AuditAction::SetBackupMode, self.clock.now())
+                .with_ensemble(name)
+                .with_reason(reason)
+                .with_change(audit_state(before), audit_state(planned.own));
+            self.store.save_backup_mode(name, planned.own, &intent).await?;
+            self.refresh_modes().await?;
+        }
+        Ok(planned)
+    }
+
+    pub(super) async fn refresh_modes(&self) -> Result<()> {
+        // Otherwise a slow read could replace the result of a later one.
+        let _turn = self.backups.cache.reading_modes.lock().await;
+        self.backups.cache.modes.send_replace(Arc::new(self.store.backup_modes().await?));
+        Ok(())
+    }
+
+    /// Returns the coverage as of the last refresh.
+    pub(super) fn coverage(&self, name: &EnsembleName) -> Coverage {
+        if self.backups.archive.is_none() || is_temporary(name) {
+            return Coverage::default();
+        }
+        let config = &self.config.backup;
+        let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
+        let exact = covers(&config.exact.ensembles);
+        let modes = self.backups.cache.modes.borrow().clone();
+        let scopes = if modes.policies.is_empty() { Vec::new() } else { enclosing_scopes(&Scope::Ensemble(name.clone())) };
+        let policies = scopes.into_iter().filter_map(|scope| modes.policies.get(&scope).map(|mode| (scope, *mode)));
+        Coverage {
+            has_storage: true,
+            configured: BackupKinds { portable: covers(&config.ensembles), exact, logs: exact && covers(&config.exact.ship_logs) },
+            policy: policies.max_by_key(|(_, mode)| *mode),
+            own: modes.ensembles.get(name).copied(),
+            may_read_files: self.may_read_files(name),
+            is_encrypted: config.exact.has_key(),
+        }
+    }
+
+    pub(super) fn may_read_files(&self, name: &EnsembleName) -> Option<bool> {
+        let cluster = self.clusters.find(&name.cluster)?;
+        if cluster.has_permissions(&[EXEC], &name.namespace) {
+            return Some(true);
+        }
+        (!cluster.missing_permissions(&[EXEC], &name.namespace).is_empty()).then_some(false)
+    }
+
+    /// Returns whether a policy or an administrator has turned on the backups of any ensemble.
+    pub(crate) fn has_any_mode(&self) -> bool {
+        let modes = self.backups.cache.modes.borrow();
+        !modes.ensembles.is_empty() || !modes.policies.is_empty()
+    }
+}
