@@ -1,6 +1,7 @@
 //! Messages about backups, restores and snapshots.
 
 pub mod exact;
+pub mod protection;
 pub mod rehearsal;
 pub mod stored;
 

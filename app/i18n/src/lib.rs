@@ -141,6 +141,7 @@ pub struct PageMessages {
     pub znode_usage: znodes::usage::ZnodeUsageMessages,
     pub backups: backups::BackupMessages,
     pub exact_backups: backups::exact::ExactBackupMessages,
+    pub protection: backups::protection::ProtectionMessages,
     pub rehearsal: backups::rehearsal::RehearsalMessages,
     pub stored_backups: backups::stored::StoredBackupMessages,
     pub znodes: znodes::ZnodeMessages,

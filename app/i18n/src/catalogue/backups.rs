@@ -1,4 +1,5 @@
 pub(super) mod exact;
+pub(super) mod protection;
 pub(super) mod rehearsal;
 pub(super) mod stored;
 use menagerie_model::backups::{BackupBlocker, BackupState, Restore};

@@ -108,6 +108,7 @@ pub static PAGES: PageMessages = PageMessages {
     znode_usage: znodes::usage::ZNODE_USAGE,
     backups: backups::BACKUPS,
     exact_backups: backups::exact::EXACT_BACKUPS,
+    protection: backups::protection::PROTECTION,
     rehearsal: backups::rehearsal::REHEARSAL,
     stored_backups: backups::stored::STORED_BACKUPS,
     znodes: znodes::ZNODES,

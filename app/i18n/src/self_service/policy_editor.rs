@@ -19,9 +19,10 @@ pub struct PolicyEditorMessages {
     pub read_only: &'static str,
     pub delete: &'static str,
     pub delete_hint: &'static str,
-    /// The heading of a section of the form, as are the next five fields.
+    /// The heading of a section of the form, as are the next six fields.
     pub team: &'static str,
     pub sizes: &'static str,
+    pub data: &'static str,
     pub ceilings: [&'static str; 2],
     pub rules: [&'static str; 2],
     pub times: [&'static str; 2],

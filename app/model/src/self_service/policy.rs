@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Timestamp, access::Scope, actions::create::Preset, self_service::capacity::Ceilings};
+use crate::{Timestamp, access::Scope, actions::create::Preset, backups::mode::BackupMode, self_service::capacity::Ceilings};
 
 pub use action::{PolicyAction, Rule, TimeLimits};
 pub use allow_list::PodAllowLists;
@@ -62,6 +62,9 @@ pub struct Policy {
     /// When running ensembles may be changed. Empty allows any time.
     pub windows: Vec<Window>,
     pub freezes: Vec<Freeze>,
+    /// The backups that each ensemble gets at least.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backups: Option<BackupMode>,
 }
 
 impl Policy {
@@ -80,6 +83,7 @@ impl Policy {
             time_zone: "UTC".to_owned(),
             windows: Vec::new(),
             freezes: Vec::new(),
+            backups: None,
         }
     }
 

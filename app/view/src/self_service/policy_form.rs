@@ -16,7 +16,7 @@ use menagerie_model::{
     form_field::{Field, FieldError, InvalidField},
     self_service::{
         capacity::Resource,
-        policy::{PodAllowLists, Policy, PolicyAction, PolicyField, Rule, StoredPolicy},
+        policy::{PodAllowLists, Policy, PolicyAction, PolicyField, Rule, StoredPolicy, validate::excerpt},
     },
 };
 use serde::{Deserialize, Serialize};
@@ -140,6 +140,7 @@ impl PolicyForm {
             time_zone: text(PolicyField::TimeZone).to_owned(),
             windows: or_report(parse_entries(PolicyField::Windows, lines(PolicyField::Windows)), &mut errors),
             freezes: or_report(parse_entries(PolicyField::Freezes, lines(PolicyField::Freezes)), &mut errors),
+            backups: or_report(parse_choice(PolicyField::Backups, text(PolicyField::Backups)), &mut errors),
             ..Policy::new(scope)
         };
         for resource in Resource::ALL {
@@ -190,6 +191,14 @@ where
     T: std::str::FromStr<Err: Into<FieldError>>,
 {
     entries.into_iter().map(|entry| T::from_str(entry.as_ref()).map_err(|error| field.invalid(error))).collect()
+}
+
+/// Parses a field that has one of a few keys, or is empty.
+pub fn parse_choice<T: std::str::FromStr>(field: PolicyField, key: &str) -> Result<Option<T>, InvalidField> {
+    match key.trim() {
+        "" => Ok(None),
+        key => key.parse().map(Some).map_err(|_| field.invalid(FieldError::NotOffered { value: excerpt(key) })),
+    }
 }
 
 /// Parses the keys of an action and its rule.

@@ -12,7 +12,7 @@ use menagerie_model::{
         policy::{self, PodAllowLists, PolicyField},
     },
 };
-use menagerie_view::self_service::policy_form::{parse_ceiling, parse_entries, parse_rule, parse_scope};
+use menagerie_view::self_service::policy_form::{parse_ceiling, parse_choice, parse_entries, parse_rule, parse_scope};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -62,6 +62,9 @@ pub struct Policy {
     /// Periods without changes, such as `2027-12-20..2028-01-03 Holidays`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub freezes: Vec<String>,
+    /// Turns on the backups of each ensemble: `scheduled`, or `continuous` to ship logs too.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub backups: String,
 }
 
 /// The most that a scope can use. CPU, memory and storage are Kubernetes quantities.
@@ -142,6 +145,7 @@ impl From<policy::Policy> for Policy {
             time_zone: policy.time_zone,
             windows: policy.windows.iter().map(ToString::to_string).collect(),
             freezes: policy.freezes.iter().map(ToString::to_string).collect(),
+            backups: policy.backups.map(|mode| mode.key().to_owned()).unwrap_or_default(),
         }
     }
 }
@@ -169,6 +173,7 @@ impl Policy {
             time_zone: self.time_zone,
             windows: parse_entries(PolicyField::Windows, self.windows)?,
             freezes: parse_entries(PolicyField::Freezes, self.freezes)?,
+            backups: parse_choice(PolicyField::Backups, &self.backups)?,
         })
     }
 

@@ -9,7 +9,7 @@ use menagerie_model::{
 };
 use menagerie_view::self_service::policy_preview::{OverCeiling, PolicyPreview};
 
-use super::super::{COMMA, SPACE, actions::create::CREATE, count, list, time::TIME};
+use super::super::{COMMA, SPACE, actions::create::CREATE, backups::protection::PROTECTION, count, list, time::TIME};
 use crate::{self_service::policy::PolicyMessages, to_strings};
 
 pub const POLICY: PolicyMessages = PolicyMessages {
@@ -40,6 +40,7 @@ pub const POLICY: PolicyMessages = PolicyMessages {
         PolicyField::TimeZone => text!("Time zone", "时区"),
         PolicyField::Windows => text!("Maintenance windows", "维护窗口"),
         PolicyField::Freezes => text!("Freezes", "冻结期"),
+        PolicyField::Backups => text!("Backups", "备份"),
     },
     result: |result| match result {
         CheckResult::Refuses => text!("Refused", "拒绝"),
@@ -278,6 +279,8 @@ fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
             | PolicyField::PodDefaults,
             None,
         ) => message!("None", "无"),
+        (PolicyField::Backups, None) => message!("Left to each ensemble", "由各集群自行决定"),
+        (PolicyField::Backups, Some([key])) => key.parse().map_or(key.as_str(), |mode| (PROTECTION.mode)(mode)).to_owned(),
         (PolicyField::Windows, None) => message!("Any time", "任何时间"),
         (_, None) => message!("No limit", "不限"),
         (_, Some([])) => message!("None allowed", "全部禁止"),

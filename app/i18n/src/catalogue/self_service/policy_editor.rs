@@ -41,6 +41,7 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     ),
     team: text!("Team and scope", "团队与范围"),
     sizes: text!("Sizes and versions", "规格与版本"),
+    data: text!("Data", "数据"),
     ceilings: [text!("Ceilings", "上限"), text!("for the whole scope; empty means no limit", "针对整个范围；留空表示不限")],
     rules: [
         text!("Actions", "操作"),
@@ -107,6 +108,10 @@ const fn hint(field: PolicyField) -> Option<&'static str> {
         PolicyField::ServiceAccounts | PolicyField::PriorityClasses => {
             text!("Plain names. Only those that a policy lists can be used.", "直接填写名称。只有策略中列出的才能使用。")
         }
+        PolicyField::Backups => text!(
+            "For every ensemble in the scope. Menagerie chooses between exact and portable backups.",
+            "适用于范围内的所有集群。Menagerie 会在精确备份与可移植备份之间选择。"
+        ),
         PolicyField::PodDefaults => text!(
             "For new ensembles, such as cpuLimit=2, imagePullSecrets=registry or readOnlyRoot=on.",
             "用于新集群，例如 cpuLimit=2、imagePullSecrets=registry 或 readOnlyRoot=on。"

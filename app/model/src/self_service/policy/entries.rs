@@ -1,7 +1,7 @@
 //! Formats the fields of a policy as text.
 
 use super::{Policy, PolicyField};
-use crate::self_service::capacity::Resource;
+use crate::{backups::mode::BackupMode, self_service::capacity::Resource};
 
 impl Policy {
     /// Returns a field as lines of text. `None` means that it is unset, and no lines that it allows nothing.
@@ -29,6 +29,7 @@ impl Policy {
             PolicyField::TimeZone => text(&self.time_zone),
             PolicyField::Windows => lines(&self.windows),
             PolicyField::Freezes => lines(&self.freezes),
+            PolicyField::Backups => lines(self.backups.map(BackupMode::key)),
         }
     }
 }

@@ -37,6 +37,7 @@ pub enum PolicyField {
     TimeZone,
     Windows,
     Freezes,
+    Backups,
 }
 
 impl PolicyField {

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     actions::create::Preset,
+    backups::mode::BackupMode,
     form_field::Field as FieldName,
     self_service::{
         capacity::Resource,
@@ -33,6 +34,7 @@ pub fn policy_form(state: &FormState, people: Option<AnyView>, target: &Href, ca
         section("presets", [text.sizes, ""], vec![presets(state), line(PolicyField::Versions)]),
         section("ceilings", text.ceilings, Resource::ALL.map(ceiling_field).map(line).into()),
         section("rules", text.rules, PolicyAction::ALL.map(|action| rule_field(state, action)).into()),
+        section("data", [text.data, ""], vec![choice_field(state, PolicyField::Backups, &BackupMode::ALL.map(BackupMode::key))]),
         section("times", text.times, vec![list(PolicyField::Windows), list(PolicyField::Freezes), line(PolicyField::TimeZone)]),
         pod_fields(state),
     ];
@@ -88,6 +90,18 @@ fn rule_field(state: &FormState, action: PolicyAction) -> AnyView {
     let value = state.form.get(action.key()).to_owned();
     let label = (text.action)(action);
     erased(view! { <Field name=action.key() label value choices/> })
+}
+
+/// Renders a field that is unset or has one of `keys`.
+fn choice_field(state: &FormState, field: PolicyField, keys: &[&str]) -> AnyView {
+    let text = &messages().policy;
+    let unset = Choice { value: String::new(), label: (text.entries)(field, None) };
+    let choice = |key: &&str| Choice { value: (*key).to_owned(), label: (text.entries)(field, Some(&[(*key).to_owned()])) };
+    let choices: Vec<Choice> = [unset].into_iter().chain(keys.iter().map(choice)).collect();
+    let value = state.form.get(field.key()).to_owned();
+    let hint = (messages().policy_editor.hint)(field).unwrap_or_default();
+    let error = field_error(&state.errors, FieldName::Policy(field));
+    erased(view! { <Field name=field.key() label=(text.field)(field) value hint error=error choices/> })
 }
 
 fn pod_fields(state: &FormState) -> AnyView {

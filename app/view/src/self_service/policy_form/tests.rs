@@ -55,12 +55,13 @@ proptest! {
         memory in r"[0-9]{1,6}(\.5)?(Mi|G|Gi)?|\PC{0,4}",
         labels in r"-|([a-c]{1,2}(=[a-c]|\*)?\r?\n){0,3}",
         rule in "(free|needs_approval|forbidden)?",
+        backups in "(scheduled|continuous)?",
         windows in r"((Mon|Fri-Tue|sat,sun) 1?[0-9]:00-2[0-4]:00\n){0,3}|\PC{0,9}",
         freezes in r"(2027-0[1-9]-1[0-9](\.\.2027-12-31T06:00)?( \PC{0,5})?\n){0,2}",
     ) {
         let (policy, _) = parse(&[
             ("team", &team), ("production", &preset), ("versions", &versions), ("max_memory", &memory),
-            ("labels", &labels), ("custom_size", &rule), ("windows", &windows), ("freezes", &freezes),
+            ("labels", &labels), ("custom_size", &rule), ("windows", &windows), ("freezes", &freezes), ("backups", &backups),
         ]);
         prop_assert_eq!(PolicyForm::new(&policy, 1).parse(Scope::Everything), (policy, Vec::new()));
     }
