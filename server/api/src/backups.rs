@@ -1,6 +1,7 @@
 //! Endpoints for znode backups, restores and ZooKeeper snapshots.
 
 pub(crate) mod exact;
+pub(crate) mod mode;
 pub(crate) mod rehearsals;
 pub(crate) mod schedule;
 pub(crate) mod stored;

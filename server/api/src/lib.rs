@@ -113,6 +113,8 @@ fn endpoints() -> Vec<Endpoint> {
         route!(backups::rehearsals::get_schedule),
         route!(backups::rehearsals::set_schedule),
         route!(backups::rehearsals::remove_schedule),
+        route!(backups::mode::get),
+        route!(backups::mode::set),
         route!(backups::schedule::get),
         route!(backups::schedule::set),
         route!(backups::schedule::reset),

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use clap::Subcommand;
 use menagerie_model::znodes::escape_invisible;
-use menagerie_wire::{ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
+use menagerie_wire::{BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
 use serde_json::json;
 
 use crate::{
@@ -24,9 +24,19 @@ use crate::{
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const MAX_CELL_CHARS: usize = 40;
 
-/// List, make, read and unpack exact backups.
+/// Turn on backups, and list, make, read and unpack exact ones.
 #[derive(Subcommand, Debug)]
 pub enum Backups {
+    /// Show which backups an ensemble gets and why, or turn them on.
+    Mode {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        /// scheduled, continuous to ship logs too, or inherited for only what the configuration file and policies turn on.
+        mode: Option<String>,
+        /// The reason, recorded in the audit log.
+        #[arg(long, default_value = "")]
+        reason: String,
+    },
     /// List an ensemble's exact backups.
     List {
         /// `cluster/namespace/name`.
@@ -115,6 +125,14 @@ pub enum Backups {
 impl Backups {
     pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
+            Self::Mode { ensemble, mode, reason } => {
+                let path = ensemble_path(ensemble, &["backup-mode"])?;
+                let reply = match mode {
+                    Some(mode) => client.put(&path, &[("reason", reason)], &BackupMode { mode: mode.clone(), status: None }).await?,
+                    None => client.get(&path, &[]).await?,
+                };
+                show(output, &reply, describe_mode)
+            }
             Self::List { ensemble } => {
                 show_list(output, fetch_all(client, &ensemble_path(ensemble, &["exact-backups"])?, &[]).await?, backups)
             }
@@ -177,6 +195,11 @@ async fn await_backup(client: &ApiClient, output: Output, ensemble: &str, mut ba
     }
     show(output, &backup, |backup| backups(std::slice::from_ref(backup)))?;
     backup.body.error.map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
+}
+
+fn describe_mode(mode: &BackupMode) -> String {
+    let explanation = mode.status.as_ref().map_or("", |status| &status.explanation);
+    format!("mode: {}\n{explanation}", mode.mode)
 }
 
 fn backups(items: &[ExactBackup]) -> String {

@@ -1,6 +1,7 @@
 //! Backups of znodes, and restores.
 
 pub(crate) mod exact;
+pub(crate) mod mode;
 pub(crate) mod rehearsal;
 pub(crate) mod schedule;
 pub(crate) mod stored;

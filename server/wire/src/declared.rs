@@ -23,6 +23,8 @@ pub struct Declarations {
     #[serde(default, skip_serializing_if = "is_default")]
     pub ensembles: Vec<Ensemble>,
     #[serde(default, skip_serializing_if = "is_default")]
+    pub backups: Vec<Backups>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub schedules: Vec<Schedule>,
 }
 
@@ -192,6 +194,16 @@ pub struct OnCreate {
     pub member_sasl: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub metrics: Option<bool>,
+}
+
+/// An ensemble's own choice of backups.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Backups {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    /// `scheduled`, `continuous` to ship logs too, or `inherited` for only what the configuration file and policies turn on.
+    pub mode: String,
 }
 
 /// An ensemble's backup schedule.

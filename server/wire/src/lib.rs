@@ -49,6 +49,7 @@ pub use audit::{AuditChain, AuditEvent};
 pub use backups::exact::{
     ChangeSeries, ExactBackup, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode, Recover, RestoreRange, RestoreTo,
 };
+pub use backups::mode::{BackupMode, BackupModeStatus};
 pub use backups::rehearsal::{Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
 pub use backups::schedule::{BackupSchedule, BackupScheduleStatus};
 pub use backups::stored::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};

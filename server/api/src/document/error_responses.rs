@@ -42,11 +42,12 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_delete = *method == HttpMethod::Delete;
     let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
-    let is_backup = ["/backup", "/backups", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix))
-        || path.contains("/exact-backup")
-        || path.contains("/earlier-backups/")
-        || path.ends_with("/backup-store/scans")
-        || path.contains("/rehearsal");
+    let is_backup =
+        ["/backup", "/backups", "/backup-mode", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix))
+            || path.contains("/exact-backup")
+            || path.contains("/earlier-backups/")
+            || path.ends_with("/backup-store/scans")
+            || path.contains("/rehearsal");
     let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
     let is_update = path.ends_with("/package");
     let is_request = path.contains("/requests/{id}");

@@ -5,11 +5,11 @@ use std::fmt;
 use menagerie_model::access::Scope;
 use menagerie_wire::{
     Policy, PolicyPreview, SavePolicy, StoredPolicy,
-    declared::{Binding, Ensemble, Receiver, Schedule},
+    declared::{Backups, Binding, Ensemble, Receiver, Schedule},
 };
 use serde::Serialize;
 
-use super::{File, binding, ensemble, receiver, schedule};
+use super::{File, backups, binding, ensemble, receiver, schedule};
 use crate::{Failure, Output, client::ApiClient};
 
 /// The input and the options of one run.
@@ -20,6 +20,14 @@ pub struct Context<'a> {
     pub reason: &'a str,
     pub should_wait: bool,
     pub may_delete_backups: bool,
+}
+
+impl Context<'_> {
+    /// Fails unless the files create this ensemble, which the server doesn't have.
+    pub fn require_declared(&self, name: &str) -> Result<()> {
+        let is_declared = self.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == name);
+        if is_declared { Ok(()) } else { Err(EntryError::new("ensemble", format!("there is no ensemble {name}"))) }
+    }
 }
 
 pub struct Entry<'a> {
@@ -35,11 +43,12 @@ enum Item<'a> {
     Binding(&'a Binding),
     Receiver(&'a Receiver),
     Ensemble(&'a Ensemble),
+    Backups(&'a Backups),
     Schedule(&'a Schedule),
 }
 
 impl<'a> Entry<'a> {
-    /// Returns the entries in the order in which they are applied: limits before roles, and ensembles before their schedules.
+    /// Returns the entries in the order in which they are applied: limits before roles, and ensembles before their backups.
     pub fn all(files: &'a [File]) -> Vec<Self> {
         let mut entries = Vec::new();
         let mut add = |list: &str, items: fn(&'a File) -> Vec<Item<'a>>| {
@@ -55,6 +64,7 @@ impl<'a> Entry<'a> {
         add("bindings", |file| file.content.bindings.iter().map(Item::Binding).collect());
         add("receivers", |file| file.content.receivers.iter().map(Item::Receiver).collect());
         add("ensembles", |file| file.content.ensembles.iter().map(Item::Ensemble).collect());
+        add("backups", |file| file.content.backups.iter().map(Item::Backups).collect());
         add("schedules", |file| file.content.schedules.iter().map(Item::Schedule).collect());
         entries
     }
@@ -75,6 +85,7 @@ impl<'a> Entry<'a> {
             Item::Binding(binding) => binding::plan(cx.client, binding).await,
             Item::Receiver(receiver) => receiver::plan(cx.client, self.file, receiver).await,
             Item::Ensemble(ensemble) => ensemble::plan(cx, ensemble).await,
+            Item::Backups(backups) => backups::plan(cx, backups).await,
             Item::Schedule(schedule) => schedule::plan(cx, schedule).await,
         }
     }
@@ -86,6 +97,7 @@ impl<'a> Entry<'a> {
             Item::Policy(policy) if differs => apply_policy(cx, policy).await,
             Item::Binding(binding) if differs => binding::apply(cx.client, binding).await,
             Item::Receiver(receiver) if differs => receiver::apply(cx.client, self.file, receiver).await,
+            Item::Backups(backups) if differs => backups::apply(cx, backups).await,
             Item::Schedule(schedule) if differs => schedule::apply(cx, schedule).await,
             _ => Ok(Outcome::Unchanged),
         }
@@ -105,6 +117,7 @@ impl fmt::Display for Entry<'_> {
             }
             Item::Receiver(receiver) => write!(f, "receiver {}", receiver.name.trim()),
             Item::Ensemble(ensemble) => write!(f, "ensemble {}", ensemble.name),
+            Item::Backups(backups) => write!(f, "backups {}", backups.ensemble),
             Item::Schedule(schedule) => write!(f, "schedule {}", schedule.ensemble),
         }
     }

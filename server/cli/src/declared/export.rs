@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, ValueEnum};
-use menagerie_model::access::Scope;
+use menagerie_model::{access::Scope, backups::mode};
 use menagerie_wire::{
-    self as wire, Account, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
-    declared::{Binding, Declarations, Ensemble, OnCreate, Receiver, Schedule},
+    self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
+    declared::{Backups, Binding, Declarations, Ensemble, OnCreate, Receiver, Schedule},
 };
 use serde::Deserialize;
 use serde_json::json;
@@ -36,6 +36,7 @@ enum Kind {
     Bindings,
     Receivers,
     Ensembles,
+    Backups,
     Schedules,
 }
 
@@ -56,6 +57,7 @@ impl Get {
                 Kind::Bindings => self.bindings(client).await.map(|items| file.bindings = items),
                 Kind::Receivers => self.receivers(client).await.map(|items| file.receivers = items),
                 Kind::Ensembles => self.ensembles(client).await.map(|items| file.ensembles = items),
+                Kind::Backups => self.backups(client).await.map(|items| file.backups = items),
                 Kind::Schedules => self.schedules(client).await.map(|items| file.schedules = items),
             };
             if !self.kinds.is_empty() {
@@ -124,6 +126,16 @@ impl Get {
             });
         }
         Ok(ensembles)
+    }
+
+    async fn backups(&self, client: &ApiClient) -> Result<Vec<Backups>, Failure> {
+        let mut backups = Vec::new();
+        for (ensemble, _) in self.rows(client).await? {
+            // An older server doesn't have this endpoint.
+            let own = none_if("no_page", client.get::<BackupMode>(&ensemble_path(&ensemble, &["backup-mode"])?, &[]).await)?;
+            backups.extend(own.filter(|own| own.mode != mode::BackupMode::INHERITED).map(|own| Backups { ensemble, mode: own.mode }));
+        }
+        Ok(backups)
     }
 
     async fn schedules(&self, client: &ApiClient) -> Result<Vec<Schedule>, Failure> {

@@ -26,11 +26,12 @@ impl File {
         let mut file = Self { path: path.to_owned(), content: Declarations::default(), outline: Outline::new(text) };
         let documents: Vec<Declarations> =
             serde_saphyr::from_str_multiple::<Declarations, _>(text).map_err(|error| file.describe(error.without_snippet()))?;
-        for Declarations { policies, bindings, receivers, ensembles, schedules } in documents {
+        for Declarations { policies, bindings, receivers, ensembles, backups, schedules } in documents {
             file.content.policies.extend(policies);
             file.content.bindings.extend(bindings);
             file.content.receivers.extend(receivers);
             file.content.ensembles.extend(ensembles);
+            file.content.backups.extend(backups);
             file.content.schedules.extend(schedules);
         }
         Ok(file)

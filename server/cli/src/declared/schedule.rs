@@ -4,6 +4,7 @@ use menagerie_model::backups::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
 use menagerie_wire::{BackupSchedule, declared::Schedule};
 
 use super::{
+    backups,
     entry::{Context, Difference, EntryError, Outcome, Result},
     none_if,
 };
@@ -11,13 +12,24 @@ use crate::{Failure, run::ensemble_path};
 
 pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Difference>> {
     let path = path(schedule)?;
-    let Some(current) = none_if("no_ensemble", cx.client.get::<BackupSchedule>(&path, &[]).await)? else {
-        if !cx.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == schedule.ensemble) {
-            return Err(EntryError::new("ensemble", format!("there is no ensemble {}", schedule.ensemble)));
+    let new_fields = || vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)];
+    // The server knows no schedule until an earlier entry has turned on backups.
+    let is_turned_on_later = |failure: &Failure| {
+        matches!(failure, Failure::Refused(problem) if problem.kind == "backup_blocked") && backups::are_turned_on(cx, &schedule.ensemble)
+    };
+    let current = match none_if("no_ensemble", cx.client.get::<BackupSchedule>(&path, &[]).await) {
+        Ok(Some(current)) => current,
+        Ok(None) => {
+            cx.require_declared(&schedule.ensemble)?;
+            match cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true"), ("allowMissing", "true")], &to_body(schedule)).await {
+                Ok(_) => {}
+                Err(failure) if is_turned_on_later(&failure) => check_ranges(schedule)?,
+                Err(failure) => check_for_older_server(schedule, failure)?,
+            }
+            return Ok(new_fields());
         }
-        let dry_run = cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true"), ("allowMissing", "true")], &to_body(schedule)).await;
-        dry_run.map(drop).or_else(|failure| check_for_older_server(schedule, failure))?;
-        return Ok(vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)]);
+        Err(failure) if is_turned_on_later(&failure) => return check_ranges(schedule).map(|()| new_fields()),
+        Err(failure) => return Err(failure.into()),
     };
     let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];
     let changed = fields.into_iter().filter(|(_, before, after)| before != after);
@@ -43,6 +55,10 @@ fn check_for_older_server(schedule: &Schedule, failure: Failure) -> Result<()> {
     if !matches!(&failure, Failure::Refused(problem) if problem.kind == "bad_parameter" && problem.field.as_deref() == Some("query")) {
         return Err(failure.into());
     }
+    check_ranges(schedule)
+}
+
+fn check_ranges(schedule: &Schedule) -> Result<()> {
     for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
         if !(1..=u32::from(max)).contains(&value) {
             return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
