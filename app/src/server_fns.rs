@@ -40,6 +40,7 @@ use menagerie_view::{
     backups::{
         page::BackupsPage,
         past::{PastPage, PastQuery},
+        restore::BringBackQuery,
     },
     clusters::ConnectionsPage,
     ensemble::{
@@ -254,7 +255,7 @@ reads! {
     /// Returns the form that changes a znode. If a submission was rejected, the response has that error's HTTP status.
     "get_znode_change" => fn get_znode_change(name: EnsembleName, deed: String, form: ZnodeForm) -> Result<(ZnodeChangePage, Option<AppError>), AppError>;
     /// Previews an import from a file.
-    "get_znode_import" => fn get_znode_import(name: EnsembleName) -> Result<ImportPage, AppError>;
+    "get_znode_import" => fn get_znode_import(name: EnsembleName, #[server(default)] subtree: BringBackQuery) -> Result<ImportPage, AppError>;
     /// Returns the next batch of a subtree search.
     "find_znodes" => fn find_znodes(name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError>;
     /// Reads the load of an ensemble's clients.

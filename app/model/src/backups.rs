@@ -212,6 +212,10 @@ pub enum BackupBlocker {
     ClusterUnlisted,
     /// The files of an upload can't become a backup.
     BadUpload { fault: stored::UploadFault },
+    /// The backup doesn't have the znode to bring back, or only as an ephemeral one.
+    NotInBackup,
+    /// The subtree to bring back is too large for a preview.
+    SubtreeTooLarge { max_bytes: u32 },
 }
 
 #[cfg(test)]

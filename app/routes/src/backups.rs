@@ -3,7 +3,7 @@
 use menagerie_model::{EnsembleName, Timestamp, Zxid, actions::ActionKind};
 use menagerie_view::{
     actions::restore::{RecoverQuery, RestorePointForm},
-    backups::{past::PastQuery, rehearsal::RehearsalForm, schedule::ScheduleForm},
+    backups::{past::PastQuery, rehearsal::RehearsalForm, restore::BringBackQuery, schedule::ScheduleForm},
 };
 use serde::{Deserialize, Serialize};
 
@@ -137,6 +137,11 @@ pub fn recover(name: &EnsembleName, lost: &RecoverQuery) -> Href {
 /// Links to a znode as it was.
 pub fn past_znode(name: &EnsembleName, past: &PastQuery) -> Href {
     Href(ensemble_path(name, "/backups/znode") + &query::suffix(past))
+}
+
+/// Links to the preview of importing a subtree from a backup.
+pub fn bring_back(name: &EnsembleName, subtree: &BringBackQuery) -> Href {
+    Href(ensemble_path(name, "/znodes/import") + &query::suffix(subtree))
 }
 
 /// Links to the download of a subtree as it was.

@@ -57,7 +57,7 @@ pub use alerts::{
 };
 pub use backups::{
     RestoreQuery, RestoreTargetsQuery, assign_earlier_backups, back_up_exactly, backup, backup_schedule, backups, backups_with,
-    backups_with_rehearsal, delete_earlier_backups, delete_uploaded_backup, exact_backup, past_export, past_znode, recover,
+    backups_with_rehearsal, bring_back, delete_earlier_backups, delete_uploaded_backup, exact_backup, past_export, past_znode, recover,
     rehearsal_schedule, rehearse, restore, restore_backup, restore_form, restore_targets, restore_targets_for_zxid, scan_backup_store,
     take_snapshot, upload_backup,
 };

@@ -3,5 +3,6 @@
 pub mod page;
 pub mod past;
 pub mod rehearsal;
+pub mod restore;
 pub mod schedule;
 pub mod stored;

@@ -63,6 +63,8 @@ pub struct PastWrite {
     /// `None` if the znode didn't exist.
     pub before: Option<Version>,
     pub after: Option<Version>,
+    /// If the write is a deletion, the last transaction at which the subtree was whole. A recursive delete removes its root last.
+    pub whole_at: Option<Zxid>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -123,7 +125,7 @@ impl Point<'_> {
         let mut overlay = Overlay::<Excerpt>::default();
         // The writes that aren't listed. The snapshot is too fuzzy to tell what came before those within the backup.
         let mut earlier = Edit::default();
-        let mut listed: VecDeque<(Zxid, i64, SessionId, Edit)> = VecDeque::new();
+        let mut listed: VecDeque<(PastWrite, Edit)> = VecDeque::new();
         let mut has_earlier_writes = false;
         let mut finder = SeriesFinder::new();
         let mut series = Vec::new();
@@ -143,7 +145,10 @@ impl Point<'_> {
             for mut edit in transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted)) {
                 if logged.is_after_backup {
                     edit.share_acl(listed.iter().map(|(.., edit)| edit));
-                    listed.push_back((transaction.zxid, transaction.time_ms, transaction.session, edit));
+                    let session = transaction.session;
+                    let whole_at = edit.is_deleted.then(|| finder.before_deletions(session, ()).unwrap_or(logged.previous));
+                    let at = Timestamp::from_ms(transaction.time_ms);
+                    listed.push_back((PastWrite { zxid: transaction.zxid, at, session, before: None, after: None, whole_at }, edit));
                 } else {
                     earlier.extend(edit);
                 }
@@ -191,10 +196,10 @@ impl Point<'_> {
 
         let mut current = earlier.apply_to(in_snapshot.as_ref());
         let mut writes = Vec::new();
-        for (zxid, time_ms, session, edit) in listed {
+        for (write, edit) in listed {
             let after = edit.apply_to(current.as_ref());
             let before = std::mem::replace(&mut current, after.clone());
-            writes.push(PastWrite { zxid, at: Timestamp::from_ms(time_ms), session, before, after });
+            writes.push(PastWrite { before, after, ..write });
         }
         Ok(Past { zxid: reached.zxid, znode, children: children.into_iter().collect(), child_count, writes, has_earlier_writes, series })
     }

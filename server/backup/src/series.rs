@@ -24,6 +24,8 @@ struct Series {
     found: ChangeSeries,
     first_path: u64,
     has_several_paths: bool,
+    /// The last transaction before the deletions that the series ends with, if it ends with any.
+    before_deletions: Option<Zxid>,
 }
 
 /// Follows the series of each session below each root of type `K`.
@@ -60,7 +62,7 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             let begin = || {
                 let session = format_session_id(transaction.session.0.cast_signed());
                 let found = ChangeSeries { session, before: previous, began_at: at, ended_at: at, changes: 0, deletes: 0 };
-                Series { found, first_path: hash(path), has_several_paths: false }
+                Series { found, first_path: hash(path), has_several_paths: false, before_deletions: None }
             };
             let series = self.open.entry((transaction.session, root)).or_insert_with(begin);
             if has_ended(series) {
@@ -68,7 +70,9 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             }
             series.found.ended_at = at;
             series.found.changes += 1;
-            series.found.deletes += u64::from(matches!(change, Change::Delete { .. }));
+            let is_deletion = matches!(change, Change::Delete { .. });
+            series.found.deletes += u64::from(is_deletion);
+            series.before_deletions = is_deletion.then(|| series.before_deletions.unwrap_or(previous));
             series.has_several_paths |= series.first_path != hash(path);
             visit(&series.found, series.has_several_paths);
         }
@@ -76,6 +80,11 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             self.open.retain(|_, series| !has_ended(series));
             self.sweep_at = MIN_SWEPT_SERIES.max(2 * self.open.len());
         }
+    }
+
+    /// Returns the last transaction before the deletions that a session has just made below `root`.
+    pub fn before_deletions(&self, session: SessionId, root: K) -> Option<Zxid> {
+        self.open.get(&(session, root))?.before_deletions
     }
 
     /// Returns the path that a change writes, unless its znode is known to be ephemeral.

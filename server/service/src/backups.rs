@@ -2,6 +2,7 @@
 //!
 //! A backup file holds everything that any credential can read, so only the ensemble's administrators may download it.
 
+mod bring_back;
 mod check;
 mod create;
 mod earlier;

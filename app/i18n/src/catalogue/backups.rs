@@ -4,7 +4,7 @@ pub(super) mod rehearsal;
 pub(super) mod stored;
 use menagerie_model::backups::{BackupBlocker, BackupState, Restore};
 
-use super::count;
+use super::{count, znodes::ZNODES};
 use crate::backups::{BackupMessages, RestoreOutcome, format_period};
 
 pub const BACKUPS: BackupMessages = BackupMessages {
@@ -159,6 +159,21 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             );
             return (message!("This deletes {} for good.", "此操作会永久删除 {}。", count::backups(backups)), advice);
         }
+        BackupBlocker::SubtreeTooLarge { max_bytes } => {
+            let advice = message!(
+                "Choose a smaller path, or restore everything into an empty ensemble. The command menagerie znodes import takes an export or a portable backup of any size.",
+                "请选择更小的路径，或将全部数据恢复到空集群。命令 menagerie znodes import 可导入任意大小的导出文件或可移植备份。"
+            );
+            let limit = (ZNODES.bytes)(max_bytes.into());
+            return (message!("The console brings back at most {limit} at once.", "控制台一次最多找回 {limit}。"), advice);
+        }
+        BackupBlocker::NotInBackup => (
+            text!("The backup of that time doesn't have this znode.", "该时间的备份中没有此 znode。"),
+            text!(
+                "Check the path, or choose an earlier time. Ephemeral znodes can't be brought back.",
+                "请检查路径，或选择更早的时间。临时 znode 无法找回。"
+            ),
+        ),
         BackupBlocker::BadUpload { fault } => return stored::upload_fault(fault),
         BackupBlocker::SeveralEnsembles => (
             text!("That fits several ensembles that have had this name.", "有多个同名集群符合条件。"),

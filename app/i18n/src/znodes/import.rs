@@ -1,8 +1,14 @@
-//! Messages of the page that imports znodes from a file.
+//! Messages of the page that imports znodes from a file or a backup.
+
+use menagerie_view::backups::restore::BringBackQuery;
 
 pub struct ZnodeImportMessages {
     pub open: &'static str,
     pub title: &'static str,
+    pub bring_back: &'static str,
+    /// Says which backup the znodes come from.
+    pub origin: fn(&BringBackQuery) -> String,
+    pub options: &'static str,
     pub file: &'static str,
     /// Takes the maximum unpacked size in bytes.
     pub file_hint: fn(u64) -> String,

@@ -7,7 +7,10 @@ use menagerie_model::{
     znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
-use menagerie_view::backups::past::{PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite};
+use menagerie_view::backups::{
+    past::{PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite},
+    restore::BringBackQuery,
+};
 
 use crate::{
     adaptations::{erased, reactive},
@@ -64,14 +67,14 @@ fn body(page: &PastPage) -> AnyView {
     let children = children(page);
     let writes = writes(page);
     let series = series(page);
+    // Of a deleted znode, people want to know first who has deleted it.
+    let lists = if page.version.is_none() { vec![Some(writes), series, children] } else { vec![series, children, Some(writes)] };
     let unshipped = page.next_segment_s.map(|wait_s| view! { <p class="soft">{(text.unshipped)(wait_s)}</p> });
     erased(view! {
         <div class="stack">
             <Panel id="znode" title note><div class="body stack tight">{current}{unshipped}{export}</div></Panel>
             {comparison}
-            {series}
-            {children}
-            {writes}
+            {lists}
         </div>
     })
 }
@@ -81,17 +84,8 @@ fn subtree_actions(page: &PastPage) -> AnyView {
     let query = PastQuery::new(&page.path, page.at);
     let file = page.version.as_ref().map(|_| routes::past_export(&page.ensemble, &query).to_string());
     let compare = routes::past_znode(&page.ensemble, &PastQuery { compare: true, ..query.clone() }).to_string();
-    let action = routes::import_znodes(&page.ensemble).to_string();
-    let import = (page.can_import && file.is_some()).then(|| {
-        view! {
-            <form method="post" enctype="multipart/form-data" action=action>
-                <input type="hidden" name="past_path" value=query.path/>
-                <input type="hidden" name="past_at" value=query.at/>
-                <input type="hidden" name="replace" value="yes"/>
-                <button class="btn s">{text.import}</button>
-            </form>
-        }
-    });
+    let subtree = BringBackQuery { path: query.path, at: query.at, replace: true, ..BringBackQuery::default() };
+    let import = (page.can_import && file.is_some()).then(|| bring_back_link(page, &subtree, "btn s"));
     let hint = (file.is_some() && !page.can_import).then(|| view! { <p class="soft">{text.export_hint}</p> });
     erased(view! {
         <div class="row">
@@ -101,6 +95,10 @@ fn subtree_actions(page: &PastPage) -> AnyView {
         </div>
         {hint}
     })
+}
+
+fn bring_back_link(page: &PastPage, subtree: &BringBackQuery, class: &'static str) -> AnyView {
+    erased(view! { <a class=class href=routes::bring_back(&page.ensemble, subtree).to_string()>{messages().exact_backups.import}</a> })
 }
 
 fn comparison_view(comparison: &PastComparison) -> AnyView {
@@ -180,9 +178,20 @@ fn write_row(page: &PastPage, write: &PastWrite) -> AnyView {
     let side = |label: &'static str, side: &Option<PastVersion>| {
         side.as_ref().map(|side| view! { <div><p class="dim">{label}</p>{version(side)}</div> })
     };
+    let bring_back = write.whole_at.map(|zxid| {
+        if !page.can_import {
+            return erased(view! { <span class="soft">{text.export_hint}</span> });
+        }
+        let backup = page.backup_at.rfc3339();
+        let subtree = BringBackQuery { path: page.path.to_string(), at: zxid.to_string(), backup, ..BringBackQuery::default() };
+        bring_back_link(page, &subtree, "btn s primary")
+    });
     erased(view! {
         <li>
-            <p>{(text.write)(write, client.as_deref())}<span class="dim">{format!(" · {} · zxid {}{session}", write.at.format_utc(), write.zxid)}</span></p>
+            <div class="row">
+                <p>{(text.write)(write, client.as_deref())}<span class="dim">{format!(" · {} · zxid {}{session}", write.at.format_utc(), write.zxid)}</span></p>
+                {bring_back}
+            </div>
             <div class="sides">{side(text.before, &write.before)}{side(text.after, &write.after)}</div>
         </li>
     })

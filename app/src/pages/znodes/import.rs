@@ -1,16 +1,21 @@
-//! The import of znodes from an exported file. A preview first counts the missing, identical and differing znodes. It uses plain forms, so
+//! The import of znodes from an exported file or a backup. A preview first counts the missing, identical and differing znodes. It uses plain forms, so
 //! it works without scripts.
 
 use leptos::prelude::*;
+use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
-use menagerie_view::znodes::import::{ImportPage, ImportPreview};
+use menagerie_view::{
+    backups::restore::BringBackQuery,
+    checkbox,
+    znodes::import::{ImportPage, ImportPreview},
+};
 
 use crate::{
-    adaptations::{reactive, textarea_text},
+    adaptations::{erased, reactive, textarea_text},
     components::{Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind, submit_label},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error},
+    state::{use_ensemble_name, use_form_error, use_query},
     ui::{Field, FormErrorNote, Loaded, Panel},
 };
 
@@ -18,27 +23,73 @@ use crate::{
 pub fn ZnodeImport() -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
-    let page = server_fns::page_resource(move || name.get(), server_fns::get_znode_import);
-    let title = move || messages().znode_import.title;
+    let subtree = use_query::<BringBackQuery>();
+    let page =
+        server_fns::page_resource(move || (name.get(), subtree.get()), |(name, subtree)| server_fns::get_znode_import(name, subtree));
+    let text = &messages().znode_import;
+    let title = move || if subtree.with(|subtree| subtree.path.is_empty()) { text.title } else { text.bring_back };
+    // Outside the loaded part, so that it stays when the preview fails.
+    let options = reactive(move || {
+        Some(subtree.get()).filter(|subtree| !subtree.path.is_empty()).map(|subtree| subtree_options(&name.get(), subtree))
+    });
     view! {
         <PageTitle text=title/>
         <div class="view znode-change">
-            <h2 class="page-title">{title}</h2>
+            <h2 class="page-title">{reactive(title)}</h2>
             {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|_: &ImportPage| None view=|page| view! { <Body page/> }/>
+            <Loaded resource=page now=|_: &ImportPage| None view=move |page| body(page, &subtree.get_untracked())/>
+            {options}
         </div>
     }
 }
 
+fn body(page: ImportPage, subtree: &BringBackQuery) -> AnyView {
+    let Some(preview) = page.preview.clone().filter(|_| !subtree.path.is_empty()) else { return erased(view! { <FileImport page/> }) };
+    let origin = (messages().znode_import.origin)(subtree);
+    let action = routes::bring_back(&page.ensemble, subtree).to_string();
+    erased(view! { <p>{origin}</p><Preview preview action source=messages().exact_backups.then/> })
+}
+
+fn subtree_options(name: &EnsembleName, subtree: BringBackQuery) -> AnyView {
+    let text = &messages().znode_import;
+    let cancel_url = routes::znode(name, &subtree.path).to_string();
+    let BringBackQuery { path, at, backup, portable, from, replace, to, acl } = subtree;
+    let action = routes::import_znodes(name).to_string();
+    let kept = [("path", path), ("at", at), ("backup", backup), ("portable", checkbox::value(portable).to_owned()), ("from", from)];
+    let kept = kept.into_iter().filter(|(_, value)| !value.is_empty());
+    let kept = kept.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
+    erased(view! {
+        <Panel id="options" title=text.options>
+            <form class="body stack" method="get" action=action>
+                {kept}
+                {import_options(to, acl, replace, cancel_url)}
+            </form>
+        </Panel>
+    })
+}
+
+fn import_options(to: String, acl: String, replace: bool, cancel_url: String) -> AnyView {
+    let text = &messages().znode_import;
+    erased(view! {
+        <Field name="to" label=text.destination value=to hint=text.destination_hint/>
+        <Field name="acl" label=messages().backups.substitute value=acl hint=messages().backups.substitute_hint rows=2/>
+        <label class="check"><input type="checkbox" name="replace" value="yes" checked=replace/><span>{text.replace}</span></label>
+        <div class="row">
+            <button class="btn">{text.check}</button>
+            <a class="btn plain" data-key="Escape" href=cancel_url>{messages().znode_change.cancel}</a>
+        </div>
+    })
+}
+
 #[component]
-fn Body(page: ImportPage) -> impl IntoView {
+fn FileImport(page: ImportPage) -> impl IntoView {
     let text = &messages().znode_import;
     let action = routes::import_znodes(&page.ensemble).to_string();
     let cancel_url = routes::znode(&page.ensemble, "").to_string();
     let (to, acl, replace) =
         page.preview.as_ref().map(|preview| (preview.to.clone(), preview.acl.clone(), preview.replace)).unwrap_or_default();
     view! {
-        {page.preview.map(|preview| view! { <Preview preview action=action.clone()/> })}
+        {page.preview.map(|preview| view! { <Preview preview action=action.clone() source=text.in_file/> })}
         <section class="panel">
             <form class="body stack" method="post" enctype="multipart/form-data" action=action>
                 <div class="field">
@@ -46,20 +97,14 @@ fn Body(page: ImportPage) -> impl IntoView {
                     <input class="in" type="file" id="file" name="file" required="" aria-describedby="file-note"/>
                     <p class="hint" id="file-note">{(text.file_hint)(page.max_bytes)}</p>
                 </div>
-                <Field name="to" label=text.destination value=to hint=text.destination_hint/>
-                <Field name="acl" label=messages().backups.substitute value=acl hint=messages().backups.substitute_hint rows=2/>
-                <label class="check"><input type="checkbox" name="replace" value="yes" checked=replace/><span>{text.replace}</span></label>
-                <div class="row">
-                    <button class="btn primary">{text.check}</button>
-                    <a class="btn plain" data-key="Escape" href=cancel_url>{messages().znode_change.cancel}</a>
-                </div>
+                {import_options(to, acl, replace, cancel_url)}
             </form>
         </section>
     }
 }
 
 #[component]
-fn Preview(preview: ImportPreview, action: String) -> impl IntoView {
+fn Preview(preview: ImportPreview, action: String, source: &'static str) -> impl IntoView {
     let text = &messages().znode_import;
     let conflicts = (preview.conflicts > 0).then(|| view! { <p>{(text.conflicts)(preview.conflicts)}</p> });
     let writes = preview.created + preview.replaced;
@@ -83,7 +128,7 @@ fn Preview(preview: ImportPreview, action: String) -> impl IntoView {
                 <input type="hidden" name="to" value=preview.to.clone()/>
                 <input type="hidden" name="acl" value=preview.acl.clone()/>
                 {preview.replace.then(|| view! { <input type="hidden" name="replace" value="yes"/> })}
-                <Differences rows=preview.rows.clone() source=text.in_file target=text.current can_copy=true/>
+                <Differences rows=preview.rows.clone() source target=text.current can_copy=true/>
                 {(!preview.is_complete).then(|| view! { <p class="soft">{text.truncated}</p> })}
                 {buttons}
             </form>

@@ -88,6 +88,9 @@ pub struct PastWrite {
     /// `None` if the znode didn't exist.
     pub before: Option<PastVersion>,
     pub after: Option<PastVersion>,
+    /// If the write is a deletion that the viewer can undo, the last transaction at which the subtree was whole.
+    #[serde(default)]
+    pub whole_at: Option<Zxid>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -58,6 +58,7 @@ use uuid::Uuid;
 use super::{BackupService, Download, blocked, file::unreadable};
 use crate::{ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
 
+pub(super) use self::past::in_time;
 pub use self::upload::Upload;
 
 /// Each read of a backup takes a core, and up to 256 MiB.
@@ -175,7 +176,7 @@ impl BackupService {
     }
 
     /// Records that someone gets znodes regardless of their ACLs.
-    async fn audit_backup_read(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> Result<()> {
+    pub(super) async fn audit_backup_read(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> Result<()> {
         self.store.record_audit(&self.backup_read_intent(cx, name, details), &AuditOutcome::done(self.clock.now())).await?;
         Ok(())
     }

@@ -57,6 +57,7 @@ use menagerie_view::{
     backups::{
         page::BackupsPage,
         past::{PastPage, PastQuery},
+        restore::BringBackQuery,
     },
     clusters::ConnectionsPage,
     ensemble::{
@@ -107,6 +108,7 @@ use menagerie_view::{
 };
 use tokio::time::sleep;
 
+use crate::http::znodes::import::preview_bring_back;
 use crate::http::{help, self_service::SubmittedPage, znodes::RejectedForm};
 
 /// Retry count and delay for a page that shows a new secret.
@@ -244,9 +246,13 @@ impl Backend for UserBackend {
     async fn find_znodes(&self, name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError> {
         self.map_error(self.services.znodes().open_search(&self.cx, &name, &query).await)
     }
-    async fn get_znode_import(&self, name: EnsembleName) -> Result<ImportPage, AppError> {
+    async fn get_znode_import(&self, name: EnsembleName, subtree: BringBackQuery) -> Result<ImportPage, AppError> {
         let page = self.map_error(self.services.znodes().open_import(&self.cx, &name))?;
-        Ok(ImportPage { preview: self.import.clone(), ..page })
+        if subtree.path.is_empty() {
+            return Ok(ImportPage { preview: self.import.clone(), ..page });
+        }
+        let preview = self.map_error(Box::pin(preview_bring_back(&self.services, &self.cx, &name, subtree)).await)?;
+        Ok(ImportPage { preview: Some(preview), ..page })
     }
     async fn get_znode_change(
         &self,

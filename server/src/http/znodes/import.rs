@@ -1,4 +1,4 @@
-//! The form handler for importing znodes from a file.
+//! The form handler for importing znodes from a file or a backup.
 //!
 //! The file is uploaded once. The preview page embeds its content as text, so the import can be confirmed on any replica and without
 //! scripts.
@@ -8,11 +8,10 @@ use std::collections::HashSet;
 use axum::{
     Extension,
     body::Body,
-    extract::{Request, State},
+    extract::{Query, Request, State},
     http::Method,
     response::{IntoResponse, Redirect, Response},
 };
-use futures::TryStreamExt;
 use menagerie_api::{caller::EnsemblePath, problem};
 use menagerie_core::{
     context::RequestContext,
@@ -32,7 +31,7 @@ use menagerie_service::{
     Services,
     znodes::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
 };
-use menagerie_view::{backups::past::PastQuery, requests::page::Submitted, znodes::import::ImportPreview};
+use menagerie_view::{backups::restore::BringBackQuery, requests::page::Submitted, znodes::import::ImportPreview};
 
 use super::{redirect_to_request, redirect_to_znode};
 use crate::http::{AppState, forms::submit::submit_context, multipart, ui};
@@ -45,8 +44,6 @@ struct ImportForm {
     /// The file as JSON lines.
     lines: String,
     skipped: Vec<String>,
-    /// Names a subtree in an exact backup, in place of a file.
-    past: PastQuery,
     to: String,
     /// Entries that replace hidden digests.
     acl: String,
@@ -63,16 +60,14 @@ pub(crate) async fn import_znodes(
     State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
     EnsemblePath(name): EnsemblePath,
+    Query(subtree): Query<BringBackQuery>,
     request: Request,
 ) -> Response {
     let (mut parts, body) = request.into_parts();
     let mut reason = String::new();
     let response = async {
         state.services.znodes().open_import(&cx, &name)?;
-        let mut form = read_form(Request::from_parts(parts.clone(), body)).await?;
-        if !form.past.at.is_empty() {
-            read_past(&state.services, &cx, &name, &mut form).await?;
-        }
+        let form = read_form(Request::from_parts(parts.clone(), body)).await?;
         form.reason.as_deref().unwrap_or_default().clone_into(&mut reason);
         let records = parse_records(&form)?;
         let first = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
@@ -99,9 +94,23 @@ pub(crate) async fn import_znodes(
     };
     let response: Result<Response> = response.await;
     response.unwrap_or_else(|error| {
-        let page = routes::import_znodes(&name).with_problem(&problem::log(error, &cx.request_id), &reason);
+        // A subtree is previewed again, so that the user can retry.
+        let page = routes::bring_back(&name, &subtree).with_problem(&problem::log(error, &cx.request_id), &reason);
         Redirect::to(&page).into_response()
     })
+}
+
+/// Previews the import of a subtree from a backup.
+pub(crate) async fn preview_bring_back(
+    services: &Services,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    subtree: BringBackQuery,
+) -> Result<ImportPreview> {
+    let lines = services.backups().read_backed_up_subtree(cx, name, &subtree).await?;
+    let mut form = ImportForm { to: subtree.to.trim().to_owned(), acl: subtree.acl, replace: subtree.replace, ..ImportForm::default() };
+    read_file(lines.as_bytes(), &mut form).map_err(|error| invalid_data(FieldError::Znode(error)))?;
+    preview_import(services, cx, name, parse_records(&form)?, form).await
 }
 
 async fn preview_import(
@@ -142,8 +151,6 @@ async fn read_form(request: Request) -> Result<ImportForm> {
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
             "file" | "lines" => read_file(&bytes, &mut form).map_err(|error| invalid_data(FieldError::Znode(error)))?,
-            "past_path" => form.past.path = text(),
-            "past_at" => form.past.at = text(),
             "to" => form.to = text(),
             "acl" => form.acl = text(),
             "replace" => form.replace = true,
@@ -156,22 +163,7 @@ async fn read_form(request: Request) -> Result<ImportForm> {
             _ => {}
         }
     }
-    if form.lines.is_empty() && form.past.at.is_empty() { Err(invalid_data(FieldError::Missing)) } else { Ok(form) }
-}
-
-async fn read_past(services: &Services, cx: &RequestContext, name: &EnsembleName, form: &mut ImportForm) -> Result<()> {
-    let mut content = services.backups().export_past_znodes(cx, name, &form.past).await?.content;
-    let mut bytes = Vec::new();
-    while let Some(chunk) =
-        content.try_next().await.map_err(|error| Error::internal("could not read an exact backup").with_source(error))?
-    {
-        bytes.extend(chunk);
-        if bytes.len() > MAX_IMPORT_FILE_BYTES {
-            let too_large = ImportFileError::TooLarge { max: MAX_IMPORT_FILE_BYTES as u64 };
-            return Err(invalid_data(FieldError::Znode(ZnodeInputError::File(too_large))));
-        }
-    }
-    read_file(&bytes, form).map_err(|error| invalid_data(FieldError::Znode(error)))
+    if form.lines.is_empty() { Err(invalid_data(FieldError::Missing)) } else { Ok(form) }
 }
 
 fn read_file(bytes: &[u8], form: &mut ImportForm) -> std::result::Result<(), ZnodeInputError> {

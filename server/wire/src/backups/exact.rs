@@ -224,7 +224,7 @@ pub struct PastWrite {
 }
 
 impl From<view::PastWrite> for PastWrite {
-    fn from(view::PastWrite { zxid, at, session, before, after }: view::PastWrite) -> Self {
+    fn from(view::PastWrite { zxid, at, session, before, after, .. }: view::PastWrite) -> Self {
         Self { zxid: zxid.to_string(), at: at.rfc3339(), session, before: before.map(Into::into), after: after.map(Into::into) }
     }
 }

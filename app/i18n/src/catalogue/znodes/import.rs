@@ -1,4 +1,5 @@
 use menagerie_model::znodes::change::ImportFileError;
+use menagerie_model::znodes::escape_invisible;
 
 use super::super::count;
 use crate::{number::bytes, znodes::import::ZnodeImportMessages};
@@ -6,6 +7,17 @@ use crate::{number::bytes, znodes::import::ZnodeImportMessages};
 pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     open: text!("Import", "导入"),
     title: text!("Import znodes", "导入 znode"),
+    bring_back: text!("Bring back znodes", "找回 znode"),
+    origin: |subtree| {
+        let path = escape_invisible(&subtree.path);
+        let path = if subtree.from.is_empty() { path } else { message!("{path} of {}", "{} 的 {path}", subtree.from) };
+        let at = if subtree.at.starts_with("0x") { message!("zxid {}", "zxid {}", subtree.at) } else { subtree.at.clone() };
+        message!(
+            "This is {path} as it was at {at}. Znodes that were created since then stay.",
+            "这是 {path} 在 {at} 时的内容。此后创建的 znode 会保留。"
+        )
+    },
+    options: text!("Options", "选项"),
     file: text!("Exported file", "导出的文件"),
     file_hint: |max| {
         message!(

@@ -21,7 +21,10 @@ use menagerie_model::{
     error::AppError,
     znodes::{Acl, ZnodePath},
 };
-use menagerie_view::backups::past::{PastData, PastPage, PastQuery, PastVersion, PastWrite};
+use menagerie_view::backups::{
+    past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
+    restore::BringBackQuery,
+};
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
 use tokio::{sync::OwnedSemaphorePermit, time::timeout};
@@ -33,7 +36,7 @@ use super::{
     point::{StoredPoint, find_start, read_error},
 };
 use crate::{
-    backups::{BackupService, Download, blocked, slots},
+    backups::{BackupService, Download, blocked, bring_back::SubtreeFile, slots},
     timeline::time_param::parse_time,
     znodes::{Record, ZnodeAccessError, parse_path},
 };
@@ -100,6 +103,7 @@ impl BackupService {
                 session: (write.session.0 != 0).then(|| format_session_id(write.session.0.cast_signed())),
                 before: write.before.map(convert),
                 after: write.after.map(convert),
+                whole_at: if is_admin { write.whole_at } else { None },
             }
         });
         let writes: Vec<PastWrite> = writes.collect();
@@ -172,6 +176,38 @@ impl BackupService {
         Ok(Download { name, bytes: None, content: stream::iter([Ok(first)]).chain(content).boxed() })
     }
 
+    /// Fills `file` with its znodes as they were at a time or a zxid. The caller has authorized and audited the read.
+    pub(in crate::backups) async fn read_exact_znodes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &BringBackQuery,
+        mut file: SubtreeFile,
+    ) -> Result<SubtreeFile> {
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let stored = match Zxid::parse_hex(&query.at.to_ascii_lowercase()) {
+            Some(zxid) => self.find_zxid(name, &backups, zxid, parse_time("backup", &query.backup)?.map(Timestamp::from)).await?,
+            None => self.find_requested_point(name, &backups, &query.at).await?.0,
+        };
+        let open = self.opener(&stored).await?;
+        let permit = self.acquire_read(cx).await?;
+        let read = blocking::run(move |runtime| {
+            let _permit = permit;
+            let selection = file.selection.clone();
+            let walked = open(&runtime).walk(
+                |path: &str| selection.contains(path),
+                |path, znode| {
+                    if let Some(record) = to_record(path, znode)? {
+                        file.push(&record);
+                    }
+                    if file.is_too_large() { Err(io::ErrorKind::FileTooLarge.into()) } else { Ok(()) }
+                },
+            );
+            if file.is_too_large() { Ok(file) } else { walked.map(|_| file) }
+        });
+        read.await.map_err(read_error)
+    }
+
     /// Also returns the time that names the point.
     pub(super) async fn find_requested_point(
         &self,
@@ -201,13 +237,13 @@ impl BackupService {
         read.ok_or_debug("could not read a live znode")?
     }
 
-    pub(super) async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
+    pub(in crate::backups) async fn acquire_read(&self, cx: &RequestContext) -> Result<[OwnedSemaphorePermit; 2]> {
         let cache = &self.backups.cache.exact;
         slots::acquire(&cache.reads, &cache.readers, cx.account()).await
     }
 }
 
-pub(super) async fn in_time<T>(read: impl Future<Output = Result<T>>) -> Result<T> {
+pub(in crate::backups) async fn in_time<T>(read: impl Future<Output = Result<T>>) -> Result<T> {
     timeout(READ_TIMEOUT, read).await.map_err(|_| blocked(BackupBlocker::ReadTooSlow))?
 }
 

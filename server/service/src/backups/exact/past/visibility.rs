@@ -53,6 +53,7 @@ mod tests {
             session: SessionId(1),
             before: version(acls[0]),
             after: version(acls[1]),
+            whole_at: None,
         };
         for (acls, is_live, expected) in [
             ([None, OPEN, OPEN, OPEN], true, [true, true, true]),
