@@ -216,6 +216,10 @@ pub enum BackupBlocker {
     NotInBackup,
     /// The subtree to bring back is too large for a preview.
     SubtreeTooLarge { max_bytes: u32 },
+    /// The point to restore is neither a time nor a zxid.
+    NotATime,
+    /// No backup is as old as the time to restore.
+    NothingBefore,
 }
 
 #[cfg(test)]

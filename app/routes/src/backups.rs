@@ -1,15 +1,20 @@
 //! URLs for an ensemble's backups.
 
-use menagerie_model::{EnsembleName, Timestamp, Zxid, actions::ActionKind};
+use menagerie_model::{EnsembleName, Timestamp, actions::ActionKind};
 use menagerie_view::{
     actions::restore::{RecoverQuery, RestorePointForm},
-    backups::{past::PastQuery, rehearsal::RehearsalForm, restore::BringBackQuery, schedule::ScheduleForm},
+    backups::{
+        past::PastQuery,
+        rehearsal::RehearsalForm,
+        restore::{BringBackQuery, RestoreChoice},
+        schedule::ScheduleForm,
+    },
 };
 use serde::{Deserialize, Serialize};
 
 use super::{Href, action_path, ensemble_path, query};
 
-/// Links to the backups page. Posting to it starts a backup.
+/// Links to the backups page. Posting to it starts each kind of backup that the ensemble gets.
 pub fn backups(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups"))
 }
@@ -25,7 +30,7 @@ pub fn backup(name: &EnsembleName, at: Timestamp) -> Href {
 pub struct RestoreQuery {
     /// The backup's time.
     pub restore: String,
-    /// The target of a rejected form.
+    /// The chosen target.
     pub into: String,
 }
 
@@ -52,11 +57,6 @@ pub fn backup_schedule(name: &EnsembleName) -> Href {
 /// Links to the backups page, with the schedule form filled in.
 pub fn backups_with(name: &EnsembleName, form: &ScheduleForm) -> Href {
     Href(ensemble_path(name, "/backups") + &query::suffix(form))
-}
-
-/// Returns the form target that starts an exact backup.
-pub fn back_up_exactly(name: &EnsembleName) -> Href {
-    Href(ensemble_path(name, "/backups/exact"))
 }
 
 /// Returns the form target that makes an exact backup of uploaded files.
@@ -104,24 +104,19 @@ pub fn exact_backup(name: &EnsembleName, at: Timestamp) -> Href {
     Href(format!("/api/v1{}?at={}", ensemble_path(name, "/exact-backup"), at.rfc3339()))
 }
 
-/// The URL parameter that opens the choice of ensembles to restore an exact backup into.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub struct RestoreTargetsQuery {
-    /// The time or the zxid to restore.
-    pub point: String,
-    /// For a zxid, the time of a backup of its ensemble.
-    pub backup: String,
+/// Links to the backups page, with the form that every restore begins with.
+pub fn choose_restore(name: &EnsembleName, choice: &RestoreChoice) -> Href {
+    Href(ensemble_path(name, "/backups") + &query::suffix(choice))
 }
 
-/// Links to the backups page, with that choice.
-pub fn restore_targets(name: &EnsembleName, at: Timestamp) -> Href {
-    Href(ensemble_path(name, "/backups") + &query::suffix(&RestoreTargetsQuery { point: at.rfc3339(), backup: String::new() }))
+/// Returns the target of that form, which leads to a preview.
+pub fn preview_restore(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/preview"))
 }
 
-/// Links to the same choice for a zxid of the ensemble that made the backup of this time.
-pub fn restore_targets_for_zxid(name: &EnsembleName, backup: Timestamp, zxid: Zxid) -> Href {
-    Href(ensemble_path(name, "/backups") + &query::suffix(&RestoreTargetsQuery { point: zxid.to_string(), backup: backup.rfc3339() }))
+/// Returns the form target that turns backups on or off.
+pub fn backup_mode(name: &EnsembleName) -> Href {
+    Href(ensemble_path(name, "/backups/mode"))
 }
 
 /// Links to the form of a restore from an exact backup, or to its plan.

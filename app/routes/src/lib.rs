@@ -56,10 +56,9 @@ pub use alerts::{
     remove_host, remove_receiver, remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
 pub use backups::{
-    RestoreQuery, RestoreTargetsQuery, assign_earlier_backups, back_up_exactly, backup, backup_schedule, backups, backups_with,
-    backups_with_rehearsal, bring_back, delete_earlier_backups, delete_uploaded_backup, exact_backup, past_export, past_znode, recover,
-    rehearsal_schedule, rehearse, restore, restore_backup, restore_form, restore_targets, restore_targets_for_zxid, scan_backup_store,
-    take_snapshot, upload_backup,
+    RestoreQuery, assign_earlier_backups, backup, backup_mode, backup_schedule, backups, backups_with, backups_with_rehearsal, bring_back,
+    choose_restore, delete_earlier_backups, delete_uploaded_backup, exact_backup, past_export, past_znode, preview_restore, recover,
+    rehearsal_schedule, rehearse, restore, restore_backup, restore_form, scan_backup_store, take_snapshot, upload_backup,
 };
 pub use base::{base, set_base, split_base, strip_base};
 pub use clusters::{cluster_manifest, clusters, remove_cluster};

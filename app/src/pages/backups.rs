@@ -1,7 +1,10 @@
 //! An ensemble's backups and restores. The page polls while one is running.
 
+mod answers;
+mod choose;
 mod exact;
 mod lists;
+mod mode;
 pub(super) mod past_znode;
 mod rehearsals;
 mod restore;
@@ -11,15 +14,17 @@ mod stored;
 use std::time::Duration;
 
 use leptos::prelude::*;
-use menagerie_i18n::{number::thousands, time::Span};
-use menagerie_model::{backups::BackupState, rehearsal::Rehearsal};
+use menagerie_model::{Verb, rehearsal::Rehearsal};
 use menagerie_routes as routes;
-use menagerie_routes::{RestoreQuery, RestoreTargetsQuery};
-use menagerie_view::backups::{page::BackupsPage, schedule::ScheduleSettings};
+use menagerie_routes::RestoreQuery;
+use menagerie_view::backups::{page::BackupsPage, protection::Protection, restore::RestoreChoice, schedule::ScheduleSettings};
 
 use self::{
-    exact::{exact_panels, restore_destination_form},
+    answers::answers,
+    choose::choice_panel,
+    exact::exact_panels,
     lists::{BackupList, Restores},
+    mode::mode_panel,
     rehearsals::{RehearsalFormPanel, rehearsal_panel},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
@@ -27,15 +32,15 @@ use self::{
 };
 use crate::{
     adaptations::reactive,
-    components::{PageTitle, figures, provide_submit_input},
+    components::{PageTitle, provide_submit_input},
     i18n::messages,
     server_fns,
-    state::{focus_page, subscribe_layout, use_clock, use_ensemble_name, use_form_error, use_query},
+    state::{focus_page, subscribe_layout, use_ensemble_name, use_form_error, use_query},
     ui::{FormErrorNote, Loaded, Note, Shape},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-const REHEARSAL_POLL_INTERVAL: Duration = Duration::from_secs(4);
+const SLOW_POLL_INTERVAL: Duration = Duration::from_secs(4);
 
 #[component]
 pub fn Backups() -> impl IntoView {
@@ -48,17 +53,17 @@ pub fn Backups() -> impl IntoView {
     let query = use_query::<RestoreQuery>();
     let target = RwSignal::new(query.get_untracked().into);
     Effect::new(move |_| {
-        if query.get().restore.is_empty() {
-            // This page stays when the user goes to another ensemble's backups.
-            target.set(String::new());
-        } else {
+        let RestoreQuery { restore, into } = query.get();
+        // This page stays when the user goes to another ensemble's backups.
+        target.set(into);
+        if !restore.is_empty() {
             focus_page();
         }
     });
     let refetch = Callback::new(move |()| page.refetch());
-    let chosen = use_query::<RestoreTargetsQuery>();
+    let chosen = use_query::<RestoreChoice>();
     Effect::new(move |_| {
-        if !chosen.get().point.is_empty() {
+        if chosen.with(RestoreChoice::is_open) {
             focus_page();
         }
     });
@@ -77,37 +82,27 @@ fn Body(
     page: BackupsPage,
     refetch: Callback<()>,
     query: Memo<RestoreQuery>,
-    chosen: Memo<RestoreTargetsQuery>,
+    chosen: Memo<RestoreChoice>,
     target: RwSignal<String>,
 ) -> impl IntoView {
     let text = &messages().backups;
     let is_busy = page.is_busy();
+    // A rehearsal takes minutes, and a backup may start unasked.
+    let is_pending = page.rehearsals.all.first().is_some_and(Rehearsal::is_progressing) || page.protection() == Protection::Waiting;
+    let interval = if is_busy { Some(POLL_INTERVAL) } else { is_pending.then_some(SLOW_POLL_INTERVAL) };
     Effect::new(move |_| {
-        if is_busy && let Ok(timer) = set_timeout_with_handle(move || refetch.run(()), POLL_INTERVAL) {
-            on_cleanup(move || timer.clear());
-        }
-    });
-    let is_rehearsing = page.rehearsals.all.first().is_some_and(Rehearsal::is_progressing);
-    Effect::new(move |_| {
-        // A rehearsal takes minutes and may start unasked, so it must not clear a form or fold a list that is in use.
+        // It must not clear a form or fold a list that is in use.
         let refetch_if_idle = move || {
-            if !matches!(
-                document().query_selector(".backups-page :is(input, textarea, select):focus, .backups-page details[open]"),
-                Ok(Some(_))
-            ) {
+            let in_use = ".backups-page :is(input, textarea, select):focus, .backups-page details[open], .backups-page .choose";
+            if !matches!(document().query_selector(in_use), Ok(Some(_))) {
                 refetch.run(());
             }
         };
-        if is_rehearsing && let Ok(timer) = set_interval_with_handle(refetch_if_idle, REHEARSAL_POLL_INTERVAL) {
+        if let Some(interval) = interval
+            && let Ok(timer) = set_interval_with_handle(refetch_if_idle, interval)
+        {
             on_cleanup(move || timer.clear());
         }
-    });
-    let back_up = (page.can_manage && page.schedule.is_some() && !is_busy).then(|| {
-        view! { <form method="post" action=routes::backups(&page.ensemble).to_string()><button class="btn primary">{text.back_up}</button></form> }
-    });
-    let back_up_exactly = (page.can_manage && page.exact.is_on && !is_busy).then(|| {
-        let action = routes::back_up_exactly(&page.ensemble).to_string();
-        view! { <form method="post" action=action><button class="btn">{messages().exact_backups.back_up}</button></form> }
     });
     let snapshot = (page.can_manage && page.has_snapshots).then(|| {
         view! { <form method="post" action=routes::take_snapshot(&page.ensemble).to_string() data-download=""><button class="btn">{text.snapshot}</button></form> }
@@ -131,57 +126,39 @@ fn Body(
             (page.can_manage && !at.is_empty()).then(|| restore_panel(&page, &at, target))
         })
     };
-    let targets = {
+    let choice = {
         let page = page.clone();
         reactive(move || {
-            Some(chosen.get())
-                .filter(|chosen| page.can_manage && !chosen.point.is_empty())
-                .map(|chosen| restore_destination_form(&page, chosen))
+            let choice = chosen.get();
+            (page.can_manage && choice.is_open()).then(|| choice_panel(&page, choice))
         })
     };
-    // Without a store, the list of portable backups says how to get one.
-    let exact = (page.schedule.is_some() || !page.exact.backups.is_empty()).then(|| exact_panels(&page));
+    let exact = exact_panels(&page);
+    let mode = page.coverage.as_ref().filter(|coverage| page.can_manage && coverage.has_storage);
+    let mode = mode.map(|coverage| mode_panel(&page.ensemble, coverage));
+    let locked = (!page.can_manage).then(|| {
+        let href = routes::explain_access(Verb::Admin, &page.ensemble.to_string()).to_string();
+        view! { <span class="soft">{messages().protection.needs_admin}" "<a href=href>{messages().roles.request}</a></span> }
+    });
     let rehearsals = page.exact.is_on.then(|| rehearsal_panel(&page));
     let rehearsal_form = (page.can_manage && page.exact.is_on)
         .then(|| view! { <RehearsalFormPanel name=page.ensemble.clone() schedule=page.rehearsals.schedule.clone()/> });
     let earlier = if page.earlier > 0 { Some(earlier_forms(&page)) } else { (page.assigned > 0).then(|| assigned_form(&page)) };
     let upload = page.exact.can_upload.then(|| upload_form(&page.ensemble));
-    let has_forms = schedule_form.is_some() || rehearsal_form.is_some() || earlier.is_some() || upload.is_some();
-    let forms = has_forms.then(|| view! { <div class="stack">{schedule_form}{rehearsal_form}{earlier}{upload}</div> });
+    let has_forms = mode.is_some() || schedule_form.is_some() || rehearsal_form.is_some() || earlier.is_some() || upload.is_some();
+    let forms = has_forms.then(|| view! { <div class="stack">{mode}{schedule_form}{rehearsal_form}{earlier}{upload}</div> });
     let emptied = emptied_note(&page);
-    let summary = totals(&page);
+    let summary = answers(&page);
     view! {
         {recreated}
         {emptied}
         {summary}
-        <div class="row">{back_up}{back_up_exactly}{refresh}{snapshot}{schedule}</div>
+        {choice}
+        {restore_form}
+        <div class="row">{refresh}{snapshot}{schedule}{locked}</div>
         <div class="both">
-            <div class="stack">{restore_form}{targets}<Restores page=page.clone()/>{exact}{rehearsals}<BackupList page/></div>
+            <div class="stack"><Restores page=page.clone()/>{exact}{rehearsals}<BackupList page/></div>
             {forms}
         </div>
     }
-}
-
-/// Sums up the finished backups, if there are any.
-fn totals(page: &BackupsPage) -> Option<impl IntoView + use<>> {
-    let text = messages();
-    let done: Vec<_> = page.backups.iter().filter(|backup| backup.state == BackupState::Done).collect();
-    let count = done.len() as u64;
-    let exact = page.exact.backups.iter().filter(|backup| backup.is_done()).map(|backup| (backup.at, backup.bytes));
-    let all: Vec<_> = done.iter().map(|backup| (backup.at, backup.bytes)).chain(exact).collect();
-    let newest = all.iter().map(|(at, _)| *at).max()?;
-    let bytes: u64 = all.iter().map(|(_, bytes)| bytes).sum();
-    let proven_at = page.rehearsals.last_proven().map(|rehearsal| rehearsal.began_at);
-    let read_at = page.read_at;
-    let clock = use_clock();
-    Some(reactive(move || {
-        let ago = |at| (text.time.ago)(Span::between(at, clock.now(read_at)));
-        let mut totals = vec![
-            (text.backups.newest, ago(newest)),
-            (text.backups.stored, thousands(count)),
-            (text.backups.total_size, (text.znodes.bytes)(bytes)),
-        ];
-        totals.extend(proven_at.map(|at| (text.rehearsal.last_proven, ago(at))));
-        figures(totals)
-    }))
 }

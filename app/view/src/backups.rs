@@ -2,6 +2,7 @@
 
 pub mod page;
 pub mod past;
+pub mod protection;
 pub mod rehearsal;
 pub mod restore;
 pub mod schedule;

@@ -4,6 +4,7 @@
 
 mod bring_back;
 mod check;
+mod choose;
 mod create;
 mod earlier;
 mod exact;
@@ -196,6 +197,9 @@ impl BackupService {
 
     /// Loads the backups page, which outlives the ensemble.
     pub async fn get_backups_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<BackupsPage> {
+        cx.authorize(Verb::View, name)?;
+        self.refresh_modes().await?;
+        let coverage = self.status_of(name).is_ok().then(|| self.coverage(name));
         let (backups, restores, exact) =
             tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name), self.get_exact_backups(cx, name))?;
         if backups.is_empty() && exact.backups.is_empty() {
@@ -213,8 +217,10 @@ impl BackupService {
             assigned: if may_see_deleted(&rights, name) { earlier::select_assigned(&exact.backups).count() } else { 0 },
             may_still_run: self.may_run_unseen(name),
             can_assign: earlier.has_exact() && self.status_of(name).is_ok() && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
+            coverage,
             ensemble: name.clone(),
             schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
+            own_portable_since: backups.iter().rfind(|backup| self.is_backup_of_current(name, backup)).map(|backup| backup.at),
             backups,
             rehearsals: if exact.is_on { self.get_rehearsals(cx, name).await? } else { Rehearsals::default() },
             exact,
@@ -224,6 +230,18 @@ impl BackupService {
             has_snapshots: self.snapshot_target(name).is_some(),
             read_at: self.clock.now(),
         })
+    }
+
+    /// Starts each kind of backup that the ensemble gets.
+    pub async fn back_up_now(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
+        let kinds = self.coverage(name).kinds();
+        if kinds.exact {
+            self.back_up_exactly(cx, name).await?;
+        }
+        if kinds.portable || !kinds.exact {
+            self.back_up(cx, name).await?;
+        }
+        Ok(())
     }
 
     /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty.

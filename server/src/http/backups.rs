@@ -15,7 +15,12 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::EnsembleName;
 use menagerie_routes as routes;
 use menagerie_view::{
-    backups::{page::RestoreForm, rehearsal::RehearsalForm, schedule::ScheduleForm},
+    backups::{
+        page::RestoreForm,
+        rehearsal::RehearsalForm,
+        restore::{RestoreChoice, RestorePreview},
+        schedule::ScheduleForm,
+    },
     requests::page::Submitted,
 };
 use serde::Deserialize;
@@ -23,14 +28,37 @@ use serde::Deserialize;
 use super::forms::submit::{WithSubmit, submit_context};
 use crate::http::access::redirect;
 
-/// Starts a backup.
+/// Starts each kind of backup that the ensemble gets.
 pub(crate) async fn back_up(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
-    redirect(services.backups().back_up(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+    redirect(services.backups().back_up_now(&cx, &name).await, &cx, &routes::backups(&name))
 }
 
-/// Starts an exact backup.
-pub(crate) async fn back_up_exactly(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
-    redirect(services.backups().back_up_exactly(&cx, &name).await.map(drop), &cx, &routes::backups(&name))
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct ModeForm {
+    mode: String,
+}
+
+/// Turns the ensemble's backups on or off.
+pub(crate) async fn save_mode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<ModeForm>) -> Response {
+    redirect(services.backups().save_backup_mode(&cx, &name, &form.mode, "").await.map(drop), &cx, &routes::backups(&name))
+}
+
+/// Redirects to the preview that fits the chosen time, path and target.
+pub(crate) async fn preview_restore(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Form(choice): Form<RestoreChoice>,
+) -> Response {
+    let page = match services.backups().choose_restore(&cx, &name, &choice).await {
+        Ok(RestorePreview::ReplaceFiles(target, form)) => routes::restore(&target, &form),
+        Ok(RestorePreview::BringBack(target, subtree)) => routes::bring_back(&target, &subtree),
+        Ok(RestorePreview::FillEmpty(target, at)) => {
+            routes::restore_form(&name, &routes::RestoreQuery { restore: at.rfc3339(), into: target.to_string() })
+        }
+        Err(error) => return redirect(Err(error), &cx, &routes::choose_restore(&name, &RestoreChoice { choose: true, ..choice })),
+    };
+    redirect(Ok(()), &cx, &page)
 }
 
 /// Starts a rehearsal.

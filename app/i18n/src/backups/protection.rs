@@ -1,9 +1,45 @@
 //! Messages about whether an ensemble is protected, which backups it gets, and the choice of what to restore.
 
-use menagerie_model::backups::mode::{BackupMode, Coverage};
+use menagerie_model::{
+    Timestamp,
+    backups::mode::{BackupMode, Coverage},
+};
+use menagerie_view::backups::protection::Protection;
 
 pub struct ProtectionMessages {
     pub mode: fn(BackupMode) -> &'static str,
     /// Says which backups an ensemble gets, who has turned them on, and why Menagerie has chosen their kind.
     pub coverage: fn(&Coverage) -> String,
+    /// Whether it is protected, to which times it can go back, and when that was proven.
+    pub questions: [&'static str; 3],
+    /// A short answer, and a sentence about it.
+    pub protection: fn(Protection) -> [&'static str; 2],
+    pub any_second: &'static str,
+    pub only_backups: &'static str,
+    pub no_times: &'static str,
+    /// Takes the number of backups, and the times of the oldest and the newest.
+    pub backups: fn(u64, Timestamp, Timestamp) -> String,
+    pub earlier_periods: fn(u64) -> String,
+    pub never_proven: [&'static str; 2],
+    pub proven: &'static str,
+    pub how_to_prove: &'static str,
+    pub needs_admin: &'static str,
+    pub set_up_storage: &'static str,
+    pub grant_files: &'static str,
+    pub mode_title: &'static str,
+    pub mode_hint: fn(Option<BackupMode>) -> &'static str,
+    pub inherited: &'static str,
+    pub turn_on: &'static str,
+    pub save_mode: &'static str,
+    pub by_policy: &'static str,
+    pub open_restore: &'static str,
+    pub restore_path: &'static str,
+    pub time: &'static str,
+    pub time_hint: &'static str,
+    pub what: &'static str,
+    pub everything: &'static str,
+    pub one_path: &'static str,
+    pub target_hint: &'static str,
+    pub preview: &'static str,
+    pub other_source: &'static str,
 }

@@ -9,7 +9,6 @@ pub struct RehearsalMessages {
     pub title: &'static str,
     pub hint: &'static str,
     pub none_yet: &'static str,
-    pub last_proven: &'static str,
     pub proven: &'static str,
     /// Takes the moment that was restored, and how long that took.
     pub proof: fn(Timestamp, &str) -> String,

@@ -44,12 +44,6 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     back_up: text!("Back up now", "立即备份"),
     snapshot: text!("Download a snapshot", "下载快照"),
     refresh: text!("Refresh", "刷新"),
-    none: text!("No backups", "没有备份"),
-    none_yet: text!("The first one starts soon after the ensemble is up.", "集群就绪后不久将开始第一次备份。"),
-    disabled: text!(
-        "To turn them on, set backup.folder or backup.s3 in Menagerie's configuration.",
-        "如需启用，请在 Menagerie 的配置中设置 backup.folder 或 backup.s3。"
-    ),
     stored: text!("Portable backups", "可移植备份"),
     state: |state| match state {
         BackupState::Running => text!("Running", "进行中"),
@@ -66,7 +60,6 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     newest_is_empty: text!("The newest backup is nearly empty.", "最新的备份几乎为空。"),
     restore_with_data: text!("Restore the last one with data", "恢复最近一个有数据的备份"),
     newest: text!("Newest backup", "最新备份"),
-    total_size: text!("Total size", "总大小"),
     restore_hint: text!(
         "A backup is restored only into an empty ensemble, so you can rehearse this at any time.",
         "备份只会恢复到空集群，因此可以随时演练。"
@@ -167,6 +160,17 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             let limit = (ZNODES.bytes)(max_bytes.into());
             return (message!("The console brings back at most {limit} at once.", "控制台一次最多找回 {limit}。"), advice);
         }
+        BackupBlocker::NotATime => (
+            text!("That is neither a time nor a zxid.", "这既不是时间，也不是 zxid。"),
+            text!(
+                "Enter a time such as 2027-01-04 09:30, or leave it empty for the latest.",
+                "请输入时间，例如 2027-01-04 09:30；留空表示最新。"
+            ),
+        ),
+        BackupBlocker::NothingBefore => (
+            text!("There is no backup from that time or before.", "该时间及之前没有备份。"),
+            text!("Choose a later time, or Restore in the row of a backup.", "请选择更晚的时间，或点击某个备份所在行的“恢复”。"),
+        ),
         BackupBlocker::NotInBackup => (
             text!("The backup of that time doesn't have this znode.", "该时间的备份中没有此 znode。"),
             text!(

@@ -1,23 +1,20 @@
-//! The exact backups, the periods that shipped logs cover, and the choice of an ensemble to restore into.
+//! The exact backups, and the periods that shipped logs cover.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName, Timestamp,
-    backups::{
-        BackupState,
-        exact::{BackupCause, ExactBackup, Ownership},
-    },
+use menagerie_model::backups::{
+    BackupState,
+    exact::{BackupCause, ExactBackup, Ownership},
 };
 use menagerie_routes as routes;
-use menagerie_view::{
-    actions::{create::CreateForm, restore::RestorePointForm},
-    backups::{
-        page::{BackupsPage, RestoreRange},
-        past::PastQuery,
-    },
+use menagerie_view::backups::{
+    page::{BackupsPage, RestoreRange},
+    past::PastQuery,
 };
 
-use super::lists::{progress_bar, state_badge};
+use super::{
+    choose::restore_link,
+    lists::{progress_bar, state_badge},
+};
 use crate::{
     adaptations::erased,
     i18n::messages,
@@ -38,12 +35,8 @@ pub fn exact_panels(page: &BackupsPage) -> AnyView {
         let label = (text.older)(older.len() as u64);
         view! { <details><summary>{label}</summary><ul>{older}</ul></details> }
     });
-    let content = if rows.is_empty() {
-        erased(view! { <p class="body soft">{if exact.is_on { text.none_yet } else { text.off }}</p> })
-    } else {
-        erased(view! { <ul>{rows}</ul>{older} })
-    };
-    erased(view! { {permission}{ranges(page)}<Panel id="exact" title=text.title note=text.hint>{content}</Panel> })
+    let list = (!rows.is_empty()).then(|| view! { <Panel id="exact" title=text.title note=text.hint><ul>{rows}</ul>{older}</Panel> });
+    erased(view! { {permission}{ranges(page)}{list} })
 }
 
 fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
@@ -73,7 +66,7 @@ fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
         let browse = routes::past_znode(&page.ensemble, &PastQuery { at: at.rfc3339(), ..PastQuery::default() }).to_string();
         view! {
             <span class="row">
-                {restore_link(&page.ensemble, at)}
+                {restore_link(page, at)}
                 <a class="btn s" href=browse>{text.browse}</a>
                 <a class="btn s" rel="external" download="" href=routes::exact_backup(&page.ensemble, at).to_string()>{messages().ensemble.download}</a>
             </span>
@@ -91,13 +84,6 @@ fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
             {progress_bar(&backup.state, None)}
         </li>
     })
-}
-
-fn restore_link(name: &EnsembleName, at: Timestamp) -> AnyView {
-    let label = messages().backups.restore_title;
-    erased(
-        view! { <a class="btn s" href=routes::restore_targets(name, at).to_string() aria-label=format!("{label}: {}", at.format_utc())>{label}</a> },
-    )
 }
 
 fn ranges(page: &BackupsPage) -> Option<AnyView> {
@@ -123,36 +109,9 @@ fn range_row(page: &BackupsPage, range: &RestoreRange, older: Option<&RestoreRan
             <Badge shape label/>
             <div><p>{(text.range)(range.from, range.until)}</p><p class="soft">{(text.last_zxid)(range.last_zxid)}</p>{error}{gap}</div>
             <span class="row">
-                {page.can_manage.then(|| restore_link(&page.ensemble, range.until))}
+                {page.can_manage.then(|| restore_link(page, range.until))}
                 <a class="btn s" href=history>{text.past_title}</a>
             </span>
         </li>
-    })
-}
-
-/// Each link leads to the target's own form, where the time can still be changed.
-pub fn restore_destination_form(page: &BackupsPage, chosen: routes::RestoreTargetsQuery) -> AnyView {
-    let text = &messages().exact_backups;
-    let form = RestorePointForm { source: page.ensemble.to_string(), time: chosen.point, backup: chosen.backup, review: false };
-    let targets = page.exact.targets.iter().map(|target| {
-        let label = if *target == page.ensemble { text.in_place.to_owned() } else { target.to_string() };
-        view! { <a class="btn" href=routes::restore(target, &form).to_string()>{label}</a> }
-    });
-    let targets: Vec<_> = targets.collect();
-    let create = CreateForm { cluster: page.ensemble.cluster.clone(), namespace: page.ensemble.namespace.clone(), ..CreateForm::default() };
-    let create = routes::create(&create).to_string();
-    let cancel = routes::backups(&page.ensemble).to_string();
-    erased(view! {
-        <Panel id="targets" title=messages().backups.restore_title>
-            <div class="body stack tight">
-                <p>{text.choose_target}</p>
-                <div class="row">
-                    {targets}
-                    <a class="btn" href=create>{messages().backups.create}</a>
-                    <a class="btn plain" data-key="Escape" href=cancel>{messages().plan.cancel}</a>
-                </div>
-                <p class="soft">{text.other_targets}</p>
-            </div>
-        </Panel>
     })
 }

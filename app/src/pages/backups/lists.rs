@@ -6,24 +6,20 @@ use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
 use menagerie_view::{backups::page::BackupsPage, znodes::compare::CompareQuery};
 
-use super::restore::restore_url;
+use super::choose::restore_link;
 use crate::{
     adaptations::reactive,
     components::{counters_behind, paginate},
     i18n::{messages, punctuation},
     state::use_query,
-    ui::{Ago, Badge, Empty, IconName, Note, Panel, Shape},
+    ui::{Ago, Badge, Note, Panel, Shape},
 };
 
 #[component]
 pub fn BackupList(page: BackupsPage) -> impl IntoView {
     let text = &messages().backups;
-    if page.backups.is_empty() && !page.exact.backups.is_empty() {
-        return ().into_any();
-    }
     if page.backups.is_empty() {
-        let detail = if page.schedule.is_some() { text.none_yet } else { text.disabled };
-        return view! { <Empty icon=IconName::File title=text.none detail/> }.into_any();
+        return ().into_any();
     }
     let list = use_query::<ListQuery>();
     let content = reactive(move || {
@@ -40,10 +36,9 @@ fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
     let at = backup.at;
     let now = page.read_at;
     let actions = (page.can_manage && backup.state == BackupState::Done).then(|| {
-        let restore = messages().backups.restore_title;
         view! {
             <span class="row">
-                <a class="btn s" href=restore_url(page, backup) aria-label=format!("{restore}: {}", at.format_utc())>{restore}</a>
+                {restore_link(page, at)}
                 <a class="btn s" rel="external" download="" href=file>{text.download}</a>
             </span>
         }

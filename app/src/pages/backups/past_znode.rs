@@ -9,7 +9,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_view::backups::{
     past::{PastComparison, PastData, PastPage, PastQuery, PastVersion, PastWrite},
-    restore::BringBackQuery,
+    restore::{BringBackQuery, RestoreChoice},
 };
 
 use crate::{
@@ -31,6 +31,9 @@ pub fn PastZnode() -> impl IntoView {
     // Outside the loaded part, so that it stays when a time or a path is refused.
     let form = reactive(move || {
         let PastQuery { path, at, .. } = query.get();
+        // It also works with portable backups, which have no history.
+        let choice = RestoreChoice { point: at.clone(), one_path: true, path: path.clone(), ..RestoreChoice::latest() };
+        let restore = routes::choose_restore(&name.get(), &choice).to_string();
         view! {
             <form class="panel" method="get" action=routes::past_znode(&name.get(), &PastQuery::default()).to_string()>
                 <div class="body stack tight">
@@ -38,7 +41,7 @@ pub fn PastZnode() -> impl IntoView {
                         <Field name="path" label=text.path value=ZnodePath::or_root(&path).to_owned()/>
                         <Field name="at" label=text.time value=at hint=text.past_time_hint/>
                     </div>
-                    <div class="row"><button class="btn primary">{text.show}</button></div>
+                    <div class="row"><button class="btn primary">{text.show}</button><a class="btn" href=restore>{messages().protection.restore_path}</a></div>
                 </div>
             </form>
         }
@@ -142,7 +145,9 @@ fn children(page: &PastPage) -> Option<AnyView> {
 fn series(page: &PastPage) -> Option<AnyView> {
     let text = &messages().exact_backups;
     let row = |series: &ChangeSeries| {
-        let restore = routes::restore_targets_for_zxid(&page.ensemble, page.backup_at, series.before).to_string();
+        let (point, backup) = (series.before.to_string(), page.backup_at.rfc3339());
+        let choice = RestoreChoice { point, backup, path: page.path.to_string(), ..RestoreChoice::default() };
+        let restore = routes::choose_restore(&page.ensemble, &choice).to_string();
         let detail = format!(" · {}", series.began_at.format_utc());
         erased(view! {
             <li class="row">

@@ -1,4 +1,4 @@
-//! The form that restores the backup named in the URL.
+//! The form that confirms the restore of a portable backup into an empty ensemble.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -6,8 +6,10 @@ use menagerie_model::{
     error::AppError,
 };
 use menagerie_routes as routes;
-use menagerie_routes::RestoreQuery;
-use menagerie_view::{actions::create::CreateForm, backups::page::BackupsPage};
+use menagerie_view::{
+    actions::create::CreateForm,
+    backups::{page::BackupsPage, restore::RestoreChoice},
+};
 
 use crate::{
     adaptations::erased,
@@ -16,15 +18,11 @@ use crate::{
     ui::{Field, Note, Panel, Shape},
 };
 
-pub fn restore_url(page: &BackupsPage, backup: &Backup) -> String {
-    routes::restore_form(&page.ensemble, &RestoreQuery { restore: backup.at.rfc3339(), into: String::new() }).to_string()
-}
-
 /// Warns if the newest backup is nearly empty, unlike an earlier one.
 pub fn emptied_note(page: &BackupsPage) -> Option<AnyView> {
     let text = &messages().backups;
     let earlier = Backup::last_before_emptied(&page.backups)?;
-    let href = page.can_manage.then(|| restore_url(page, earlier));
+    let href = page.can_manage.then(|| routes::choose_restore(&page.ensemble, &RestoreChoice::at(earlier.at)).to_string());
     let action = ViewFn::from(move || href.clone().map(|href| view! { <a class="btn s" href=href>{text.restore_with_data}</a> }));
     Some(erased(view! { <Note shape=Shape::Warn title=text.newest_is_empty detail="" action/> }))
 }

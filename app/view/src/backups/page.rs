@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
-    backups::{Backup, BackupState, Restore, exact::ExactBackup},
+    backups::{Backup, BackupState, Restore, exact::ExactBackup, mode::Coverage},
 };
 use serde::{Deserialize, Serialize};
 
@@ -13,10 +13,16 @@ use crate::backups::{rehearsal::Rehearsals, schedule::ScheduleSettings};
 pub struct BackupsPage {
     /// The ensemble, which might no longer exist.
     pub ensemble: EnsembleName,
+    /// `None` if the ensemble is gone.
+    #[serde(default)]
+    pub coverage: Option<Coverage>,
     /// `None` if no backups are scheduled.
     pub schedule: Option<ScheduleSettings>,
     /// Newest first.
     pub backups: Vec<Backup>,
+    /// The time of the first of `backups` that is of the ensemble which has the name now.
+    #[serde(default)]
+    pub own_portable_since: Option<Timestamp>,
     #[serde(default)]
     pub exact: ExactBackups,
     #[serde(default)]

@@ -1,8 +1,9 @@
 //! The choice of what to restore, from either kind of backup.
 
+use menagerie_model::{EnsembleName, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::checkbox;
+use crate::{actions::restore::RestorePointForm, checkbox};
 
 /// Names a subtree in a backup, to import it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -26,4 +27,48 @@ pub struct BringBackQuery {
     pub to: String,
     /// ACL entries that replace hidden digests.
     pub acl: String,
+}
+
+/// The form that every restore begins with.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RestoreChoice {
+    /// Whether the form is shown although it has no point.
+    #[serde(with = "checkbox::any_value")]
+    pub choose: bool,
+    /// A time or a zxid. Empty for the latest.
+    pub point: String,
+    /// For a zxid, the time of a backup of its ensemble.
+    pub backup: String,
+    /// Whether only `path` is restored.
+    #[serde(with = "checkbox::any_value")]
+    pub one_path: bool,
+    pub path: String,
+    /// The ensemble that gets the data, as `cluster/namespace/name`. Empty for the one that was backed up.
+    pub target: String,
+}
+
+impl RestoreChoice {
+    pub fn latest() -> Self {
+        Self { choose: true, ..Self::default() }
+    }
+
+    pub fn at(time: Timestamp) -> Self {
+        Self { point: time.rfc3339(), ..Self::default() }
+    }
+
+    pub const fn is_open(&self) -> bool {
+        self.choose || !self.point.is_empty()
+    }
+}
+
+/// The preview that a [`RestoreChoice`] leads to, each with the ensemble that gets the data.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RestorePreview {
+    /// The plan that replaces the members' files with those of an exact backup.
+    ReplaceFiles(EnsembleName, RestorePointForm),
+    /// The form that writes the portable backup of this time into an empty ensemble.
+    FillEmpty(EnsembleName, Timestamp),
+    /// The import of one subtree.
+    BringBack(EnsembleName, BringBackQuery),
 }

@@ -11,14 +11,15 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 70] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 71] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
     ("GET", "/events/ensembles/nothing/nothing/nothing"),
     ("GET", "/events/operations/nothing"),
     ("GET", "/events/znodes/nothing/nothing/nothing"),
-    ("POST", "/ensembles/nothing/nothing/nothing/backups/exact"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/mode"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/preview"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearse"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearsal-schedule"),
     ("POST", "/ensembles/nothing/nothing/nothing/package"),

@@ -16,20 +16,16 @@ use crate::{
 pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     title: text!("Exact backups", "精确备份"),
     hint: text!("ZooKeeper's own files, as of one transaction", "ZooKeeper 自身的文件，截止于某一个事务"),
-    off: text!(
-        "They keep versions, zxids, quotas and what ACLs hide. To turn them on, set backup.exact.ensembles in Menagerie's configuration.",
-        "精确备份保留版本、zxid、配额以及被 ACL 隐藏的内容。如需启用，请在 Menagerie 的配置中设置 backup.exact.ensembles。"
-    ),
-    none_yet: text!("The first one starts soon after the ensemble is up.", "集群就绪后不久将开始第一次备份。"),
     lacks_permission: [
         text!("Menagerie lacks permission to read the members' files.", "Menagerie 没有读取成员文件的权限。"),
         text!("Bind the role menagerie-files in this namespace.", "请在此命名空间中绑定角色 menagerie-files。"),
     ],
-    back_up: text!("Make an exact backup", "创建精确备份"),
     summary,
     cause: |cause| match cause {
         BackupCause::Schedule | BackupCause::Request => None,
-        BackupCause::Gap => Some(text!("Made after a restore, or after a gap in the logs.", "在恢复之后或日志出现缺口之后创建。")),
+        BackupCause::Gap => {
+            Some(text!("Made after a restore, or to begin a period of shipped logs.", "在恢复之后创建，或用于开始新的日志归档时段。"))
+        }
         BackupCause::Restore => Some(text!("The data that a restore or a recovery found.", "恢复或重建之前的数据。")),
         BackupCause::Found => Some(text!("Found in the store, and verified.", "在存储中找到，已校验。")),
         BackupCause::Upload => Some(text!("Made from uploaded files.", "由上传的文件创建。")),
@@ -47,15 +43,7 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     shipping: text!("Shipping", "归档中"),
     stalled: text!("Stalled", "已停滞"),
     ended: text!("Ended", "已结束"),
-    choose_target: text!(
-        "Choose the ensemble whose data is replaced. You see the plan first.",
-        "请选择要替换数据的集群。执行前会先显示计划。"
-    ),
     in_place: text!("This ensemble", "此集群"),
-    other_targets: text!(
-        "Only Menagerie's own ensembles can be restored into. For one that isn't empty, choose Restore in its menu.",
-        "只能恢复到 Menagerie 自己的集群。如果目标不是空的，请在它的菜单中选择“恢复”。"
-    ),
     source: text!("Backups of", "备份来源"),
     source_hint: text!("An ensemble as cluster/namespace/name.", "集群，格式为 cluster/namespace/name。"),
     time: text!("Time", "时间"),

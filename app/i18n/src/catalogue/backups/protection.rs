@@ -1,7 +1,8 @@
 use menagerie_model::backups::mode::{BackupKinds, BackupMode, Coverage};
+use menagerie_view::backups::protection::Protection;
 
-use super::super::SPACE;
-use crate::backups::protection::ProtectionMessages;
+use super::super::{SPACE, count};
+use crate::backups::{format_period, protection::ProtectionMessages};
 
 pub const PROTECTION: ProtectionMessages = ProtectionMessages {
     mode: |mode| match mode {
@@ -9,6 +10,74 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
         BackupMode::Continuous => text!("Backups and shipped logs", "备份并归档日志"),
     },
     coverage,
+    questions: [
+        text!("Is it protected?", "是否受到保护？"),
+        text!("To which times can I go back?", "可以回到哪些时间？"),
+        text!("When was that last proven?", "最近一次验证是什么时候？"),
+    ],
+    protection: |protection| match protection {
+        Protection::Off => [text!("No", "否"), text!("No new backups are made.", "不会创建新的备份。")],
+        Protection::Waiting => [
+            text!("Not yet", "尚未"),
+            text!("The first backup starts within a minute while a member serves.", "只要有成员在服务，首次备份会在一分钟内开始。"),
+        ],
+        Protection::Failing => {
+            [text!("At risk", "有风险"), text!("The last backup has failed. Its row says why.", "最近一次备份失败，原因见其所在行。")]
+        }
+        Protection::Overdue => [text!("At risk", "有风险"), text!("A backup is overdue.", "有一次备份已逾期。")],
+        Protection::Incomplete => [
+            text!("Partly", "部分"),
+            text!("The recent backups are incomplete or doubtful. Their rows say why.", "最近的备份不完整或存疑，原因见其所在行。"),
+        ],
+        Protection::WithoutLogs => {
+            [text!("Partly", "部分"), text!("There is a recent backup, but no logs are shipped yet.", "已有近期备份，但尚未归档日志。")]
+        }
+        Protection::Protected => {
+            [text!("Yes", "是"), text!("A recent backup is whole, and was read back.", "近期备份完整，且已回读校验。")]
+        }
+    },
+    any_second: text!("Any second", "任意一秒"),
+    only_backups: text!("To each backup", "每个备份的时间"),
+    no_times: text!("None", "无"),
+    backups: |backups, oldest, newest| message!("{}: {}", "{}：{}", count::backups(backups), format_period(oldest, newest)),
+    earlier_periods: |periods| count!(periods, ["earlier period", "earlier periods"], ["个更早的时段"]),
+    never_proven: [text!("Never", "从未"), text!("Only a restore proves that a backup works.", "只有恢复才能证明备份可用。")],
+    proven: text!("A restore gave the same data as its backup.", "恢复得到的数据与备份一致。"),
+    how_to_prove: text!("Restore into an empty ensemble", "恢复到空集群"),
+    needs_admin: text!("Changing and restoring backups takes the admin role on this ensemble.", "更改和恢复备份需要此集群的管理员角色。"),
+    set_up_storage: text!("Set up storage", "设置存储"),
+    grant_files: text!("Grant menagerie-files", "授予 menagerie-files"),
+    mode_title: text!("What to back up", "备份方式"),
+    mode_hint: |mode| match mode {
+        None => text!(
+            "Only what the configuration file and policies turn on. Stored backups stay.",
+            "仅保留配置文件和策略开启的内容。已有备份会保留。"
+        ),
+        Some(BackupMode::Scheduled) => text!("You can go back to the time of each backup.", "可以回到每个备份的时间。"),
+        Some(BackupMode::Continuous) => {
+            text!("You can go back to any second, and see who changed a znode.", "可以回到任意一秒，并查看谁修改了 znode。")
+        }
+    },
+    inherited: text!("Nothing of its own", "不单独设置"),
+    turn_on: text!("Turn on backups", "开启备份"),
+    save_mode: text!("Save", "保存"),
+    by_policy: text!("Set it for a whole team", "为整个团队设置"),
+    open_restore: text!("Restore…", "恢复…"),
+    restore_path: text!("Restore from a backup…", "从备份恢复…"),
+    time: text!("Go back to", "回到"),
+    time_hint: text!(
+        "A time in UTC, or a zxid. Menagerie takes the last moment up to then that it has. Leave it empty for the latest.",
+        "UTC 时间或 zxid。Menagerie 会选用不晚于该时间的最后一个可恢复时刻。留空表示最新。"
+    ),
+    what: text!("What to restore", "恢复内容"),
+    everything: text!("Everything", "全部数据"),
+    one_path: text!("One path, with all below it", "一个路径及其下的全部内容"),
+    target_hint: text!(
+        "This ensemble, or an empty one that you administer. Nothing changes before you confirm the preview.",
+        "此集群，或由你管理的空集群。确认预览之前不会有任何变更。"
+    ),
+    preview: text!("Preview", "预览"),
+    other_source: text!("Restore another ensemble's backup into this one", "将其他集群的备份恢复到此集群"),
 };
 
 fn coverage(coverage: &Coverage) -> String {

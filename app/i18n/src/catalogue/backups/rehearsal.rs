@@ -6,7 +6,6 @@ pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
     title: text!("Rehearsals", "恢复演练"),
     hint: text!("A restore into a temporary ensemble, which is then removed", "恢复到临时集群，随后将其删除"),
     none_yet: text!("No restore has been proven yet.", "还没有经过验证的恢复。"),
-    last_proven: text!("Last proven restore", "最近验证的恢复"),
     proven: text!("Proven", "已验证"),
     proof: |point, duration| {
         message!(

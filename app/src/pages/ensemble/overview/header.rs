@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::{EnsembleName, actions::ActionKind, ensemble::driver::DriverKind};
 use menagerie_routes as routes;
+use menagerie_view::backups::restore::RestoreChoice;
 use menagerie_view::ensemble::{connect::ConnectQuery, page::ActionButton, settings::SETTINGS_ACTIONS};
 
 use super::PageState;
@@ -78,7 +79,10 @@ fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, 
         ActionKind::Scale => (IconName::Scale, Some("s")),
         _ => (IconName::Right, None),
     };
-    let href = routes::action(name, button.action);
+    let href = match button.action {
+        ActionKind::Restore => routes::choose_restore(name, &RestoreChoice::latest()),
+        action => routes::action(name, action),
+    };
     let blocked = button.blocker.is_some();
     let reason = button.blocker.as_ref().map(|blocker| language().select(&blocker.reasons).clone());
     let key = if has_shortcut { key } else { None };

@@ -1,0 +1,36 @@
+//! The form that turns an ensemble's backups and shipped logs on or off.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    EnsembleName,
+    access::Scope,
+    backups::mode::{BackupMode, Coverage},
+};
+use menagerie_routes as routes;
+
+use crate::{adaptations::erased, i18n::messages, ui::Panel};
+
+pub fn mode_panel(name: &EnsembleName, coverage: &Coverage) -> AnyView {
+    let text = &messages().protection;
+    let choice = |mode: Option<BackupMode>| {
+        let key = mode.map_or(BackupMode::INHERITED, BackupMode::key);
+        let is_chosen = mode == coverage.own;
+        view! {
+            <label class="check">
+                <input type="radio" name="mode" value=key checked=is_chosen/>
+                <span>{mode.map_or(text.inherited, text.mode)}<span class="hint">{(text.mode_hint)(mode)}</span></span>
+            </label>
+        }
+    };
+    let choices = [None].into_iter().chain(BackupMode::ALL.map(Some)).map(choice).collect_view();
+    let action = routes::backup_mode(name).to_string();
+    let policy = routes::policy(&Scope::Namespace(name.cluster.clone(), name.namespace.clone())).to_string();
+    erased(view! {
+        <Panel id="mode" title=text.mode_title>
+            <form class="body stack tight" method="post" action=action>
+                <div class="stack tight" role="radiogroup" aria-labelledby="mode">{choices}</div>
+                <div class="row"><button class="btn">{text.save_mode}</button><a href=policy>{text.by_policy}</a></div>
+            </form>
+        </Panel>
+    })
+}

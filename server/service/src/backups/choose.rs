@@ -1,0 +1,129 @@
+//! Finds the backup and the way that fit a time, a path and a target, so that users needn't know the kinds of backups.
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Timestamp, Verb, Zxid,
+    access::Scope,
+    backups::{BackupBlocker, BackupState, exact::Ownership},
+    form_field::{Field, FieldError},
+    timestamp::MINUTE,
+    znodes::{ZnodePath, change::ZnodeInputError},
+};
+use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
+use menagerie_view::{
+    actions::restore::RestorePointForm,
+    backups::restore::{BringBackQuery, RestoreChoice, RestorePreview},
+};
+
+use super::{BackupService, blocked};
+use crate::{operations::invalid, timeline::time_param::parse_time};
+
+/// Both kinds of backups are due at the same time. Within this margin, the kind that suits the restore wins over the later one.
+const SAME_ROUND_MS: i64 = 10 * MINUTE;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Moment {
+    Exact(Timestamp),
+    Portable(Timestamp),
+}
+
+impl BackupService {
+    /// Returns where a restore is previewed. It changes nothing, and each preview authorizes its own target again.
+    pub async fn choose_restore(&self, cx: &RequestContext, name: &EnsembleName, choice: &RestoreChoice) -> Result<RestorePreview> {
+        cx.authorize(Verb::Admin, name)?;
+        let target = match choice.target.trim().parse() {
+            _ if choice.target.trim().is_empty() => name.clone(),
+            Ok(Scope::Ensemble(target)) => target,
+            _ => return Err(blocked(BackupBlocker::NoTarget)),
+        };
+        cx.authorize(Verb::View, &target)?;
+        let status = self.status_of(&target).map_err(|error| blocked(BackupBlocker::NoTarget).with_source(error))?;
+        let path = choice.one_path.then(|| parse_chosen_path(&choice.path)).transpose()?;
+        let mut subtree = BringBackQuery {
+            path: path.clone().unwrap_or_else(ZnodePath::root).to_string(),
+            from: if target == *name { String::new() } else { name.to_string() },
+            replace: true,
+            ..BringBackQuery::default()
+        };
+        let can_fill = path.is_none() && (target != *name || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
+        if let Some(zxid) = Zxid::parse_hex(&choice.point.to_ascii_lowercase()) {
+            subtree.at = zxid.to_string();
+            subtree.backup.clone_from(&choice.backup);
+        } else {
+            match self.find_moment(cx, name, &choice.point, status.is_native() || !can_fill).await? {
+                Moment::Portable(at) if can_fill => return Ok(RestorePreview::FillEmpty(target, at)),
+                Moment::Portable(at) => subtree = BringBackQuery { at: at.rfc3339(), portable: true, ..subtree },
+                Moment::Exact(at) => subtree.at = at.rfc3339(),
+            }
+        }
+        if path.is_none() && status.is_native() && !subtree.portable {
+            let form = RestorePointForm { source: name.to_string(), time: subtree.at, backup: subtree.backup, review: true };
+            return Ok(RestorePreview::ReplaceFiles(target, form));
+        }
+        Ok(RestorePreview::BringBack(target, subtree))
+    }
+
+    /// Finds the last moment up to `point` that can be restored.
+    ///
+    /// The data of another ensemble of this name, and what a restore has set aside, counts only if its very time is asked for.
+    async fn find_moment(&self, cx: &RequestContext, name: &EnsembleName, point: &str, prefers_exact: bool) -> Result<Moment> {
+        let wanted = parse_time("point", point).map_err(|error| blocked(BackupBlocker::NotATime).with_source(error))?;
+        let wanted = wanted.map_or_else(|| self.clock.now(), Timestamp::from);
+        let (portable, exact) = tokio::try_join!(self.visible_backups(cx, name), self.get_exact_backups(cx, name))?;
+        let portable = portable
+            .iter()
+            .filter(|backup| backup.state == BackupState::Done && (backup.at == wanted || self.is_backup_of_current(name, backup)));
+        let backups = exact
+            .backups
+            .iter()
+            .filter(|backup| backup.is_done() && (backup.at == wanted || (backup.is_committed() && backup.ownership == Ownership::Own)));
+        let own_since = self.ensembles().lifetime_start(name);
+        let ranges = exact.ranges.iter().filter(|range| range.from <= wanted && (wanted <= range.until || own_since <= range.from));
+        let exact = backups.map(|backup| backup.at).chain(ranges.map(|range| range.until.min(wanted)));
+        let portable = portable.map(|backup| backup.at).filter(|at| *at <= wanted).max();
+        choose_moment(exact.filter(|at| *at <= wanted).max(), portable, wanted, prefers_exact)
+            .ok_or_else(|| blocked(BackupBlocker::NothingBefore))
+    }
+}
+
+fn choose_moment(exact: Option<Timestamp>, portable: Option<Timestamp>, wanted: Timestamp, prefers_exact: bool) -> Option<Moment> {
+    let (Some(exact), Some(portable)) = (exact, portable) else { return exact.map(Moment::Exact).or(portable.map(Moment::Portable)) };
+    let is_exact = match (exact == wanted, portable == wanted) {
+        (true, true) => prefers_exact,
+        (true, false) => true,
+        (false, true) => false,
+        (false, false) if (exact.ms() - portable.ms()).abs() <= SAME_ROUND_MS => prefers_exact,
+        (false, false) => exact > portable,
+    };
+    Some(if is_exact { Moment::Exact(exact) } else { Moment::Portable(portable) })
+}
+
+fn parse_chosen_path(text: &str) -> Result<ZnodePath> {
+    if text.trim().is_empty() {
+        return Err(invalid(Field::Path, FieldError::Missing));
+    }
+    ZnodePath::parse_input(text).map_err(|error| invalid(Field::Path, FieldError::Znode(ZnodeInputError::Path(error))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Moment::*, *};
+
+    #[test]
+    fn asked_time_wins_then_the_later_round_then_the_suitable_kind() {
+        let at = |minute: i64| Timestamp::from_ms(minute * MINUTE);
+        for (exact, portable, prefers_exact, expected) in [
+            (None, None, true, None),
+            (None, Some(5), true, Some(Portable(at(5)))),
+            (Some(99), Some(100), true, Some(Portable(at(100)))),
+            (Some(100), Some(99), false, Some(Exact(at(100)))),
+            (Some(100), Some(100), false, Some(Portable(at(100)))),
+            (Some(50), Some(51), true, Some(Exact(at(50)))),
+            (Some(51), Some(50), false, Some(Portable(at(50)))),
+            (Some(10), Some(50), true, Some(Portable(at(50)))),
+            (Some(50), Some(10), false, Some(Exact(at(50)))),
+        ] {
+            assert_eq!(choose_moment(exact.map(at), portable.map(at), at(100), prefers_exact), expected, "{exact:?} {portable:?}");
+        }
+    }
+}
