@@ -6,6 +6,7 @@ pub mod explorer;
 pub mod import;
 pub mod page;
 pub mod pasted;
+pub mod reason;
 pub mod search;
 pub mod usage;
 

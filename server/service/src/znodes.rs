@@ -23,6 +23,7 @@ mod import;
 mod indent;
 mod levels;
 mod queue;
+mod reason;
 mod restore;
 mod route;
 mod search;

@@ -7,6 +7,7 @@
 
 mod chain;
 mod filter;
+mod last_reason;
 mod ledger;
 mod list;
 mod records;

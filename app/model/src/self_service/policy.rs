@@ -21,6 +21,7 @@ mod window;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::{Timestamp, access::Scope, actions::create::Preset, backups::mode::BackupMode, self_service::capacity::Ceilings};
 
@@ -65,6 +66,9 @@ pub struct Policy {
     /// The backups that each ensemble gets at least.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backups: Option<BackupMode>,
+    /// Whether changes to znodes need a reason. See [`is_znode_reason_optional`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub znode_reasons: Option<ReasonRule>,
 }
 
 impl Policy {
@@ -84,6 +88,7 @@ impl Policy {
             windows: Vec::new(),
             freezes: Vec::new(),
             backups: None,
+            znode_reasons: None,
         }
     }
 
@@ -115,6 +120,29 @@ impl Policy {
     pub fn check(&self, result: CheckResult, fact: PolicyFact) -> PolicyCheck {
         PolicyCheck { scope: self.scope.clone(), contact: self.contact.clone(), fact, result }
     }
+}
+
+/// Whether a change needs a reason, laxest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum ReasonRule {
+    Optional,
+    Required,
+}
+
+impl ReasonRule {
+    pub const ALL: [Self; 2] = [Self::Optional, Self::Required];
+
+    /// Returns the key used in forms and REST.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+/// Returns whether one of the policies that cover an ensemble makes the reason for a change to znodes optional, and none requires it.
+pub fn is_znode_reason_optional(policies: &[Policy]) -> bool {
+    policies.iter().filter_map(|policy| policy.znode_reasons).max() == Some(ReasonRule::Optional)
 }
 
 /// A policy as it was last saved.

@@ -78,7 +78,7 @@ fn Results(page: ComparePage) -> impl IntoView {
         let submit_fields = page.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision)/> });
         view! {
             <PolicyChecks decision=page.policy.clone()/>
-            <ReasonField/>
+            <ReasonField prompt=page.reason_prompt.clone()/>
             {submit_fields}
             <div class="row"><button class="btn">{label}</button><span class="soft wide">{target.clone()}</span></div>
         }

@@ -112,7 +112,7 @@ fn Preview(preview: ImportPreview, action: String, source: &'static str) -> impl
         let label = submit_label(preview.policy.as_ref(), (text.import)(writes));
         let submit_fields = preview.policy.clone().map(|decision| view! { <SubmitFields decision=Some(decision)/> });
         view! {
-            <ReasonField/>
+            <ReasonField prompt=preview.reason_prompt.clone()/>
             {submit_fields}
             <div class="row">
                 {(writes > 0).then(|| view! { <button class="btn primary">{label}</button> })}

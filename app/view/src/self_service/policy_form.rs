@@ -141,6 +141,7 @@ impl PolicyForm {
             windows: or_report(parse_entries(PolicyField::Windows, lines(PolicyField::Windows)), &mut errors),
             freezes: or_report(parse_entries(PolicyField::Freezes, lines(PolicyField::Freezes)), &mut errors),
             backups: or_report(parse_choice(PolicyField::Backups, text(PolicyField::Backups)), &mut errors),
+            znode_reasons: or_report(parse_choice(PolicyField::ZnodeReasons, text(PolicyField::ZnodeReasons)), &mut errors),
             ..Policy::new(scope)
         };
         for resource in Resource::ALL {

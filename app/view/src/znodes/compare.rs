@@ -3,6 +3,8 @@
 use menagerie_model::{EnsembleName, Timestamp, self_service::policy::PolicyDecision, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
 
+use crate::znodes::reason::ReasonPrompt;
+
 /// The query parameters of the comparison page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -40,6 +42,8 @@ pub struct ComparePage {
     pub can_copy: bool,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,
+    #[serde(default)]
+    pub reason_prompt: ReasonPrompt,
     /// The cursor for the next page, or `None` at the end.
     pub next: Option<String>,
     pub read_at: Timestamp,

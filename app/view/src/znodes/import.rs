@@ -3,7 +3,7 @@
 use menagerie_model::{EnsembleName, self_service::policy::PolicyDecision, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
 
-use crate::znodes::compare::Difference;
+use crate::znodes::{compare::Difference, reason::ReasonPrompt};
 
 /// The data of the import page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,4 +47,6 @@ pub struct ImportPreview {
     pub is_complete: bool,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,
+    #[serde(default)]
+    pub reason_prompt: ReasonPrompt,
 }

@@ -13,6 +13,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
+use crate::znodes::reason::ReasonPrompt;
 use crate::{
     ensemble::client::ClientSession,
     znodes::{
@@ -140,6 +141,8 @@ pub struct ZnodeChangePage {
     pub locks_out: bool,
     /// A concurrent write, if there was one.
     pub conflict: Option<Conflict>,
+    #[serde(default)]
+    pub reason_prompt: ReasonPrompt,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,
     pub read_at: Timestamp,

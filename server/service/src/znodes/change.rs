@@ -49,7 +49,6 @@ use serde_json::Value;
 
 use self::inverse::Inverse;
 use super::{ZnodeAccessError, ZnodeService, counters};
-use crate::operations::validate_reason;
 
 pub use prepare::{is_client_znode, is_forbidden};
 
@@ -97,7 +96,7 @@ impl ZnodeService {
             cx.authorize_at(verb, name, path)?;
         }
         self.status_of(name)?;
-        let reason = validate_reason(confirmation.reason)?;
+        let reason = self.validate_znode_reason(name, confirmation.reason).await?;
         let is_name_confirmed = confirmation.typed_name.trim() == change.path().name().trim();
         if !is_name_confirmed && matches!(change, ZnodeChange::Clear { .. }) {
             return Err(blocked(change.path(), ZnodeBlocker::Unconfirmed));

@@ -64,6 +64,7 @@ impl ZnodeService {
             read: 0,
             denied: 0,
             can_copy,
+            reason_prompt: self.reason_prompt(cx, &target_name, policy.as_ref()).await,
             policy,
             next: None,
             read_at: self.clock.now(),

@@ -37,7 +37,6 @@ use super::{
     change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
     counters, join_limited,
 };
-use crate::operations::validate_reason;
 
 /// The maximum size of a file imported through the web UI.
 pub const MAX_IMPORT_FILE_BYTES: usize = 2_000_000;
@@ -124,7 +123,7 @@ impl ZnodeService {
         let Some(first) = records.first().map(|record| record.path.clone()) else {
             return Ok(Submitted::Started(ImportSummary::default()));
         };
-        let reason = if dry_run { "" } else { validate_reason(reason)? };
+        let reason = if dry_run { "" } else { self.validate_znode_reason(name, reason).await? };
         let session = self.require_session(cx, name, &first).await?;
         let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
         let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
@@ -220,7 +219,7 @@ impl ZnodeService {
         let details = json!({ "znode": first, "counters": missing.iter().filter(|steps| **steps > 0).count() });
         let audit = ChangeRecord {
             action: AuditAction::ImportZnodes,
-            reason: validate_reason(reason)?,
+            reason: self.validate_znode_reason(name, reason).await?,
             path: first.clone(),
             details,
             undoes: None,

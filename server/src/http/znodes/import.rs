@@ -128,6 +128,7 @@ async fn preview_import(
         .await?
         .started()
         .unwrap_or_default();
+    let policy = services.znodes().import_decision(cx, name).await?;
     Ok(ImportPreview {
         lines,
         to,
@@ -141,7 +142,8 @@ async fn preview_import(
         skipped,
         rows,
         is_complete,
-        policy: services.znodes().import_decision(cx, name).await?,
+        reason_prompt: services.znodes().reason_prompt(cx, name, policy.as_ref()).await,
+        policy,
     })
 }
 

@@ -65,6 +65,9 @@ pub struct Policy {
     /// Turns on the backups of each ensemble: `scheduled`, or `continuous` to ship logs too.
     #[serde(default, skip_serializing_if = "is_default")]
     pub backups: String,
+    /// `optional` lets znodes be changed without a reason, unless another policy says `required`. By default they need one.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub znode_reasons: String,
 }
 
 /// The most that a scope can use. CPU, memory and storage are Kubernetes quantities.
@@ -145,6 +148,7 @@ impl From<policy::Policy> for Policy {
             time_zone: policy.time_zone,
             windows: policy.windows.iter().map(ToString::to_string).collect(),
             freezes: policy.freezes.iter().map(ToString::to_string).collect(),
+            znode_reasons: policy.znode_reasons.map(|rule| rule.key().to_owned()).unwrap_or_default(),
             backups: policy.backups.map(|mode| mode.key().to_owned()).unwrap_or_default(),
         }
     }
@@ -174,6 +178,7 @@ impl Policy {
             windows: parse_entries(PolicyField::Windows, self.windows)?,
             freezes: parse_entries(PolicyField::Freezes, self.freezes)?,
             backups: parse_choice(PolicyField::Backups, &self.backups)?,
+            znode_reasons: parse_choice(PolicyField::ZnodeReasons, &self.znode_reasons)?,
         })
     }
 
@@ -193,6 +198,7 @@ impl Policy {
             PolicyField::PriorityClasses => "pods.priorityClasses",
             PolicyField::PodDefaults => "podDefaults",
             PolicyField::TimeZone => "timeZone",
+            PolicyField::ZnodeReasons => "znodeReasons",
             _ => field.key(),
         }
     }

@@ -73,7 +73,8 @@ pub struct SetZnodeQuota {
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1107")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1107", nullable = false)]
     pub reason: String,
 }

@@ -32,8 +32,9 @@ pub struct CreateZnode {
     /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to the parent's ACL.
     #[schema(nullable = false)]
     pub acl: Vec<String>,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1102")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1102", nullable = false)]
     pub reason: String,
 }
 
@@ -68,8 +69,9 @@ pub struct WriteZnode {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1103")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1103", nullable = false)]
     pub reason: String,
 }
 
@@ -103,8 +105,9 @@ pub struct SetZnodeAcl {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1104")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1104", nullable = false)]
     pub reason: String,
 }
 
@@ -128,8 +131,9 @@ pub struct CopyZnode {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1105")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1105", nullable = false)]
     pub reason: String,
 }
 
@@ -162,8 +166,9 @@ pub struct DeleteZnode {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1106")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1106", nullable = false)]
     pub reason: String,
 }
 
@@ -212,8 +217,9 @@ pub struct ClearZnode {
     pub needs_undo: bool,
     /// The parent's name, as confirmation.
     pub confirm: String,
-    /// The reason for the audit log; at most 500 characters.
-    #[schema(example = "CHG-1108")]
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    #[serde(default)]
+    #[schema(example = "CHG-1108", nullable = false)]
     pub reason: String,
 }
 

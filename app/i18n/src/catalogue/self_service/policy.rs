@@ -4,7 +4,7 @@ use menagerie_model::{
     kubernetes::pod::PodKey,
     self_service::{
         capacity::{CeilingCheck, CeilingResult, Resource},
-        policy::{CheckResult, MAX_ENTRIES, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, Rule, Timing},
+        policy::{CheckResult, MAX_ENTRIES, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, ReasonRule, Rule, Timing},
     },
 };
 use menagerie_view::self_service::policy_preview::{OverCeiling, PolicyPreview};
@@ -41,6 +41,7 @@ pub const POLICY: PolicyMessages = PolicyMessages {
         PolicyField::Windows => text!("Maintenance windows", "维护窗口"),
         PolicyField::Freezes => text!("Freezes", "冻结期"),
         PolicyField::Backups => text!("Backups", "备份"),
+        PolicyField::ZnodeReasons => text!("Reason for znode changes", "修改 znode 的原因"),
     },
     result: |result| match result {
         CheckResult::Refuses => text!("Refused", "拒绝"),
@@ -281,6 +282,9 @@ fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
         ) => message!("None", "无"),
         (PolicyField::Backups, None) => message!("Left to each ensemble", "由各集群自行决定"),
         (PolicyField::Backups, Some([key])) => key.parse().map_or(key.as_str(), |mode| (PROTECTION.mode)(mode)).to_owned(),
+        (PolicyField::ZnodeReasons, None) => message!("Left to other policies", "由其他策略决定"),
+        (PolicyField::ZnodeReasons, Some([key])) if key == ReasonRule::Optional.key() => message!("Optional", "可选"),
+        (PolicyField::ZnodeReasons, Some(_)) => message!("Required", "必填"),
         (PolicyField::Windows, None) => message!("Any time", "任何时间"),
         (_, None) => message!("No limit", "不限"),
         (_, Some([])) => message!("None allowed", "全部禁止"),

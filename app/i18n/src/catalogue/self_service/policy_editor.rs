@@ -112,6 +112,10 @@ const fn hint(field: PolicyField) -> Option<&'static str> {
             "For every ensemble in the scope. Menagerie chooses between exact and portable backups.",
             "适用于范围内的所有集群。Menagerie 会在精确备份与可移植备份之间选择。"
         ),
+        PolicyField::ZnodeReasons => text!(
+            "It is required unless a policy makes it optional, and none requires it. Requests always need one.",
+            "默认必填；只有某个策略设为可选且没有策略设为必填时才可不填。申请始终需要填写原因。"
+        ),
         PolicyField::PodDefaults => text!(
             "For new ensembles, such as cpuLimit=2, imagePullSecrets=registry or readOnlyRoot=on.",
             "用于新集群，例如 cpuLimit=2、imagePullSecrets=registry 或 readOnlyRoot=on。"

@@ -1,6 +1,6 @@
 //! Formats the fields of a policy as text.
 
-use super::{Policy, PolicyField};
+use super::{Policy, PolicyField, ReasonRule};
 use crate::{backups::mode::BackupMode, self_service::capacity::Resource};
 
 impl Policy {
@@ -30,6 +30,7 @@ impl Policy {
             PolicyField::Windows => lines(&self.windows),
             PolicyField::Freezes => lines(&self.freezes),
             PolicyField::Backups => lines(self.backups.map(BackupMode::key)),
+            PolicyField::ZnodeReasons => lines(self.znode_reasons.map(ReasonRule::key)),
         }
     }
 }

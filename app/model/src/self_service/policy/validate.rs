@@ -38,6 +38,7 @@ pub enum PolicyField {
     Windows,
     Freezes,
     Backups,
+    ZnodeReasons,
 }
 
 impl PolicyField {

@@ -7,7 +7,7 @@ use menagerie_model::{
     form_field::Field as FieldName,
     self_service::{
         capacity::Resource,
-        policy::{PolicyAction, PolicyField, Rule},
+        policy::{PolicyAction, PolicyField, ReasonRule, Rule},
     },
 };
 use menagerie_routes::Href;
@@ -34,7 +34,14 @@ pub fn policy_form(state: &FormState, people: Option<AnyView>, target: &Href, ca
         section("presets", [text.sizes, ""], vec![presets(state), line(PolicyField::Versions)]),
         section("ceilings", text.ceilings, Resource::ALL.map(ceiling_field).map(line).into()),
         section("rules", text.rules, PolicyAction::ALL.map(|action| rule_field(state, action)).into()),
-        section("data", [text.data, ""], vec![choice_field(state, PolicyField::Backups, &BackupMode::ALL.map(BackupMode::key))]),
+        section(
+            "data",
+            [text.data, ""],
+            vec![
+                choice_field(state, PolicyField::Backups, &BackupMode::ALL.map(BackupMode::key)),
+                choice_field(state, PolicyField::ZnodeReasons, &ReasonRule::ALL.map(ReasonRule::key)),
+            ],
+        ),
         section("times", text.times, vec![list(PolicyField::Windows), list(PolicyField::Freezes), line(PolicyField::TimeZone)]),
         pod_fields(state),
     ];

@@ -151,7 +151,10 @@ pub fn confirmations(page: &ZnodeChangePage) -> AnyView {
 pub fn reason(page: &ZnodeChangePage, invalid: &InvalidField) -> AnyView {
     let text = &messages().plan;
     let error = field_error(invalid, FieldName::Reason);
-    erased(view! { <Field name="reason" label=text.reason value=page.form.reason.clone() hint=text.reason_hint error/> })
+    let prompt = &page.reason_prompt;
+    let value = if page.form.reason.is_empty() && error.is_none() { prompt.last.clone() } else { page.form.reason.clone() };
+    let hint = if prompt.is_optional { messages().policy_editor.reason_hint } else { text.reason_hint };
+    erased(view! { <Field name="reason" label=text.reason value hint error/> })
 }
 
 #[component]

@@ -292,7 +292,7 @@ impl Dialog {
     }
 }
 
-/// In a path, selects the last segment, so that typing renames.
+/// Selects what typing should replace: the remembered reason, or the last segment of a path.
 fn focus_first_field() {
     if document().query_selector(".znode-dialog :is(input, select, textarea):focus").is_ok_and(|field| field.is_some()) {
         return;
@@ -300,7 +300,9 @@ fn focus_first_field() {
     let field = focus(".znode-dialog :is(input:not([type=hidden]), select)");
     let Some(input) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else { return };
     let value = input.value();
-    if let Some((parent, _)) = value.rsplit_once('/') {
+    if input.name() == "reason" {
+        input.select();
+    } else if let Some((parent, _)) = value.rsplit_once('/') {
         let _ = input.set_selection_range(parent.encode_utf16().count() as u32 + 1, value.encode_utf16().count() as u32);
     }
 }

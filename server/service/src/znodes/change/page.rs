@@ -22,6 +22,7 @@ use menagerie_view::znodes::{
         summary::SubtreeSummary,
     },
     page::ZnodeChangePage,
+    reason::ReasonPrompt,
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -61,7 +62,8 @@ impl ZnodeService {
         if matches!(action, ZnodeAction::Copy | ZnodeAction::Move) {
             verbs.push(Verb::ZnodeWrite);
         }
-        Ok(ZnodeChangePage { policy: self.requests().znode_decision(name, &verbs).await?, ..page })
+        let policy = self.requests().znode_decision(name, &verbs).await?;
+        Ok(ZnodeChangePage { reason_prompt: self.reason_prompt(cx, name, policy.as_ref()).await, policy, ..page })
     }
 
     async fn load_change_page(
@@ -152,6 +154,7 @@ impl ZnodeService {
             counters_behind,
             locks_out,
             conflict,
+            reason_prompt: ReasonPrompt::default(),
             policy: None,
             read_at,
         })
