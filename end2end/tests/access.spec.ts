@@ -1,4 +1,5 @@
 // People and roles: an administrator adds somebody, who sees their own part of the fleet and nothing of the rest.
+import { firstSignIn } from '../support/first-sign-in.ts';
 import { expect, test } from '../support/story.ts';
 import { randomUUID } from 'node:crypto';
 
@@ -19,9 +20,7 @@ test('somebody is added with a role on one cluster, signs in, and sees that clus
   const context = await browser.newContext({ baseURL, javaScriptEnabled, storageState: { cookies: [], origins: [] } });
   const theirs = await context.newPage();
   await theirs.goto('/login');
-  await theirs.fill('#name', name);
-  await theirs.fill('#password', password);
-  await theirs.click('form[action="/login"] button');
+  await firstSignIn(theirs, name, password);
   await expect(theirs.locator('main')).toContainText('zk-payments');
   await expect(theirs.locator('body')).not.toContainText('zk-orders');
   await expect(theirs.getByRole('link', { name: 'Create ensemble' })).toHaveCount(0);

@@ -1,4 +1,5 @@
 // An administrator onboards a team and edits its policy. A new member reads the policy, but can't change it.
+import { firstSignIn } from '../support/first-sign-in.ts';
 import { expect, test } from '../support/story.ts';
 import { randomUUID } from 'node:crypto';
 
@@ -44,9 +45,7 @@ test('a team is onboarded, and its policy is reviewed, changed and deleted', asy
   const context = await browser.newContext({ baseURL, javaScriptEnabled, storageState: { cookies: [], origins: [] } });
   const member = await context.newPage();
   await member.goto(page.url());
-  await member.fill('#name', name);
-  await member.fill('#password', password);
-  await member.click('form[action="/login"] button');
+  await firstSignIn(member, name, password);
   await expect(member.locator('main')).toContainText('16Gi');
   await expect(member.getByRole('link', { name: 'Edit policy' })).toHaveCount(0);
   await context.close();

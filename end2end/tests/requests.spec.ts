@@ -1,4 +1,5 @@
 // Requests: a policy requires a second person, who finds the request in an inbox and decides it.
+import { firstSignIn } from '../support/first-sign-in.ts';
 import { randomUUID } from 'node:crypto';
 import { serious } from '../support/accessible.ts';
 import { expect, test as base, type Page } from '../support/story.ts';
@@ -36,19 +37,8 @@ const test = base.extend<{ policy: void; requester: Page }>({
 
     const context = await browser.newContext({ baseURL, javaScriptEnabled, storageState: { cookies: [], origins: [] } });
     const hers = await context.newPage();
-    const signIn = async (secret: string) => {
-      await hers.fill('#name', name);
-      await hers.fill('#password', secret);
-      await hers.click('form[action="/login"] button');
-      await expect(hers.locator('#old')).toBeVisible();
-    };
-    const ownPassword = randomUUID();
-    await hers.goto('/access/sessions');
-    await signIn(password);
-    await hers.fill('#old', password);
-    await hers.fill('#new', ownPassword);
-    await hers.getByRole('button', { name: 'Change', exact: true }).click();
-    await signIn(ownPassword);
+    await hers.goto('/login');
+    await firstSignIn(hers, name, password);
     await use(hers);
     await context.close();
   },

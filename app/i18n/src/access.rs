@@ -200,7 +200,10 @@ pub struct ProfileMessages {
     pub old: &'static str,
     pub new: &'static str,
     pub new_hint: &'static str,
+    pub repeat: &'static str,
     pub submit: &'static str,
+    pub submit_and_continue: &'static str,
+    pub password_changed: &'static str,
 }
 
 /// The table of roles and verbs.

@@ -302,6 +302,10 @@ pub enum FieldError {
         #[serde(rename = "least")]
         min: u16,
     },
+    /// The repetition of a new password differs from it.
+    NotRepeated,
+    /// The new password is the old one.
+    Unchanged,
     /// The name contains a colon, which would end it.
     NoColon,
     /// Not a date and time without a zone.

@@ -83,6 +83,11 @@ pub fn tokens() -> Href {
     Href("/access/tokens".into())
 }
 
+/// Links to the viewer's account, with a note that its password was changed.
+pub fn password_changed() -> Href {
+    Href("/access/sessions?changed=yes".into())
+}
+
 /// Links to the viewer's web sessions and password.
 pub fn sessions() -> Href {
     Href("/access/sessions".into())

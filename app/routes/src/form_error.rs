@@ -37,6 +37,8 @@ pub struct FormError {
     pub setup_secret: String,
     /// The path to redirect to after signing in.
     pub next: String,
+    /// `password` if the sign-in page asks for a new password.
+    pub step: String,
     /// The sign-in method of the session that just ended. The provider's session may still be active.
     #[serde(rename = "left")]
     pub signed_out_of: String,

@@ -45,7 +45,8 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use access::{
     account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
-    oidc_rules, own_roles, password, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind, users,
+    oidc_rules, own_roles, password, password_changed, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind,
+    users,
 };
 pub use actions::{
     DELETE_VOLUMES, action, api_action, configure, configure_with, create, delete, delete_choice, expand_volumes, plan, pod_template,
@@ -240,6 +241,12 @@ pub fn api_ensembles() -> Href {
 pub fn login(next: &str) -> Href {
     let next = if matches!(next, "" | "/") { String::new() } else { format!("?{}", query::encode_pairs(&[("next", next.to_owned())])) };
     Href(format!("/login{next}"))
+}
+
+/// Links to the step of the sign-in that replaces a password which someone else has set.
+pub fn choose_password(name: &str, next: &str) -> Href {
+    let params = [("step", "password".to_owned()), ("name", name.to_owned()), ("next", next.to_owned())];
+    Href(format!("/login?{}", query::encode_pairs(&params)))
 }
 
 /// Links to the start of the OIDC sign-in, which afterwards redirects to `next`.

@@ -4,6 +4,7 @@ pub(super) mod credentials;
 pub(super) mod login;
 pub(super) mod oidc;
 pub(super) mod own_roles;
+mod password;
 pub(super) mod sessions;
 pub(super) mod tokens;
 pub(super) mod users;

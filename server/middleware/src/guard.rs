@@ -23,7 +23,7 @@ use tokio::time::timeout;
 use tower::{Service, ServiceExt as _};
 use tracing::error;
 
-use super::session::InvalidToken;
+use super::session::{InvalidToken, MustChangePassword};
 
 /// Responds to an unauthenticated request. Until the accounts are loaded, it reports that the server is starting instead of a 401.
 pub fn reject_unauthenticated(accounts: &Accounts, request: &Request) -> Response {
@@ -37,6 +37,21 @@ pub fn reject_unauthenticated(accounts: &Accounts, request: &Request) -> Respons
     }
     let next_page = request.uri().path_and_query().map_or("/", |p| p.as_str());
     Redirect::to(&menagerie_routes::login(next_page).to_string()).into_response()
+}
+
+/// Returns whether a request must wait until its user has chosen a password. REST stays open, because programs sign in with such passwords.
+pub fn awaits_new_password(request: &Request) -> bool {
+    let path = request.uri().path();
+    request.extensions().get::<MustChangePassword>().is_some() && !path.starts_with("/api/") && path != "/access/password"
+}
+
+pub fn ask_for_new_password(request: &Request) -> Response {
+    if is_api_path(request.uri().path()) {
+        return problem(&AppError::SignedOut);
+    }
+    let page = request.uri().path_and_query().filter(|_| request.method() == Method::GET);
+    let name = request.extensions().get::<RequestContext>().map_or("", |cx| &cx.actor);
+    Redirect::to(&menagerie_routes::choose_password(name, page.map_or("/", |page| page.as_str())).to_string()).into_response()
 }
 
 /// Returns whether a path is called by scripts or API clients, rather than opened as a page.

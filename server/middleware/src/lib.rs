@@ -129,6 +129,7 @@ impl GuardedRoute {
             Err(error) => problem(error),
             Ok(_) if guard::is_forged(&admission.public_origin, &request) => problem(&AppError::BadRequest),
             Ok(_) if admission.requires_auth && actor.is_none() => guard::reject_unauthenticated(accounts, &request),
+            Ok(_) if admission.requires_auth && guard::awaits_new_password(&request) => guard::ask_for_new_password(&request),
             Ok(_) => self.route.clone().oneshot(request).await?,
         };
         response.headers_mut().reserve(SPARE_HEADERS);

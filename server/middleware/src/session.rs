@@ -31,6 +31,10 @@ pub fn session_layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
 #[derive(Clone, Copy, Debug)]
 pub struct InvalidToken;
 
+/// Marks a request whose session began with a password that someone else has set.
+#[derive(Clone, Copy, Debug)]
+pub struct MustChangePassword;
+
 /// Adds the [`Visitor`] to the request, and the [`RequestContext`] if it is authenticated.
 ///
 /// An unreadable session or an invalid token leaves the request unauthenticated.
@@ -42,21 +46,30 @@ pub async fn authenticate(accounts: &Accounts, request: &mut Request) {
             Err(_) => drop(request.extensions_mut().insert(InvalidToken)),
         }
     } else if let Some(session) = request.extensions().get::<Session>()
-        && let Some(cx) = Box::pin(authenticate_cookie(accounts, session, &visitor)).await
+        && let Some((cx, mark)) = Box::pin(authenticate_cookie(accounts, session, &visitor)).await
     {
         request.extensions_mut().insert(cx);
+        if let Some(mark) = mark {
+            request.extensions_mut().insert(mark);
+        }
     }
     request.extensions_mut().insert(visitor);
 }
 
-async fn authenticate_cookie(accounts: &Accounts, session: &Session, visitor: &Visitor) -> Option<RequestContext> {
-    match session.get::<User>(USER_KEY).await {
-        Ok(user) => accounts.authenticate_session(user?, &session.id()?, visitor).await,
+async fn authenticate_cookie(
+    accounts: &Accounts,
+    session: &Session,
+    visitor: &Visitor,
+) -> Option<(RequestContext, Option<MustChangePassword>)> {
+    let user = match session.get::<User>(USER_KEY).await {
+        Ok(user) => user?,
         Err(error) => {
             warn!(request.id = visitor.request_id, "could not read a session: {error}");
-            None
+            return None;
         }
-    }
+    };
+    let mark = user.must_change_password.then_some(MustChangePassword);
+    Some((accounts.authenticate_session(user, &session.id()?, visitor).await?, mark))
 }
 
 /// Returns whether [`authenticate`] goes by a token, valid or not, and so needs no session.

@@ -298,9 +298,12 @@ const PROFILE: ProfileMessages = ProfileMessages {
     end: text!("End", "结束"),
     actions: text!("Actions", "操作"),
     password: text!("Change password", "修改密码"),
-    password_detail: text!("Ends all your sessions, including this one.", "你的所有会话都会结束，包括当前会话。请用新密码登录。"),
+    password_detail: text!("Ends your sessions in other browsers.", "你在其他浏览器中的会话将结束。"),
     old: text!("Current password", "当前密码"),
     new: text!("New password", "新密码"),
     new_hint: text!("At least 12 characters. Longer is stronger.", "至少 12 个字符。长度最重要。"),
+    repeat: text!("New password again", "再次输入新密码"),
     submit: text!("Change", "修改"),
+    submit_and_continue: text!("Save and continue", "保存并继续"),
+    password_changed: text!("Your password is changed.", "密码已修改。"),
 };

@@ -4,7 +4,9 @@ use leptos::prelude::*;
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
+use super::password::password_form;
 use crate::{
+    adaptations::erased,
     components::PageTitle,
     i18n::{messages, punctuation},
     layout::{Brand, LanguageSwitch},
@@ -16,12 +18,15 @@ use crate::{
 pub fn Login() -> impl IntoView {
     let text = &messages().login;
     let form_error = use_form_error();
+    if form_error.with_untracked(|error| error.step == "password") {
+        return new_password_step(form_error.get_untracked());
+    }
     let aria_invalid = move || form_error.with(|error| error.problem.starts_with("sign_in_refused")).then_some("true");
     let is_setup = form_error.with_untracked(|error| !error.setup_secret.is_empty());
     let [title, password, submit] = if is_setup { text.first_admin } else { [text.title, text.password, text.submit] };
     let has_oidc = !is_setup && oidc_name().is_some();
     let autocomplete = if is_setup { "new-password" } else { "current-password" };
-    view! {
+    erased(view! {
         <PageTitle text=text.title/>
         <main class="login" id="main">
             <section class="card panel">
@@ -51,7 +56,27 @@ pub fn Login() -> impl IntoView {
             </section>
             <footer class="row dim small">{(text.version)(env!("CARGO_PKG_VERSION"))} <LanguageSwitch/></footer>
         </main>
-    }
+    })
+}
+
+fn new_password_step(error: FormError) -> AnyView {
+    let text = &messages().login;
+    let [title, detail] = text.choose_password;
+    let form = password_form(Some((error.name.clone(), error.next.clone())));
+    erased(view! {
+        <PageTitle text=title/>
+        <main class="login" id="main">
+            <section class="card panel">
+                <Brand/>
+                <h1>{title}</h1>
+                <p class="soft">{detail}</p>
+                <FormErrorNote error/>
+                {form}
+                <form method="post" action=routes::logout().to_string()><button class="btn plain">{messages().shell.sign_out}</button></form>
+            </section>
+            <footer class="row dim small">{(text.version)(env!("CARGO_PKG_VERSION"))} <LanguageSwitch/></footer>
+        </main>
+    })
 }
 
 /// Offers to sign out of the identity provider too. Its session outlives Menagerie's, so the browser's next user could sign in with it.

@@ -3,15 +3,16 @@
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{Timestamp, access::AccountId};
 use menagerie_routes as routes;
-use menagerie_view::access::account::{SessionRow, SessionsPage};
+use menagerie_view::access::account::{SessionRow, SessionsPage, SessionsQuery};
 
-use super::users::Tabs;
+use super::{password::password_form, users::Tabs};
 use crate::{
+    adaptations::reactive,
     components::PageTitle,
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_form_error},
-    ui::{FormErrorNote, Loaded, TimeOfDay},
+    state::{subscribe_layout, use_form_error, use_query},
+    ui::{FormErrorNote, Loaded, Note, Panel, Shape, TimeOfDay},
 };
 
 #[component]
@@ -20,11 +21,14 @@ pub fn Sessions() -> impl IntoView {
     let form_error = use_form_error();
     let page = server_fns::page_resource(|| (), |()| server_fns::list_sessions());
     subscribe_layout();
+    let query = use_query::<SessionsQuery>();
+    let changed = move || query.get().changed.then(|| view! { <Note shape=Shape::Ok title=text.profile_page.password_changed detail=""/> });
     view! {
         <PageTitle text=text.profile/>
         <div class="view access-page">
             <header class="row"><h1>{text.title}</h1></header>
             {move || view! { <FormErrorNote error=form_error.get()/> }}
+            {reactive(changed)}
             <Loaded resource=page now=|page: &SessionsPage| Some(page.now) view=|page| view! { <Body page/> }/>
         </div>
     }
@@ -49,7 +53,7 @@ fn Body(page: SessionsPage) -> impl IntoView {
                 </table>
             </div>
         </section>
-        <PasswordForm/>
+        <Panel id="password" title=page_text.password note=page_text.password_detail><div class="body">{password_form(None)}</div></Panel>
     }
 }
 
@@ -69,27 +73,5 @@ fn Row(session: SessionRow, account: AccountId, now: Timestamp) -> impl IntoView
             <td class="soft"><TimeOfDay at=session.expires_at now/></td>
             <td class="n">{end}</td>
         </tr>
-    }
-}
-
-#[component]
-fn PasswordForm() -> impl IntoView {
-    let page_text = &messages().access.profile_page;
-    view! {
-        <section class="panel" aria-labelledby="password">
-            <header><h2 id="password">{page_text.password}</h2></header>
-            <form method="post" action=routes::password().to_string() class="body stack">
-                <p class="soft">{page_text.password_detail}</p>
-                <div class="fields">
-                    <div class="field"><label for="old">{page_text.old}</label><input class="in" id="old" name="old" type="password" autocomplete="current-password" required=""/></div>
-                    <div class="field">
-                        <label for="new">{page_text.new}</label>
-                        <input class="in" id="new" name="new" type="password" autocomplete="new-password" minlength="12" required="" aria-describedby="new-hint"/>
-                        <p class="hint" id="new-hint">{page_text.new_hint}</p>
-                    </div>
-                </div>
-                <div class="row"><button class="btn primary">{page_text.submit}</button></div>
-            </form>
-        </section>
     }
 }

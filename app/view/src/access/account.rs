@@ -7,6 +7,7 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 
 use super::one_time_secret::OneTimeSecret;
+use crate::checkbox;
 
 /// The form that adds an account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -71,6 +72,15 @@ pub struct SessionRow {
     pub origin: String,
     /// Whether this is the viewer's current session.
     pub is_own: bool,
+}
+
+/// The query parameters of the viewer's account page.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SessionsQuery {
+    /// Whether the password was just changed.
+    #[serde(with = "checkbox")]
+    pub changed: bool,
 }
 
 /// The viewer's web sessions.

@@ -74,6 +74,9 @@ pub struct User {
     /// The client address from which the session was started.
     #[serde(default)]
     pub origin: String,
+    /// Whether the session began with a password that someone else has set. Its pages stay closed until that is changed.
+    #[serde(default)]
+    pub must_change_password: bool,
 }
 
 /// Accounts and their web sessions.
@@ -150,7 +153,12 @@ impl Accounts {
                 let intent = AuditIntent { actor: account.name.clone(), ..intent };
                 self.store.record_audit(&intent, &AuditOutcome::done(now)).await?;
                 self.store.clear_attempts(name, &rate_limit_key(&visitor.origin)).await?;
-                Ok(User { account: account.id, name: account.name, origin: visitor.origin.clone() })
+                Ok(User {
+                    account: account.id,
+                    name: account.name,
+                    origin: visitor.origin.clone(),
+                    must_change_password: account.has_issued_password,
+                })
             }
         }
     }
@@ -254,7 +262,7 @@ impl Accounts {
         let (account, name) = first.ok_or_else(refused)?;
         let now = self.clock.now();
         self.store.record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now)).await?;
-        Ok(User { account, name, origin: visitor.origin.clone() })
+        Ok(User { account, name, origin: visitor.origin.clone(), must_change_password: false })
     }
 
     /// Removes expired data: sessions, responses stored for idempotency keys, failed sign-in counts, old OpenSaola actions, records of

@@ -6,14 +6,26 @@ use axum::{
     response::Response,
 };
 use menagerie_api::caller::Caller;
-use menagerie_core::context::RequestContext;
-use menagerie_model::access::{AccountId, TokenId};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    access::{AccountId, TokenId},
+    error::AppError,
+    form_field::{Field, FieldError},
+};
 use menagerie_routes as routes;
+use menagerie_service::access::account::Visitor;
 use menagerie_view::access::{temporary::RoleForm, token::TokenForm};
-use secrecy::SecretString;
+use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
+use tower_sessions::Session;
 
-use super::{AppState, account_url, read_form, redirect, redirect_with_reason, render_with_secret};
+use super::{
+    AppState, account_url, read_form, redirect, redirect_with_reason, render_with_secret,
+    sign_in::{safe_redirect_path, start_session},
+};
 
 /// Ends a web session.
 pub(crate) async fn end_session(Caller(services, cx): Caller, Path((account, key)): Path<(String, String)>) -> Response {
@@ -28,11 +40,45 @@ pub(crate) async fn end_session(Caller(services, cx): Caller, Path((account, key
 pub struct PasswordForm {
     old: SecretString,
     new: SecretString,
+    /// The new password again. A page of an earlier release lacks it.
+    repeat: Option<SecretString>,
+    /// The page to open afterwards. Only the step of the sign-in sets it.
+    next: String,
 }
 
-/// Changes the user's password. This ends all their sessions, so they land on the sign-in page.
-pub(crate) async fn change_password(Caller(services, cx): Caller, Form(form): Form<PasswordForm>) -> Response {
-    redirect(services.access().change_password(&cx, form.old, form.new).await, &cx, &routes::sessions())
+/// Changes the user's password. That ends all their sessions, so it signs this browser in again.
+pub(crate) async fn change_password(
+    Caller(services, cx): Caller,
+    Extension(visitor): Extension<Visitor>,
+    session: Session,
+    Form(form): Form<PasswordForm>,
+) -> Response {
+    let next = safe_redirect_path(&form.next);
+    let is_sign_in = !form.next.is_empty();
+    let changed = async {
+        form.check()?;
+        services.access().change_password(&cx, form.old.clone(), form.new.clone()).await
+    };
+    if let Err(error) = changed.await {
+        return redirect(Err(error), &cx, &if is_sign_in { routes::choose_password(&cx.actor, next) } else { routes::sessions() });
+    }
+    let signed_in = async { start_session(&session, services.accounts.sign_in(&visitor, &cx.actor, form.new.clone()).await?).await };
+    match signed_in.await {
+        Ok(()) => redirect(Ok(()), &cx, &if is_sign_in { routes::from_path(next) } else { routes::password_changed() }),
+        Err(error) => redirect(Err(error), &cx, &routes::login(next)),
+    }
+}
+
+impl PasswordForm {
+    fn check(&self) -> Result<()> {
+        let new = self.new.expose_secret();
+        let error = match &self.repeat {
+            Some(repeat) if repeat.expose_secret() != new => FieldError::NotRepeated,
+            _ if !self.next.is_empty() && self.old.expose_secret() == new => FieldError::Unchanged,
+            _ => return Ok(()),
+        };
+        Err(Error::new(AppError::Invalid { field: Field::Password, error }, "could not accept a new password"))
+    }
 }
 
 /// Creates an API token.

@@ -15,18 +15,27 @@ pub struct Account {
     pub password_hash: String,
     /// A disabled account can't sign in and has no sessions.
     pub is_disabled: bool,
+    /// Whether another account has set the password.
+    pub has_issued_password: bool,
 }
 
 impl Store {
     /// Finds an account that has a password by its name, ignoring case.
     pub async fn find_account(&self, name: &str) -> Result<Option<Account>> {
         let row = sqlx::query!(
-            r#"select id, name, password_hash as "password_hash!", disabled_at is not null as "is_disabled!"
+            r#"select id, name, password_hash as "password_hash!", disabled_at is not null as "is_disabled!",
+                      password_known_to is not null as "has_issued_password!"
                from account where lower(name) = lower($1) and password_hash is not null"#,
             sanitize_text(name.trim(), 100),
         );
         let row = run_query("read an account", row.fetch_optional(&self.pool)).await?;
-        Ok(row.map(|row| Account { id: row.id, name: row.name, password_hash: row.password_hash, is_disabled: row.is_disabled }))
+        Ok(row.map(|row| Account {
+            id: row.id,
+            name: row.name,
+            password_hash: row.password_hash,
+            is_disabled: row.is_disabled,
+            has_issued_password: row.has_issued_password,
+        }))
     }
 
     /// Returns the password hash of an enabled account.

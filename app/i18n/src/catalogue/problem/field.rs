@@ -163,6 +163,8 @@ pub(super) fn field_error(field: Field, error: &FieldError) -> String {
         FieldError::PathNotAllowed => {
             message!("A credential is for whole ensembles. Leave out the path.", "凭据适用于整个集群。请去掉路径。")
         }
+        FieldError::NotRepeated => message!("The two entries differ. Enter the new password twice.", "两次输入不一致。请输入两遍新密码。"),
+        FieldError::Unchanged => message!("Choose another one than you were given.", "请选择与收到的密码不同的新密码。"),
         FieldError::NoEncryptionKey => message!(
             "Menagerie has no key to encrypt it with. Set encryption_key_file in its configuration.",
             "Menagerie 没有用于加密的密钥。请在配置中设置 encryption_key_file。"

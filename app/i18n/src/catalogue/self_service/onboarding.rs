@@ -27,8 +27,8 @@ pub const ONBOARDING: OnboardingMessages = OnboardingMessages {
     passwords: [
         text!("Passwords", "密码"),
         text!(
-            "They are shown only once. New users must change theirs before they can approve each other's requests.",
-            "密码只显示这一次。新用户须先修改密码，才能相互审批。"
+            "They are shown only once. Each user chooses their own at the first sign-in.",
+            "密码只显示这一次。每位用户首次登录时会设置自己的密码。"
         ),
     ],
     open_team: text!("Open the team's page", "打开团队页面"),

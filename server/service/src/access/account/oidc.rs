@@ -64,7 +64,7 @@ impl Accounts {
         }
         // Apply a new user's group roles immediately.
         self.refresh_after_commit().await;
-        let user = User { account: stored.account, name: stored.name, origin: visitor.origin.clone() };
+        let user = User { account: stored.account, name: stored.name, origin: visitor.origin.clone(), must_change_password: false };
         Ok(OidcSignIn { user, next, identity, tokens, is_renewable })
     }
 
