@@ -73,10 +73,11 @@ fn sentence(text: &str) -> String {
 }
 
 /// The files that define the configuration's structs.
-const CONFIG_SOURCES: [&str; 6] = [
+const CONFIG_SOURCES: [&str; 7] = [
     include_str!("../core/src/config.rs"),
     include_str!("../core/src/config/alerts.rs"),
     include_str!("../core/src/config/backup.rs"),
+    include_str!("../core/src/config/mail.rs"),
     include_str!("../core/src/config/oidc.rs"),
     include_str!("../core/src/config/prometheus.rs"),
     include_str!("../../app/model/src/actions/create.rs"),
@@ -87,6 +88,7 @@ fn minimal_config() -> Value {
     json!({
         "database_url": "a", "clusters": [{"name": "a"}], "first_admin": {"name": "a"}, "oidc": {"issuer": "a", "client_id": "a"},
         "backup": {"s3": {}, "gcs": {}, "azure": {}}, "alerts": {"receivers": [{}]}, "prometheus": [{"cluster": "a", "url": "a"}],
+        "mail": {"url": "a", "from": "a", "allowed_domains": []},
     })
 }
 

@@ -123,6 +123,10 @@ pub enum Field {
     Language,
     /// A host that receivers may use.
     Host,
+    /// The addresses that a receiver sends e-mail to.
+    Recipients,
+    /// An account's e-mail address.
+    Email,
     /// How long alerts are muted.
     Hours,
     /// The accounts and groups that get a role in a new team.
@@ -206,6 +210,8 @@ impl Field {
             Field::Severity => "severity",
             Field::Language => "language",
             Field::Host => "host",
+            Field::Recipients => "to",
+            Field::Email => "address",
             Field::Hours => "hours",
             Field::Quota(limit) => limit.key(),
             Field::Setting(key) => key.key(),

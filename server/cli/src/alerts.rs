@@ -36,7 +36,7 @@ pub enum ReceiverCommand {
         name: String,
     },
     /// Add or replace a receiver.
-    Set(SetReceiver),
+    Set(Box<SetReceiver>),
     /// Remove a receiver, and drop its undelivered events.
     Remove {
         /// The receiver's name.
@@ -73,12 +73,15 @@ pub struct SetReceiver {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/name`.
     #[arg(long)]
     scope: String,
-    /// slack, teams, dingtalk, feishu, wecom, webhook or alertmanager.
+    /// slack, teams, dingtalk, feishu, wecom, webhook, alertmanager or email.
     #[arg(long)]
     kind: String,
     /// Any of alerts, requests, operations and audit, separated by commas.
     #[arg(long, value_delimiter = ',', required = true)]
     topics: Vec<String>,
+    /// For email: the addresses, separated by commas.
+    #[arg(long, value_delimiter = ',')]
+    to: Vec<String>,
     /// A file with the URL, or `-` for standard input. Without it, the stored URL is kept.
     #[arg(long)]
     url_file: Option<PathBuf>,
@@ -105,6 +108,7 @@ impl SetReceiver {
             severity: self.severity.clone(),
             labels: self.labels.clone().unwrap_or_default(),
             language: self.language.clone(),
+            to: self.to.clone(),
             url: self.url_file.as_deref().map(|path| read_secret("--url-file", path)).transpose()?,
             secret: self.secret_file.as_deref().map(|path| read_secret("--secret-file", path)).transpose()?,
         })

@@ -12,6 +12,7 @@ mod cargo_leptos;
 mod defaults;
 mod environment;
 mod load;
+mod mail;
 mod oidc;
 mod prometheus;
 mod toml_format;
@@ -27,6 +28,7 @@ use serde::{Deserialize, Serialize};
 pub use alerts::{AlertsConfig, ReceiverConfig, ReceiverKind};
 pub use backup::{AzureConfig, BackupConfig, ExactBackupConfig, GcsConfig, S3Config};
 pub use cargo_leptos::CargoLeptos;
+pub use mail::MailConfig;
 pub use oidc::OidcConfig;
 pub use prometheus::PrometheusConfig;
 pub use user_env::{kubeconfigs, path_dirs};
@@ -106,6 +108,9 @@ pub struct Config {
     /// [Alerts](../monitoring/alerts.md) and their receivers.
     #[serde(default)]
     pub alerts: AlertsConfig,
+    /// The [mail server](../monitoring/mail.md) for approvers, requesters and the receivers of the console.
+    #[serde(default)]
+    pub mail: Option<MailConfig>,
     /// The [Prometheus](../monitoring/alerts.md) servers that scrape the clusters, at most one per cluster.
     #[serde(default)]
     pub prometheus: Vec<PrometheusConfig>,

@@ -36,7 +36,7 @@ pub(crate) struct State {
 
 impl State {
     pub(crate) fn new(config: &Config, key: Option<&SecretString>) -> Self {
-        Self { cache: AlertCache::default(), receivers: ReceiverCache::new(&config.alerts.receivers, key) }
+        Self { cache: AlertCache::default(), receivers: ReceiverCache::new(config, key) }
     }
 }
 

@@ -6,6 +6,7 @@ use axum::{
     response::Response,
 };
 use menagerie_api::caller::Caller;
+use menagerie_model::alerts::receiver::ReceiverKind;
 use menagerie_routes as routes;
 use menagerie_service::alerts::receiver::ReceiverSecrets;
 use menagerie_view::{
@@ -75,6 +76,9 @@ pub(crate) async fn test_receiver(Caller(services, cx): Caller, Path(name): Path
 pub(crate) async fn save_receiver(Caller(services, cx): Caller, Form(pairs): Form<Vec<(String, String)>>) -> Response {
     // Each topic is a checkbox of the same name.
     let field = |name: &str| pairs.iter().filter(|(key, _)| key == name).map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(",");
+    // The fields of the other kinds are hidden, and may still hold what was typed before the kind was changed.
+    let is_email = field("kind") == ReceiverKind::Email.as_str();
+    let unless = |is_hidden: bool, name: &str| if is_hidden { String::new() } else { field(name) };
     let form = ReceiverForm {
         name: field("name"),
         scope: field("scope"),
@@ -83,9 +87,10 @@ pub(crate) async fn save_receiver(Caller(services, cx): Caller, Form(pairs): For
         severity: field("severity"),
         labels: field("labels"),
         language: field("language"),
+        to: unless(!is_email, "to"),
         replace: field("replace") == "true",
     };
-    let secrets = ReceiverSecrets { url: field("url").into(), secret: field("secret").into() };
+    let secrets = ReceiverSecrets { url: unless(is_email, "url").into(), secret: unless(is_email, "secret").into() };
     let result = services.alerts().save_receiver(&cx, &form, &secrets).await.map(drop);
     let page = if result.is_ok() { routes::receivers() } else { routes::receiver_form(&form) };
     redirect(result, &cx, &page)

@@ -93,6 +93,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         backup: Default::default(),
         history: menagerie_core::config::HistoryConfig { enabled: false },
         alerts: menagerie_core::config::AlertsConfig { enabled: false, receivers: Vec::new() },
+        mail: None,
         prometheus: Vec::new(),
         log: Default::default(),
     }

@@ -49,7 +49,7 @@ pub struct Binding {
 pub struct Receiver {
     pub name: String,
     pub scope: String,
-    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams` or `alertmanager`.
+    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
     pub kind: String,
     /// Any of `alerts`, `requests`, `operations` and `audit`.
     pub topics: Vec<String>,
@@ -62,7 +62,10 @@ pub struct Receiver {
     /// `en` (the default) or `zh-Hans`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub language: String,
-    /// Required for a new receiver. If it is absent, the stored URL is kept.
+    /// For `email`, in place of `urlFrom`: its addresses.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub to: Vec<String>,
+    /// Required for a new receiver of another kind. If it is absent, the stored URL is kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url_from: Option<SecretSource>,
     /// The signing key or token. If it is absent, the stored one is kept unless the URL changes.

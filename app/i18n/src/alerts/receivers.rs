@@ -25,6 +25,8 @@ pub struct ReceiverMessages {
     pub url_hint: &'static str,
     pub keep_url_hint: &'static str,
     pub secret_hint: &'static str,
+    /// Takes the allowed domains.
+    pub recipients_hint: fn(&[String]) -> String,
     pub topics_hint: &'static str,
     pub no_key: &'static str,
     pub hosts: &'static str,

@@ -35,8 +35,9 @@ pub enum ReceiverKind {
 }
 
 impl ReceiverKind {
-    /// The kinds that the console offers. E-mail isn't one, because allowing a relay would allow every recipient.
-    pub const CONSOLE: [Self; 7] = [Self::Slack, Self::Teams, Self::Dingtalk, Self::Feishu, Self::Wecom, Self::Webhook, Self::Alertmanager];
+    /// The kinds that the console offers. E-mail needs the installation's mail server.
+    pub const CONSOLE: [Self; 8] =
+        [Self::Slack, Self::Teams, Self::Dingtalk, Self::Feishu, Self::Wecom, Self::Webhook, Self::Alertmanager, Self::Email];
 
     /// Returns the name used in the configuration.
     pub const fn as_str(self) -> &'static str {
@@ -91,7 +92,7 @@ pub struct ReceiverSettings {
     pub name: String,
     pub scope: Scope,
     pub kind: ReceiverKind,
-    /// The URL's host, with its port unless that is the default.
+    /// The URL's host, with its port unless that is the default. For e-mail, the recipients.
     pub host: String,
     /// Sorted, and never empty.
     pub topics: Vec<Topic>,
@@ -101,6 +102,9 @@ pub struct ReceiverSettings {
     pub labels: Selector,
     /// A language tag.
     pub language: String,
+    /// The recipients of e-mail.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub to: Vec<String>,
 }
 
 /// The reason that a field of a receiver or an allowed host is invalid. Of a URL it holds only the host.
@@ -131,4 +135,11 @@ pub enum ReceiverError {
     UnusedSecret,
     /// A secret with the prefix `whsec_` doesn't continue in Base64.
     NotBase64,
+    NoMailServer,
+    NotAnAddress,
+    DomainNotAllowed {
+        domain: String,
+    },
+    /// A URL or a secret was given for e-mail, or recipients for another kind.
+    UnusedByKind,
 }

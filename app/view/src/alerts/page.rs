@@ -115,6 +115,9 @@ pub struct ReceiversPage {
     pub can_change_hosts: bool,
     /// Whether an encryption key is configured.
     pub can_store_secrets: bool,
+    /// The domains that e-mail may go to. Empty without a mail server.
+    #[serde(default)]
+    pub mail_domains: Vec<String>,
     /// The topics that the viewer can subscribe to.
     pub topics: Vec<Topic>,
     /// The newest first.
@@ -140,6 +143,9 @@ pub struct Receiver {
     pub language: String,
     /// The host of a console receiver. `None` for one from the configuration file.
     pub host: Option<String>,
+    /// The recipients of a console receiver of e-mail.
+    #[serde(default)]
+    pub to: Vec<String>,
     /// The reason that every delivery will fail, if it is known without sending.
     pub error: Option<DeliveryError>,
     /// Whether the viewer can change and remove it.
@@ -157,6 +163,7 @@ impl Receiver {
             severity: self.severity.key().into(),
             labels: self.labels.to_string(),
             language: self.language.clone(),
+            to: self.to.join(", "),
             replace: true,
         }
     }

@@ -24,6 +24,8 @@ pub struct ReceiverForm {
     pub severity: String,
     pub labels: String,
     pub language: String,
+    /// The recipients of e-mail, separated by commas, semicolons or line breaks.
+    pub to: String,
     /// Whether a receiver of this name is replaced. Otherwise the name must be free.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub replace: bool,

@@ -53,8 +53,8 @@ pub(crate) async fn preview(
 }
 
 fn to_form(name: String, body: ReceiverSettings) -> (ReceiverForm, ReceiverSecrets) {
-    let ReceiverSettings { scope, kind, topics, severity, labels, language, url, secret } = body;
-    let form = ReceiverForm { name, scope, kind, topics: topics.join(","), severity, labels, language, replace: true };
+    let ReceiverSettings { scope, kind, topics, severity, labels, language, to, url, secret } = body;
+    let form = ReceiverForm { name, scope, kind, topics: topics.join(","), severity, labels, language, to: to.join("\n"), replace: true };
     let secrets = ReceiverSecrets { url: url.unwrap_or_default().into(), secret: secret.unwrap_or_default().into() };
     (form, secrets)
 }

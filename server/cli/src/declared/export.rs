@@ -166,6 +166,6 @@ impl Get {
 
 /// Returns `None` for a receiver from the configuration file.
 fn to_receiver(receiver: wire::Receiver) -> Option<Receiver> {
-    let ReceiverSettings { scope, kind, topics, severity, labels, language, .. } = receiver.settings?;
-    Some(Receiver { name: receiver.name, scope, kind, topics, severity, labels, language, url_from: None, secret_from: None })
+    let ReceiverSettings { scope, kind, topics, severity, labels, language, to, .. } = receiver.settings?;
+    Some(Receiver { name: receiver.name, scope, kind, topics, severity, labels, language, to, url_from: None, secret_from: None })
 }

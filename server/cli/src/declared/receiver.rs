@@ -29,8 +29,16 @@ pub async fn apply(client: &ApiClient, file: &File, receiver: &Receiver) -> Resu
     Ok(Outcome::Applied)
 }
 
-fn fields(ReceiverSettings { scope, kind, topics, severity, labels, language, .. }: ReceiverSettings) -> [(&'static str, String); 6] {
-    [("scope", scope), ("kind", kind), ("topics", topics.join(", ")), ("severity", severity), ("labels", labels), ("language", language)]
+fn fields(ReceiverSettings { scope, kind, topics, severity, labels, language, to, .. }: ReceiverSettings) -> [(&'static str, String); 7] {
+    [
+        ("scope", scope),
+        ("kind", kind),
+        ("topics", topics.join(", ")),
+        ("severity", severity),
+        ("labels", labels),
+        ("language", language),
+        ("to", to.join(", ")),
+    ]
 }
 
 fn map_error(failure: Failure) -> EntryError {
@@ -55,6 +63,7 @@ fn to_settings(file: &File, receiver: &Receiver) -> Result<ReceiverSettings> {
         severity: receiver.severity.clone(),
         labels: receiver.labels.clone(),
         language: receiver.language.clone(),
+        to: receiver.to.clone(),
         url: read("urlFrom", receiver.url_from.as_ref())?,
         secret: read("secretFrom", receiver.secret_from.as_ref())?,
     })

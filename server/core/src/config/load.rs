@@ -88,6 +88,7 @@ impl Config {
             backup: super::BackupConfig::default(),
             history: super::HistoryConfig::default(),
             alerts: super::AlertsConfig::default(),
+            mail: None,
             prometheus: Vec::new(),
             log: LogConfig {
                 format: LogFormat::Text,

@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 use secrecy::{ExposeSecret, SecretString};
 
-use super::{Config, FirstAdminConfig, oidc};
+use super::{Config, FirstAdminConfig, MailConfig, oidc};
 
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
@@ -149,6 +149,7 @@ impl Config {
         self.oidc.as_ref().map_or(Ok(()), |oidc| oidc.validate(self))?;
         self.backup.validate()?;
         self.alerts.validate()?;
+        self.mail.as_ref().map_or(Ok(()), MailConfig::validate)?;
         self.validate_prometheus()?;
         self.read_encryption_key()?;
         self.first_admin.as_ref().map_or(Ok(()), FirstAdminConfig::validate)

@@ -52,6 +52,7 @@ impl AlertService {
             is_admin: rights.may_somewhere(Verb::Admin),
             can_change_hosts: rights.may_everywhere(Verb::Admin),
             can_store_secrets: self.alerts.receivers.cipher.is_some(),
+            mail_domains: self.config.mail.as_ref().map(|mail| mail.allowed_domains.clone()).unwrap_or_default(),
             topics: Topic::ALL.into_iter().filter(|topic| *topic != Topic::Audit || rights.may_somewhere(Verb::AuditRead)).collect(),
             deliveries,
             frame: self.alerts_frame(cx),
@@ -129,6 +130,7 @@ fn describe(rights: &Rights, entry: &ReceiverEntry) -> Receiver {
         topics: config.topics().to_vec(),
         language: config.language.as_deref().and_then(Language::from_tag).unwrap_or_default().tag().into(),
         host: settings.map(|settings| settings.host.clone()),
+        to: settings.map(|settings| settings.to.clone()).unwrap_or_default(),
         error: entry.known_error(),
         can_change: settings
             .is_some_and(|settings| !entry.is_subscribed_to(Topic::Audit) || rights.may_within(Verb::AuditRead, &settings.scope)),

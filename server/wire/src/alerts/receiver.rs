@@ -24,7 +24,7 @@ pub struct Receiver {
     pub quiet: Option<String>,
     /// Any of `alerts`, `requests`, `operations` and `audit`.
     pub topics: Vec<String>,
-    /// The URL's host; null for a receiver from the configuration file.
+    /// The URL's host, or the recipients of e-mail; null for a receiver from the configuration file.
     pub host: Option<String>,
     /// Why every delivery will fail, if that is known without sending.
     pub failure: Option<String>,
@@ -37,7 +37,17 @@ impl From<page::Receiver> for Receiver {
         let topics: Vec<String> = receiver.topics.iter().map(|topic| topic.key().into()).collect();
         let settings = receiver.host.is_some().then(|| {
             let ReceiverForm { scope, kind, severity, labels, language, .. } = receiver.to_form();
-            ReceiverSettings { scope, kind, topics: topics.clone(), severity, labels, language, url: None, secret: None }
+            ReceiverSettings {
+                scope,
+                kind,
+                topics: topics.clone(),
+                severity,
+                labels,
+                language,
+                to: receiver.to.clone(),
+                url: None,
+                secret: None,
+            }
         });
         Self {
             name: receiver.name,
@@ -61,7 +71,7 @@ impl From<page::Receiver> for Receiver {
 pub struct ReceiverSettings {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`. Can't be changed.
     pub scope: String,
-    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams` or `alertmanager`.
+    /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
     pub kind: String,
     /// At least one of `alerts`, `requests`, `operations` and `audit`. The last needs a webhook and permission to read the audit.
     pub topics: Vec<String>,
@@ -74,6 +84,9 @@ pub struct ReceiverSettings {
     /// `en` (the default) or `zh-Hans`.
     #[serde(default)]
     pub language: String,
+    /// For `email`, in place of `url`: up to 20 addresses in the allowed domains.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub to: Vec<String>,
     /// A URL on an allowed host. Stored encrypted and never returned. If it is absent and the kind is unchanged, the stored one is kept.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
@@ -91,6 +104,7 @@ impl From<receiver::ReceiverSettings> for ReceiverSettings {
             severity: settings.severity.key().into(),
             labels: settings.labels.into(),
             language: settings.language,
+            to: settings.to,
             url: None,
             secret: None,
         }

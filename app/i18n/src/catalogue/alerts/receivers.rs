@@ -6,12 +6,13 @@ use menagerie_model::{
     audit::AuditResult,
 };
 
+use super::super::COMMA;
 use crate::alerts::receivers::ReceiverMessages;
 
 pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
     none: text!(
-        "No receivers yet. A receiver sends the alerts and requests of a scope to a chat or a program.",
-        "还没有接收方。接收方可将某个范围内的告警和申请发送到聊天工具或程序。"
+        "No receivers yet. A receiver sends the alerts and requests of a scope to a chat, a mailbox or a program.",
+        "还没有接收方。接收方可将某个范围内的告警和申请发送到聊天工具、邮箱或程序。"
     ),
     read_only: text!("Configuration file, read-only", "来自配置文件，只读"),
     add: text!("Add a receiver", "添加接收方"),
@@ -54,6 +55,13 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         "A webhook needs a signing key of at least 16 characters. Optional for DingTalk, Feishu and Alertmanager.",
         "Webhook 需要至少 16 个字符的签名密钥。钉钉、飞书和 Alertmanager 可不填。"
     ),
+    recipients_hint: |domains| {
+        message!(
+            "Up to 20 addresses, separated by commas, in these domains: {}",
+            "最多 20 个地址，以逗号分隔，限于以下域名：{}",
+            domains.join(COMMA)
+        )
+    },
     topics_hint: text!(
         "Severity and labels filter only alerts. Audit rows need a webhook and permission to read the audit. Under a policy, only an administrator can remove or redirect a receiver of overrides, so test it before you add that topic.",
         "严重程度和标签只筛选告警。审计记录只能发往 Webhook，且需要查看审计的权限。有策略时，只有管理员才能移除紧急放行的接收方或更改其地址，因此请先测试再勾选该项。"
@@ -123,6 +131,16 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         ReceiverError::UnusedSecret => {
             message!("This kind has no secret apart from its URL. Leave it empty.", "该类型除 URL 外不需要密钥。请留空。")
         }
+        ReceiverError::NoMailServer => message!(
+            "Menagerie has no mail server. An administrator can set the section mail in the configuration.",
+            "Menagerie 没有邮件服务器。管理员可以在配置中设置 mail 下的各项。"
+        ),
+        ReceiverError::NotAnAddress => message!("Enter an address such as mei@example.com.", "请输入邮件地址，例如 mei@example.com。"),
+        ReceiverError::DomainNotAllowed { domain } => message!(
+            "Mail to {domain} isn't allowed. An administrator can add it to mail.allowed_domains.",
+            "不允许向 {domain} 发送邮件。管理员可以将其加入 mail.allowed_domains。"
+        ),
+        ReceiverError::UnusedByKind => message!("This kind doesn't use it. Leave it empty.", "该类型不使用此项。请留空。"),
         ReceiverError::NotBase64 => message!("The part after whsec_ must be Base64.", "whsec_ 之后的部分必须是 Base64。"),
     },
     notice: |kind| match kind {

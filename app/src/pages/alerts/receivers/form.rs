@@ -20,15 +20,19 @@ use crate::{
 /// Renders the form, collapsed unless it comes back after an error, or says what is missing for it.
 pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
     let text = &messages().receivers;
-    if !page.can_store_secrets || page.hosts.is_empty() {
-        let note = if page.can_store_secrets { text.no_hosts } else { text.no_key };
-        return view! { <p class="more">{note}</p> }.into_any();
+    let obstacle = if page.can_store_secrets { page.hosts.is_empty().then_some(text.no_hosts) } else { Some(text.no_key) };
+    if let Some(note) = obstacle.filter(|_| page.mail_domains.is_empty()) {
+        let help = routes::help_page("monitoring/receivers.md").to_string();
+        return view! { <p class="more"><span>{note}" "<a href=help>{messages().shell.help}</a></span></p> }.into_any();
     }
     let is_prefilled = !form.kind.is_empty();
     if !is_prefilled {
         // Other users couldn't correct the URL of a receiver that reports overrides.
         form.topics = if page.is_admin { [Topic::Alerts, Topic::Requests].map(Topic::key).join(",") } else { Topic::Alerts.key().into() };
         form.language = language().tag().into();
+    }
+    if obstacle.is_some() {
+        form.kind = ReceiverKind::Email.as_str().into();
     }
     if form.scope.is_empty() {
         form.scope = page.frame.scopes.first().cloned().unwrap_or_default();
@@ -60,9 +64,12 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     let text = &messages().receivers;
     let alerts = &messages().alerts;
     let label = messages().problem.field;
-    let ReceiverForm { name, scope, kind, topics, severity, labels, language, replace } = form;
+    let ReceiverForm { name, scope, kind, topics, severity, labels, language, to, replace } = form;
     let choice = |value: &str, label: &str| Choice { value: value.into(), label: label.into() };
-    let kinds = ReceiverKind::CONSOLE.map(|kind| choice(kind.as_str(), (text.kind)(kind))).to_vec();
+    let has_mail = !page.mail_domains.is_empty();
+    let kinds = ReceiverKind::CONSOLE.into_iter().filter(|offered| *offered != ReceiverKind::Email || has_mail || kind == offered.as_str());
+    let kinds: Vec<Choice> = kinds.map(|kind| choice(kind.as_str(), (text.kind)(kind))).collect();
+    let recipients_hint = (text.recipients_hint)(&page.mail_domains);
     let severities = [Severity::Warning, Severity::Critical].map(|level| choice(level.key(), (alerts.min_severity)(level))).to_vec();
     let languages = Language::ALL.map(|language| choice(language.tag(), language.name())).to_vec();
     let checkbox = |topic: Topic| {
@@ -82,9 +89,10 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     };
     let url_hint = if replace { text.keep_url_hint } else { text.url_hint };
     view! {
-        <form method="post" action=routes::receivers().to_string() class="fields">
+        <form method="post" action=routes::receivers().to_string() class="fields receiver-form">
             {identity}
             <Field name="kind" label=label(FieldName::Kind) value=kind choices=kinds/>
+            <Field name="to" label=label(FieldName::Recipients) value=to hint=recipients_hint/>
             <Field name="url" label=label(FieldName::Url) value="" hint=url_hint/>
             <div class="field">
                 <label for="secret">{label(FieldName::Secret)}</label>

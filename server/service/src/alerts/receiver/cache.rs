@@ -2,10 +2,14 @@
 
 use std::sync::Arc;
 
-use menagerie_core::{cipher::Cipher, config::ReceiverConfig, error::Result};
+use menagerie_core::{
+    cipher::Cipher,
+    config::{Config, MailConfig, ReceiverConfig},
+    error::Result,
+};
 use menagerie_model::alerts::{
     DeliveryError,
-    receiver::{AllowedHost, Topic},
+    receiver::{AllowedHost, ReceiverKind, Topic},
 };
 use menagerie_notify::check_url;
 use menagerie_store::StoredReceiver;
@@ -18,6 +22,7 @@ use crate::alerts::AlertService;
 pub struct ReceiverCache {
     current: watch::Sender<Arc<Receivers>>,
     pub(super) cipher: Option<Cipher>,
+    mail: Option<MailConfig>,
 }
 
 /// All receivers at one moment.
@@ -35,9 +40,13 @@ pub struct ReceiverEntry {
 }
 
 impl ReceiverCache {
-    pub fn new(configured: &[ReceiverConfig], key: Option<&SecretString>) -> Self {
-        let entries = configured.iter().map(|config| ReceiverEntry { config: config.clone(), stored: None }).collect();
-        Self { current: watch::Sender::new(Arc::new(Receivers { entries, hosts: Arc::new([]) })), cipher: key.map(Cipher::from_secret) }
+    pub fn new(config: &Config, key: Option<&SecretString>) -> Self {
+        let entries = config.alerts.receivers.iter().map(|config| ReceiverEntry { config: config.clone(), stored: None }).collect();
+        Self {
+            current: watch::Sender::new(Arc::new(Receivers { entries, hosts: Arc::new([]) })),
+            cipher: key.map(Cipher::from_secret),
+            mail: config.mail.clone(),
+        }
     }
 
     pub fn current(&self) -> Arc<Receivers> {
@@ -49,21 +58,26 @@ impl ReceiverCache {
     }
 
     pub(super) fn decrypt(&self, stored: StoredReceiver, hosts: &Arc<[AllowedHost]>) -> ReceiverEntry {
-        let secrets = self.cipher.as_ref().and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored)).unwrap_or_default();
-        let non_empty = |secret: SecretString| Some(secret).filter(|secret| !secret.expose_secret().is_empty());
         let settings = stored.settings.clone();
+        let destination = match &self.mail {
+            // A domain that is no longer allowed gets no more mail.
+            Some(mail) if settings.kind == ReceiverKind::Email => mail.receiver(String::new(), settings.to),
+            _ => {
+                let secrets = self.cipher.as_ref().and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored)).unwrap_or_default();
+                let non_empty = |secret: SecretString| Some(secret).filter(|secret| !secret.expose_secret().is_empty());
+                ReceiverConfig { url: non_empty(secrets.url), secret: non_empty(secrets.secret), ..ReceiverConfig::default() }
+            }
+        };
         let config = ReceiverConfig {
             name: settings.name,
             kind: settings.kind,
-            url: non_empty(secrets.url),
-            secret: non_empty(secrets.secret),
             ensembles: vec![settings.scope],
             labels: settings.labels,
             severity: settings.severity,
             language: Some(settings.language),
             topics: Some(settings.topics),
             allowed_hosts: Some(hosts.clone()),
-            ..ReceiverConfig::default()
+            ..destination
         };
         ReceiverEntry { config, stored: Some(stored) }
     }
@@ -88,11 +102,15 @@ impl ReceiverEntry {
         self.config.topics().contains(&topic)
     }
 
-    /// Returns why every delivery to a console receiver will fail: the encryption key has changed, or its host was removed.
+    /// Returns why every delivery to a console receiver will fail: the encryption key has changed, or its host, its domains
+    /// or the mail server were removed.
     pub(super) fn known_error(&self) -> Option<DeliveryError> {
         let hosts = self.config.allowed_hosts.as_ref()?;
         let Some(url) = &self.config.url else { return Some(DeliveryError::Misconfigured) };
-        check_url(hosts, url.expose_secret()).is_err().then_some(DeliveryError::HostNotAllowed)
+        match self.config.kind {
+            ReceiverKind::Email => self.config.to.is_empty().then_some(DeliveryError::Misconfigured),
+            _ => check_url(hosts, url.expose_secret()).is_err().then_some(DeliveryError::HostNotAllowed),
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use menagerie_core::{
 use menagerie_model::{
     Verb,
     access::Scope,
-    alerts::receiver::{ReceiverError, ReceiverSettings, Topic},
+    alerts::receiver::{AllowedHost, ReceiverError, ReceiverKind, ReceiverSettings, Topic},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -22,7 +22,7 @@ use uuid::Uuid;
 
 use super::{
     ReceiverEntry, ReceiverSecrets, Receivers, describe,
-    form::{parse_settings, rejected},
+    form::{parse_recipients, parse_settings, rejected},
     is_visible,
 };
 use crate::{
@@ -33,6 +33,8 @@ use crate::{
 const MAX_RECEIVERS: u16 = 1_000;
 /// Includes the receivers of single ensembles, so that one team can't use up the total.
 const MAX_PER_NAMESPACE: u16 = 20;
+/// Takes the place of the ciphertext for e-mail, which uses the installation's server.
+const NO_SECRETS: &str = "none";
 
 /// A save that has passed every check.
 struct PreparedSave {
@@ -80,19 +82,38 @@ impl AlertService {
             None => check_limits(&receivers, &settings.scope)?,
         }
 
+        let (encrypted, has_new_secrets) = if settings.kind == ReceiverKind::Email {
+            settings.to = parse_recipients(self.config.mail.as_ref(), &form.to, secrets)?;
+            settings.host = settings.to.join(", ");
+            (NO_SECRETS.to_owned(), false)
+        } else if !form.to.trim().is_empty() {
+            return Err(rejected(Field::Recipients, ReceiverError::UnusedByKind));
+        } else {
+            self.prepare_secrets(&mut settings, secrets, old, &receivers.hosts)?
+        };
+        if let Some(old) = old
+            && (has_new_secrets || old.settings.to != settings.to || !settings.topics.contains(&Topic::Requests))
+        {
+            self.authorize_diverting_overrides(cx, &old.settings).await?;
+        }
+        let new = StoredReceiver { encrypted, settings, revision: Uuid::now_v7() };
+        Ok(PreparedSave { old: old.cloned(), new, has_new_secrets })
+    }
+
+    /// Sets the host in `settings`. Returns the encrypted URL and secret, and whether they differ from the stored ones.
+    fn prepare_secrets(
+        &self,
+        settings: &mut ReceiverSettings,
+        secrets: &ReceiverSecrets,
+        old: Option<&StoredReceiver>,
+        hosts: &[AllowedHost],
+    ) -> Result<(String, bool)> {
         let cipher = self.alerts.receivers.cipher.as_ref().ok_or_else(|| invalid(Field::Url, FieldError::NoEncryptionKey))?;
         // Another protocol might send a signing key as a token.
         let old_secrets = old.filter(|old| old.settings.kind == settings.kind).and_then(|old| ReceiverSecrets::decrypt(cipher, old));
         let secrets = secrets.or_stored(old_secrets.as_ref());
-        settings.host = secrets.validate(settings.kind, &receivers.hosts)?;
-        let has_new_secrets = old_secrets.is_none_or(|old| old.expose() != secrets.expose());
-        if let Some(old) = old
-            && (has_new_secrets || !settings.topics.contains(&Topic::Requests))
-        {
-            self.authorize_diverting_overrides(cx, &old.settings).await?;
-        }
-        let new = StoredReceiver { encrypted: secrets.encrypt(cipher, &settings), settings, revision: Uuid::now_v7() };
-        Ok(PreparedSave { old: old.cloned(), new, has_new_secrets })
+        settings.host = secrets.validate(settings.kind, hosts)?;
+        Ok((secrets.encrypt(cipher, settings), old_secrets.is_none_or(|old| old.expose() != secrets.expose())))
     }
 
     /// Removes a receiver. Its undelivered events are dropped.
@@ -148,7 +169,8 @@ fn check_limits(receivers: &Receivers, scope: &Scope) -> Result<()> {
 }
 
 fn audit_json(receiver: &StoredReceiver) -> Value {
-    let ReceiverSettings { name, scope, kind, host, topics, severity, labels, language } = &receiver.settings;
+    // The host of an e-mail receiver names its recipients.
+    let ReceiverSettings { name, scope, kind, host, topics, severity, labels, language, to: _ } = &receiver.settings;
     json!({
         "receiver": name, "scope": scope, "kind": kind, "host": host, "topics": topics,
         "severity": severity, "labels": labels, "language": language,

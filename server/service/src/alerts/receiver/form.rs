@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use menagerie_core::{
     cipher::Cipher,
+    config::MailConfig,
     error::{Error, Result},
 };
 use menagerie_model::{
@@ -25,6 +26,7 @@ use crate::{access::validate::not_offered, operations::invalid};
 
 const MAX_FIELD_LEN: u16 = 4_096;
 const MIN_SIGNING_KEY_LEN: u16 = 16;
+const MAX_RECIPIENTS: u16 = 20;
 
 /// The secret part of a receiver form. An empty field wasn't given.
 #[derive(Debug, Default)]
@@ -79,7 +81,7 @@ impl ReceiverSecrets {
     }
 }
 
-/// Parses the form. The host stays empty, because it comes from the URL.
+/// Parses the form. The host and the recipients stay empty, because their checks need more than the form.
 pub(super) fn parse_settings(form: &ReceiverForm, scope: Scope) -> Result<ReceiverSettings> {
     let name = form.name.trim();
     check_label(name, 63).map_err(|error| invalid(Field::Name, FieldError::Label(error)))?;
@@ -94,7 +96,26 @@ pub(super) fn parse_settings(form: &ReceiverForm, scope: Scope) -> Result<Receiv
         severity: choose(Field::Severity, &form.severity, &[Severity::Warning, Severity::Critical], Severity::key)?,
         labels: form.labels.parse().map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?,
         language: choose(Field::Language, &form.language, &Language::ALL, Language::tag)?.tag().into(),
+        to: Vec::new(),
     })
+}
+
+/// Validates the destination of an e-mail receiver, and returns its addresses.
+pub(super) fn parse_recipients(mail: Option<&MailConfig>, text: &str, secrets: &ReceiverSecrets) -> Result<Vec<String>> {
+    let mail = mail.ok_or_else(|| rejected(Field::Kind, ReceiverError::NoMailServer))?;
+    let (url, secret) = secrets.expose();
+    if let Some((field, _)) = [(Field::Url, url), (Field::Secret, secret)].into_iter().find(|(_, value)| !value.is_empty()) {
+        return Err(rejected(field, ReceiverError::UnusedByKind));
+    }
+    check_length(Field::Recipients, text)?;
+    let entries = text.split([',', ';', '\n', '，', '；']).filter(|entry| !entry.trim().is_empty());
+    let addresses = entries.map(|entry| mail.check_recipient(entry).map_err(|error| rejected(Field::Recipients, error)));
+    let addresses = addresses.collect::<Result<BTreeSet<String>>>()?;
+    match addresses.len() {
+        0 => Err(invalid(Field::Recipients, FieldError::Missing)),
+        count if count > usize::from(MAX_RECIPIENTS) => Err(invalid(Field::Recipients, FieldError::AtMost { limit: MAX_RECIPIENTS })),
+        _ => Ok(addresses.into_iter().collect()),
+    }
 }
 
 /// Finds the option with this key. An empty input means the default.
