@@ -56,6 +56,8 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(znodes::undo_znode_change))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(fleet::notes::bookmark_znode))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(backups::back_up))
+        // The pages of older replicas post here.
+        .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(backups::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/mode", post(backups::save_mode))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/preview", post(backups::preview_restore))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/upload", post(backups::stored::upload).layer(DefaultBodyLimit::disable()))
@@ -113,6 +115,7 @@ pub fn router(state: AppState) -> Router {
         .route("/access/credentials/{id}/remove", post(access::credentials::remove))
         .route("/access/roles", post(access::request_role))
         .route("/access/password", post(access::change_password))
+        .route("/access/email", post(access::save_email))
         .route("/access/tokens", post(access::create_token))
         .route("/access/tokens/{id}/revoke", post(access::revoke_token))
         .merge(action_router())

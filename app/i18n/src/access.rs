@@ -4,6 +4,7 @@ pub mod login;
 pub mod roles;
 
 use menagerie_model::access::{AccountKind, Binding, RoleMatch, Scheme, Scope, Verb};
+use menagerie_view::access::email::EmailSettings;
 
 /// The access pages.
 pub struct AccessMessages {
@@ -204,6 +205,12 @@ pub struct ProfileMessages {
     pub submit: &'static str,
     pub submit_and_continue: &'static str,
     pub password_changed: &'static str,
+    pub email: &'static str,
+    /// Says where mail goes, or why the user gets none.
+    pub email_status: fn(&EmailSettings) -> String,
+    pub email_hint: fn(&EmailSettings) -> String,
+    pub wants_email: &'static str,
+    pub save_email: &'static str,
 }
 
 /// The table of roles and verbs.

@@ -48,6 +48,8 @@ pub enum AuditAction {
     AccessDenied,
     AddAccount,
     SetPassword,
+    /// Change one's own e-mail address, or whether one gets mail.
+    SetEmail,
     DisableAccount,
     EnableAccount,
     BindRole,

@@ -4,6 +4,7 @@ use menagerie_model::access::{AccountId, BindingId, CredentialId, GroupRuleId, T
 use menagerie_view::access::{
     account::{AccountForm, UsersQuery},
     credential::CredentialForm,
+    email::EmailForm,
     explain::AccessQuery,
     oidc::{GroupRuleForm, OidcQuery},
     temporary::RoleForm,
@@ -86,6 +87,16 @@ pub fn tokens() -> Href {
 /// Links to the viewer's account, with a note that its password was changed.
 pub fn password_changed() -> Href {
     Href("/access/sessions?changed=yes".into())
+}
+
+/// Returns the form target that saves the viewer's e-mail settings.
+pub fn save_email() -> Href {
+    Href("/access/email".into())
+}
+
+/// Links to the viewer's account, with that form filled in.
+pub fn email_form(form: &EmailForm) -> Href {
+    Href(format!("/access/sessions{}", query::suffix(form)))
 }
 
 /// Links to the viewer's web sessions and password.

@@ -44,9 +44,9 @@ use menagerie_model::{
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use access::{
-    account_change, add_account, bind_form, confirm_credential, credentials, end_session, explain_access, oidc, oidc_rule, oidc_rule_form,
-    oidc_rules, own_roles, password, password_changed, remove_credential, revoke, role_request_form, sessions, token_form, tokens, unbind,
-    users,
+    account_change, add_account, bind_form, confirm_credential, credentials, email_form, end_session, explain_access, oidc, oidc_rule,
+    oidc_rule_form, oidc_rules, own_roles, password, password_changed, remove_credential, revoke, role_request_form, save_email, sessions,
+    token_form, tokens, unbind, users,
 };
 pub use actions::{
     DELETE_VOLUMES, action, api_action, configure, configure_with, create, delete, delete_choice, expand_volumes, plan, pod_template,

@@ -1,6 +1,7 @@
 //! The pages of accounts, sign-in, roles and credentials.
 
 pub(super) mod credentials;
+mod email;
 pub(super) mod login;
 pub(super) mod oidc;
 pub(super) mod own_roles;

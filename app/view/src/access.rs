@@ -2,6 +2,7 @@
 
 pub mod account;
 pub mod credential;
+pub mod email;
 pub mod explain;
 pub mod oidc;
 pub mod one_time_secret;

@@ -1,4 +1,4 @@
-//! Endpoints for the caller's identity, password and API tokens.
+//! Endpoints for the caller's identity, password, e-mail and API tokens.
 
 pub(crate) mod credentials;
 pub(crate) mod group_rules;
@@ -9,13 +9,13 @@ use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
 use menagerie_model::access::{TokenId, Verb};
 use menagerie_view::access::token::TokenForm;
-use menagerie_wire::{Binding, Me, NewPassword, NewToken, Page, Secret, Token};
+use menagerie_wire::{Binding, Email, Me, NewPassword, NewToken, Page, Secret, Token};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::{
     ensemble::single_page,
-    extract::{ApiJson, ApiPath},
+    extract::{ApiJson, ApiPath, ApiQuery, NoParams},
 };
 use crate::{caller::Caller, problem::ApiError};
 
@@ -41,6 +41,22 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
 pub(super) async fn change_password(Caller(services, cx): Caller, ApiJson(request): ApiJson<NewPassword>) -> Result<StatusCode, ApiError> {
     services.access().change_password(&cx, request.old, request.new).await?;
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Returns your e-mail settings. Requires a web session, not a token.
+#[utoipa::path(get, path = "/me/email", tag = "access", operation_id = "getEmail", responses((status = 200, body = Email)))]
+pub(super) async fn email(Caller(services, cx): Caller) -> Result<Json<Email>, ApiError> {
+    Ok(Json(services.access().get_own_email(&cx).await?.into()))
+}
+
+/// Replaces your e-mail settings. Requires a web session, not a token.
+#[utoipa::path(put, path = "/me/email", tag = "access", operation_id = "setEmail", request_body = Email, responses((status = 200, body = Email)))]
+pub(super) async fn set_email(
+    Caller(services, cx): Caller,
+    _: ApiQuery<NoParams>,
+    ApiJson(email): ApiJson<Email>,
+) -> Result<Json<Email>, ApiError> {
+    Ok(Json(services.access().save_own_email(&cx, &email.into()).await?.into()))
 }
 
 /// Lists your tokens, newest first. Administrators of all scopes see every account's tokens.

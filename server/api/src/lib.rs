@@ -154,6 +154,8 @@ fn endpoints() -> Vec<Endpoint> {
         route!(operations::resume),
         route!(operations::abort),
         route!(access::change_password),
+        route!(access::email),
+        route!(access::set_email),
         route!(access::tokens),
         route!(access::create_token),
         route!(access::revoke_token),

@@ -25,7 +25,7 @@ const MAX_DEFERRAL_MS: i64 = 600_000;
 
 /// The first and the latest time that each recipient was deferred while others got the mail, by receiver and address.
 ///
-/// Both come from the configuration file, which bounds the size.
+/// The receivers and the accounts bound its size, because entries that are no longer current are dropped.
 #[derive(Default)]
 pub struct Deferrals(Mutex<HashMap<(String, String), (Timestamp, Timestamp)>>);
 
@@ -37,10 +37,8 @@ impl Deferrals {
         let now = message.now;
         let is_old = |at: Timestamp| now.ms() - at.ms() > MAX_DEFERRAL_MS;
         let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        times.retain(|_, (_, latest)| !is_old(*latest));
         let (first, latest) = times.entry((message.receiver.name.clone(), recipient)).or_insert((now, now));
-        if is_old(*latest) {
-            *first = now;
-        }
         *latest = now;
         is_old(*first) && message.event().is_some_and(|event| is_old(event.at()))
     }

@@ -7,6 +7,7 @@
 pub mod account;
 mod binding;
 mod credential;
+mod email;
 mod explain;
 mod group;
 mod own_roles;

@@ -13,6 +13,7 @@ mod decide;
 pub(crate) mod direct_change;
 mod event;
 mod file;
+mod mail;
 mod preconditions;
 mod review;
 mod start;
@@ -37,8 +38,8 @@ use menagerie_view::requests::{
 
 use crate::timeline::time_param::bad_parameter;
 
-pub use self::admission::parse_start;
 pub(crate) use self::{admission::Admission, review::to_cause};
+pub use self::{admission::parse_start, mail::ACCOUNTS_RECEIVER};
 
 const PAGE_SIZE: usize = 50;
 const MAX_INBOX_COUNT: usize = 10_000;

@@ -33,7 +33,7 @@ use menagerie_view::access::{
 use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, ui};
-pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token};
+pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token, save_email};
 
 /// The form on the users page: a new account, or the ID of an account whose password to reset.
 #[derive(Deserialize)]

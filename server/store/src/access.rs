@@ -7,6 +7,7 @@ mod cache;
 mod change;
 mod control;
 pub(crate) mod credential;
+pub(crate) mod email;
 mod group_rule;
 mod insert;
 mod list;

@@ -28,6 +28,7 @@ use std::{str::FromStr, time::Duration};
 pub use access::account::Account;
 pub use access::attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
 pub use access::credential::EncryptedCredential;
+pub use access::email::AccountEmail;
 pub use access::oidc::{Identity, LinkedAccount, OidcSession};
 pub use access::session::{SessionRow, session_key};
 pub use access::{AccessChange, ChangeOutcome, GroupMember, NewToken};

@@ -33,7 +33,7 @@ mod znodes;
 
 pub use access::credential::{ConfirmCredential, Credential, NewCredential};
 pub use access::group_rule::{Created, GroupRule, NewGroupRule};
-pub use access::user::{Account, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session};
+pub use access::user::{Account, Email, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session};
 pub use access::{Binding, Me, NewToken, Secret, Token};
 pub use actions::plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision};
 pub use actions::pod_template::{PodField, PodTemplate};

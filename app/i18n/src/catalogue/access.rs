@@ -15,7 +15,7 @@ pub const ACCESS: AccessMessages = AccessMessages {
     tokens: text!("API tokens", "API 令牌"),
     oidc: text!("Company sign-in", "公司登录"),
     credentials: text!("ZooKeeper credentials", "ZooKeeper 凭据"),
-    profile: text!("Your sessions", "你的会话"),
+    profile: text!("Your account", "你的账号"),
     kind: |kind| match kind {
         AccountKind::User => text!("person", "人员"),
         AccountKind::Service => text!("program", "程序"),
@@ -306,4 +306,25 @@ const PROFILE: ProfileMessages = ProfileMessages {
     submit: text!("Change", "修改"),
     submit_and_continue: text!("Save and continue", "保存并继续"),
     password_changed: text!("Your password is changed.", "密码已修改。"),
+    email: text!("E-mail", "电子邮件"),
+    email_status: |settings| match &settings.recipient {
+        Some(address) => message!("Mail about requests goes to {address}.", "有关申请的邮件将发送到 {address}。"),
+        None if !settings.is_wanted => message!("You have turned mail off.", "你已关闭邮件通知。"),
+        None => message!("You get no mail until you enter an address in an allowed domain.", "填写属于允许域名的地址后，你才会收到邮件。"),
+    },
+    email_hint: |settings| {
+        let domains = list(&settings.allowed_domains);
+        match settings.from_sign_in {
+            Some(_) => message!(
+                "Empty uses the address from your sign-in. Allowed domains: {domains}",
+                "留空则使用登录时提供的地址。允许的域名：{domains}"
+            ),
+            None => message!("Allowed domains: {domains}", "允许的域名：{domains}"),
+        }
+    },
+    wants_email: text!(
+        "Tell me when a request waits for my approval, and when mine is decided",
+        "有申请等待我审批，或我的申请有结果时通知我"
+    ),
+    save_email: text!("Save", "保存"),
 };

@@ -42,6 +42,7 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::Abort => text!("Abort", "中止"),
         AuditAction::AccessDenied => text!("Ask", "访问"),
         AuditAction::AddAccount => text!("Add account", "添加账号"),
+        AuditAction::SetEmail => text!("Set e-mail", "设置电子邮件"),
         AuditAction::SetPassword => text!("Set password", "设置密码"),
         AuditAction::DisableAccount => text!("Disable account", "停用账号"),
         AuditAction::EnableAccount => text!("Enable account", "启用账号"),

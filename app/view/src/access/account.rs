@@ -6,7 +6,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::one_time_secret::OneTimeSecret;
+use super::{email::EmailSettings, one_time_secret::OneTimeSecret};
 use crate::checkbox;
 
 /// The form that adds an account.
@@ -89,6 +89,9 @@ pub struct SessionsPage {
     /// Newest first.
     pub rows: Vec<SessionRow>,
     pub account: AccountId,
+    /// `None` without a mail server.
+    #[serde(default)]
+    pub email: Option<EmailSettings>,
     /// Whether the viewer may see the users page.
     pub can_admin: bool,
     /// The server's time when the page was built.

@@ -65,6 +65,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "NoGrant" | "Invalid" | "Changed" | "Conflict" if path.ends_with("/policy") => true,
         "Conflict" if path.ends_with("/policies") => true,
         "Changed" if is_post && path.ends_with("/teams") => true,
+        "Invalid" if is_put && path.ends_with("/me/email") => true,
         "Invalid" | "Changed" if (is_put || is_delete) && path.contains("/alert-receivers/") => true,
         "Changed" if is_delete && path.contains("/alert-hosts/") => true,
         "NoObject" => reads_object || is_object,

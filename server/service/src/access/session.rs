@@ -22,6 +22,7 @@ impl AccessService {
         Ok(SessionsPage {
             rows: self.load_sessions(cx, cx.account()).await?,
             account: AccountId(cx.account().to_string()),
+            email: if self.config.mail.is_some() { Some(self.get_own_email(cx).await?) } else { None },
             can_admin: cx.rights().may_somewhere(Verb::Admin),
             now: self.clock.now(),
         })

@@ -90,7 +90,7 @@ impl RequestService {
 }
 
 /// Returns whether a request is in the caller's inbox.
-fn can_decide(cx: &RequestContext, rights: &Rights, stored: &StoredRequest) -> bool {
+pub(super) fn can_decide(cx: &RequestContext, rights: &Rights, stored: &StoredRequest) -> bool {
     if stored.request.state != RequestState::Pending || cx.account() == stored.requester.account {
         return false;
     }

@@ -17,7 +17,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_service::access::account::Visitor;
-use menagerie_view::access::{temporary::RoleForm, token::TokenForm};
+use menagerie_view::access::{email::EmailForm, temporary::RoleForm, token::TokenForm};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use tower_sessions::Session;
@@ -79,6 +79,13 @@ impl PasswordForm {
         };
         Err(Error::new(AppError::Invalid { field: Field::Password, error }, "could not accept a new password"))
     }
+}
+
+/// Saves the user's e-mail settings.
+pub(crate) async fn save_email(Caller(services, cx): Caller, Form(form): Form<EmailForm>) -> Response {
+    let saved = services.access().save_own_email(&cx, &form).await.map(drop);
+    let page = if saved.is_ok() { routes::sessions() } else { routes::email_form(&form) };
+    redirect(saved, &cx, &page)
 }
 
 /// Creates an API token.

@@ -1,19 +1,29 @@
 //! Follows changes to receivers, and sends them requests, operations and audit rows: at least once, and in order within a topic.
 //!
+//! With a mail server, the accounts that a request concerns share one more subscription.
+//!
 //! Every replica takes part. A subscription is leased for one batch at a time, and a failing one waits without holding up the others.
 
 mod stdout;
 
 use std::{
+    borrow::Cow,
+    slice,
     sync::Arc,
     time::{Duration, Instant},
 };
 
 use futures::future::join4;
 use menagerie_core::{config::ReceiverConfig, error::Result};
-use menagerie_model::alerts::{Delivery, DeliveryError, receiver::Topic};
+use menagerie_model::{
+    access::Scope,
+    alerts::{
+        Delivery, DeliveryError,
+        receiver::{Event, Topic},
+    },
+};
 use menagerie_notify::{Content, Deferrals, Message};
-use menagerie_service::{Services, alerts::receiver::Receivers};
+use menagerie_service::{Services, alerts::receiver::Receivers, requests::ACCOUNTS_RECEIVER};
 use menagerie_store::{Subscription, SubscriptionLease};
 use tokio::{
     task::JoinSet,
@@ -31,6 +41,30 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const MAX_CONCURRENT_BATCHES: usize = 16;
 /// The attempts after which a message that a chat service rejects is skipped.
 const MAX_REJECTIONS: u32 = 10;
+
+/// Who gets the events of a subscription.
+enum Audience {
+    Receiver(Box<ReceiverConfig>),
+    /// The accounts that each request concerns.
+    Accounts,
+}
+
+impl Audience {
+    fn scopes(&self) -> &[Scope] {
+        match self {
+            Self::Receiver(receiver) => receiver.scopes(),
+            Self::Accounts => &[Scope::Everything],
+        }
+    }
+
+    async fn receivers(&self, services: &Services, event: &Event) -> Result<Cow<'_, [ReceiverConfig]>> {
+        Ok(match (self, event) {
+            (Self::Receiver(receiver), _) => Cow::Borrowed(slice::from_ref(&**receiver)),
+            (Self::Accounts, Event::Notice(_, notice)) => Cow::Owned(services.requests().account_receivers(notice).await?),
+            (Self::Accounts, _) => Cow::Borrowed(&[]),
+        })
+    }
+}
 
 /// Runs until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
@@ -74,6 +108,9 @@ async fn renew_subscriptions(services: &Services) {
     for receiver in &services.config.alerts.receivers {
         subscribe(services, &receiver.name, receiver.topics()).await;
     }
+    if services.config.mail.is_some() {
+        subscribe(services, ACCOUNTS_RECEIVER, &[Topic::Requests]).await;
+    }
     if services.config.log.audit {
         subscribe(services, stdout::SUBSCRIPTION.receiver, &[stdout::SUBSCRIPTION.topic]).await;
     }
@@ -89,16 +126,24 @@ async fn subscribe(services: &Services, receiver: &str, topics: &[Topic]) {
 
 async fn start_batches(services: &Services, deferrals: &Arc<Deferrals>, batches: &mut JoinSet<()>) -> Result<()> {
     let receivers = services.alerts().receivers().current();
-    let known = subscriptions(&receivers);
+    let mut known = subscriptions(&receivers);
+    known.extend(services.config.mail.is_some().then_some(Subscription {
+        receiver: ACCOUNTS_RECEIVER,
+        topic: Topic::Requests,
+        revision: None,
+    }));
     if known.is_empty() {
         return Ok(());
     }
     for lease in services.store.lease_subscriptions(&known, MAX_CONCURRENT_BATCHES - batches.len()).await? {
-        let Some(entry) = receivers.get(&lease.receiver) else { continue };
-        let receiver = entry.config.clone();
+        let audience = match receivers.get(&lease.receiver) {
+            Some(entry) => Audience::Receiver(Box::new(entry.config.clone())),
+            None if lease.receiver == ACCOUNTS_RECEIVER => Audience::Accounts,
+            None => continue,
+        };
         let services = services.clone();
         let deferrals = deferrals.clone();
-        batches.spawn(async move { log_failure(send_batch(&services, &receiver, &deferrals, lease).await) });
+        batches.spawn(async move { log_failure(send_batch(&services, &audience, &deferrals, lease).await) });
     }
     Ok(())
 }
@@ -115,28 +160,17 @@ fn subscriptions(receivers: &Receivers) -> Vec<Subscription<'_>> {
 }
 
 /// Sends the next events, up to the first failure.
-async fn send_batch(services: &Services, receiver: &ReceiverConfig, deferrals: &Deferrals, mut lease: SubscriptionLease) -> Result<()> {
+async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferrals, mut lease: SubscriptionLease) -> Result<()> {
     // The rest of the lease is for a message that times out, and for storing the result.
     let deadline = Instant::now() + SubscriptionLease::DURATION / 3;
-    let batch = services.store.next_events(&lease, receiver.scopes()).await?;
+    let batch = services.store.next_events(&lease, audience.scopes()).await?;
     for event in &batch.events {
         if Instant::now() > deadline || services.stop.is_cancelled() {
             return Ok(services.store.release_subscription(&lease, Duration::ZERO).await?);
         }
-        let message = Message { receiver, content: Content::Event(event), origin: services.config.origin(), now: services.clock.now() };
-        let delivery = Delivery { tries: lease.failures + 1, ..message.send_with(deferrals).await };
-        // Audit rows that arrive at once would crowd everything else out of the list.
-        if lease.topic != Topic::Audit || delivery.error.is_some() || delivery.tries > 1 {
-            services.store.save_delivery(&delivery).await?;
-        }
-        match delivery.error {
-            None => {}
-            Some(error) if should_skip(receiver, error, delivery.tries) => warn!(receiver = receiver.name, "skipped an event: {error:?}"),
-            Some(error) => {
-                if delivery.tries == 1 {
-                    warn!(receiver = receiver.name, "could not send an event: {error:?}");
-                }
-                lease.failures = delivery.tries;
+        for receiver in audience.receivers(services, event).await?.iter() {
+            if !deliver(services, receiver, event, deferrals, &lease).await? {
+                lease.failures += 1;
                 return Ok(services.store.release_subscription(&lease, backoff(lease.failures)).await?);
             }
         }
@@ -147,8 +181,38 @@ async fn send_batch(services: &Services, receiver: &ReceiverConfig, deferrals: &
     Ok(services.store.release_subscription(&lease, Duration::ZERO).await?)
 }
 
+/// Makes one attempt, and returns whether the event needs no other.
+async fn deliver(
+    services: &Services,
+    receiver: &ReceiverConfig,
+    event: &Event,
+    deferrals: &Deferrals,
+    lease: &SubscriptionLease,
+) -> Result<bool> {
+    let message = Message { receiver, content: Content::Event(event), origin: services.config.origin(), now: services.clock.now() };
+    let delivery = Delivery { tries: lease.failures + 1, ..message.send_with(deferrals).await };
+    // Audit rows that arrive at once would crowd everything else out of the list.
+    if lease.topic != Topic::Audit || delivery.error.is_some() || delivery.tries > 1 {
+        services.store.save_delivery(&delivery).await?;
+    }
+    let Some(error) = delivery.error else { return Ok(true) };
+    let is_skipped = should_skip(receiver, error, delivery.tries);
+    if is_skipped {
+        warn!(receiver = receiver.name, "skipped an event: {error:?}");
+    } else if delivery.tries == 1 {
+        warn!(receiver = receiver.name, "could not send an event: {error:?}");
+    }
+    Ok(is_skipped)
+}
+
 /// Chat services filter content, and one rejected text must not silence a channel. Nothing is skipped for a webhook.
 fn should_skip(receiver: &ReceiverConfig, error: DeliveryError, tries: u32) -> bool {
+    // All accounts wait in one line, so one user's mistyped address or full mailbox must not hold it up.
+    match error {
+        DeliveryError::Refused(501 | 550..=553) if receiver.name == ACCOUNTS_RECEIVER => return true,
+        DeliveryError::Refused(450..=452) if receiver.name == ACCOUNTS_RECEIVER => return tries >= MAX_REJECTIONS,
+        _ => {}
+    }
     let is_rejected = matches!(error, DeliveryError::Rejected(_) | DeliveryError::Refused(400 | 413 | 550..=554));
     receiver.kind.is_for_people() && is_rejected && tries >= MAX_REJECTIONS
 }

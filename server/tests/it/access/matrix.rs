@@ -238,6 +238,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("POST", "/ensembles/{e}/znodes/bookmark", OnEnsemble(Verb::ZnodeRead), Independent),
     ("POST", "/ensembles/{e}/backups", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/backups/restore", OnEnsemble(Verb::Admin), Policy(Action::Restore)),
+    ("POST", "/ensembles/{e}/backups/exact", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/backups/mode", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/backups/preview", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/backups/schedule", OnEnsemble(Verb::Admin), Independent),
@@ -305,6 +306,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("POST", "/access/credentials/nothing/remove", Anywhere(Verb::Admin), Independent),
     ("POST", "/access/roles", SignedIn, Independent),
     ("POST", "/access/password", SignedIn, Independent),
+    ("POST", "/access/email", SignedIn, Independent),
     ("POST", "/access/tokens", SignedIn, Independent),
     ("POST", "/access/tokens/nothing/revoke", SignedIn, Independent),
 ];
@@ -313,6 +315,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
 const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("getMe", SignedIn, Independent, ""),
     ("changePassword", Global, Independent, r#"{"old":"x","new":"correct horse battery"}"#),
+    ("getEmail", Global, Independent, ""),
+    ("setEmail", Global, Independent, r#"{"enabled":true}"#),
     ("listClusters", SignedIn, Independent, ""),
     ("listPackages", SignedIn, Independent, ""),
     ("listPlatformOperators", SignedIn, Independent, ""),
@@ -409,6 +413,8 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("getRehearsalSchedule", OnEnsemble(Verb::View), Independent, ""),
     ("setRehearsalSchedule", OnEnsemble(Verb::Admin), Independent, r#"{"everyDays":7}"#),
     ("removeRehearsalSchedule", OnEnsemble(Verb::Admin), Independent, ""),
+    ("getBackupMode", OnEnsemble(Verb::View), Independent, ""),
+    ("setBackupMode", OnEnsemble(Verb::Admin), Independent, r#"{"mode":"inherited"}"#),
     ("getBackupSchedule", OnEnsemble(Verb::View), Independent, ""),
     ("setBackupSchedule", OnEnsemble(Verb::Admin), Independent, r#"{"everyHours":6,"keep":28}"#),
     ("resetBackupSchedule", OnEnsemble(Verb::Admin), Independent, ""),

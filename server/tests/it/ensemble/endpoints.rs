@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 71] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 72] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -81,6 +81,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 71] = [
     ("POST", "/access/credentials/nothing/remove"),
     ("POST", "/access/roles"),
     ("POST", "/access/password"),
+    ("POST", "/access/email"),
     ("POST", "/access/tokens"),
     ("POST", "/access/tokens/nothing/revoke"),
 ];

@@ -2,6 +2,7 @@
 
 use menagerie_model::access::AccountRow;
 use menagerie_view::access::account::SessionRow;
+use menagerie_view::access::email::{EmailForm, EmailSettings};
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -32,7 +32,9 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         GlobalPage::Oidc => [text!("Company sign-in", "公司登录"), text!("oidc sso groups", "单点登录 用户组")],
         GlobalPage::Credentials => [text!("ZooKeeper credentials", "ZooKeeper 凭据"), text!("digest sasl tls", "证书")],
         GlobalPage::OwnRoles => [text!("Your roles", "你的角色"), text!("access permissions request", "权限")],
-        GlobalPage::Sessions => [text!("Your sessions", "你的会话"), text!("change password", "修改密码")],
+        GlobalPage::Sessions => {
+            [text!("Your account", "你的账号"), text!("sessions change password email e-mail notifications", "会话 修改密码 邮件 通知")]
+        }
         GlobalPage::Help => [text!("Help", "帮助"), text!("manual docs documentation runbooks", "手册 文档")],
     },
     subpage: |page| match page {

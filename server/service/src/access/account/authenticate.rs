@@ -105,6 +105,12 @@ impl Accounts {
         Some(self.request_context(name, account, method, &Visitor::internal()))
     }
 
+    /// Builds such a context for each enabled account.
+    pub(crate) fn deferred_contexts(&self) -> impl Iterator<Item = RequestContext> {
+        let accounts: Vec<Uuid> = self.cache.borrow().accounts.keys().copied().collect();
+        accounts.into_iter().filter_map(|account| self.deferred_context(account, None))
+    }
+
     fn request_context(&self, actor: String, account: Uuid, method: AuthMethod, visitor: &Visitor) -> RequestContext {
         RequestContext {
             actor,
