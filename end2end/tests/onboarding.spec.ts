@@ -18,6 +18,8 @@ test('a team is onboarded, and its policy is reviewed, changed and deleted', asy
   await page.fill('#team', name);
   await page.fill('#scope', scope);
   await page.fill('#operator', name);
+  await expect(page.locator('#max_memory')).toBeHidden();
+  await page.locator('summary', { hasText: 'Set ceilings' }).click();
   await page.fill('#max_memory', '16 GB');
   await page.getByLabel('Create a user').check();
   await press('Review');

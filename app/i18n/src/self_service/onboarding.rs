@@ -9,6 +9,8 @@ pub struct OnboardingMessages {
     pub people: [&'static str; 2],
     pub role_hint: fn(Role) -> &'static str,
     pub more_roles: &'static str,
+    pub rules: [&'static str; 2],
+    pub change_rules: &'static str,
     pub create_accounts: &'static str,
     pub new_account: fn(&str) -> String,
     pub group: fn(&str) -> String,

@@ -8,8 +8,8 @@ use crate::self_service::onboarding::OnboardingMessages;
 pub const ONBOARDING: OnboardingMessages = OnboardingMessages {
     title: text!("Onboard a team", "接入团队"),
     intro: text!(
-        "Name the team, its scope and its users. The rest is optional, and you review everything before it is saved.",
-        "填写团队名称、范围和用户即可，其余均为可选项。保存前可以预览全部内容。"
+        "Name the team, its namespace and its people. A preset supplies the rest, and you review everything before it is saved.",
+        "填写团队名称、命名空间和成员即可，其余由预设提供。保存前可以预览全部内容。"
     ),
     people: [
         text!("Users and groups", "用户与组"),
@@ -17,6 +17,8 @@ pub const ONBOARDING: OnboardingMessages = OnboardingMessages {
     ],
     role_hint,
     more_roles: text!("More roles", "更多角色"),
+    rules: [text!("Rules", "规则"), text!("a preset that suits most teams; you can edit it later", "适合多数团队的预设；之后可以修改")],
+    change_rules: text!("Set ceilings, or change these rules", "设置上限，或修改这些规则"),
     create_accounts: text!("Create a user with a password for each name that has no account", "为尚无账号的名称创建使用密码登录的用户"),
     new_account: |name| message!("{name} (new user)", "{name}（新用户）"),
     group: |name| message!("{name} (OIDC group, enforced at once)", "{name}（OIDC 组，立即生效）"),

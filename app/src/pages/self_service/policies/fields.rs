@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
+    access::Scope,
     actions::create::Preset,
     backups::mode::BackupMode,
     form_field::Field as FieldName,
@@ -13,7 +14,7 @@ use menagerie_model::{
 use menagerie_routes::Href;
 use menagerie_view::self_service::policy_form::{FormState, ceiling_field};
 
-use super::review::problem_note;
+use super::{details::restrictions, review::problem_note};
 use crate::{
     adaptations::erased,
     i18n::messages,
@@ -24,7 +25,7 @@ use crate::{
 /// The height of a field with one entry on each line.
 pub const LIST_ROWS: u8 = 3;
 
-/// Renders the form, which leads to the review. `people` is placed between the scope and the rules.
+/// Renders the form, which leads to the review. With `people`, it onboards a team: they follow the scope, and the rules are folded away.
 pub fn policy_form(state: &FormState, people: Option<AnyView>, target: &Href, cancel: &Href) -> AnyView {
     let text = &messages().policy_editor;
     let line = |field| policy_field(state, field, 0);
@@ -45,6 +46,7 @@ pub fn policy_form(state: &FormState, people: Option<AnyView>, target: &Href, ca
         section("times", text.times, vec![list(PolicyField::Windows), list(PolicyField::Freezes), line(PolicyField::TimeZone)]),
         pod_fields(state),
     ];
+    let sections = if people.is_some() { suggested_rules(state, sections) } else { erased(sections) };
     let errors = state.errors.clone();
     erased(view! {
         <form method="post" action=target.to_string() class="stack gap">
@@ -61,6 +63,19 @@ pub fn policy_form(state: &FormState, people: Option<AnyView>, target: &Href, ca
             </div>
         </form>
     })
+}
+
+/// Sums up the rules, and shows their fields only on request or after an error.
+fn suggested_rules(state: &FormState, sections: Vec<AnyView>) -> AnyView {
+    let text = &messages().onboarding;
+    let is_in_rules =
+        |field: FieldName| matches!(field, FieldName::Policy(field) if !matches!(field, PolicyField::Team | PolicyField::Contact));
+    let has_error = state.errors.iter().any(|error| is_in_rules(error.field));
+    let (policy, _) = state.form.parse(Scope::Everything);
+    let rows = restrictions(&policy).into_iter().map(|(label, value)| view! { <dt>{label}</dt><dd>{value}</dd> }).collect_view();
+    let fields = disclosure(text.change_rules, has_error, erased(view! { <div class="stack gap">{sections}</div> }));
+    let [title, note] = text.rules;
+    erased(view! { <Panel id="suggested" title note><div class="body stack tight"><dl class="kv">{rows}</dl>{fields}</div></Panel> })
 }
 
 fn section(id: &'static str, [title, note]: [&'static str; 2], fields: Vec<AnyView>) -> AnyView {
