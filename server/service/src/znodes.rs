@@ -22,6 +22,7 @@ mod follow;
 mod import;
 mod indent;
 mod levels;
+mod login;
 mod queue;
 mod reason;
 mod restore;
@@ -58,6 +59,7 @@ pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
 pub use follow::ZnodeSubscription;
 pub use import::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
+pub use login::AclLogin;
 pub use menagerie_zookeeper::znodes::Counter;
 
 pub(crate) use self::{compare::cmp_walk_order, error::ZnodeAccessError};

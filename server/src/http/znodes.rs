@@ -5,6 +5,8 @@
 
 pub(super) mod import;
 
+use std::collections::HashMap;
+
 use axum::{
     Extension, Form, Json,
     body::Body,
@@ -26,10 +28,10 @@ use menagerie_model::{
     EnsembleName,
     error::AppError,
     requests::RequestId,
-    znodes::{ZnodePath, change::ZnodeBlocker},
+    znodes::{Acl, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_routes as routes;
-use menagerie_service::znodes::{AppliedChange, Confirmation, invalid};
+use menagerie_service::znodes::{AclLogin, AppliedChange, Confirmation, invalid};
 use menagerie_view::{
     requests::page::Submitted,
     znodes::{
@@ -64,14 +66,19 @@ pub(crate) async fn change_znode(
 ) -> Response {
     let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let (mut parts, body) = request.into_parts();
-    let (form, file) = match read_form(Request::from_parts(parts.clone(), body)).await {
+    let PostedForm { mut form, login, file } = match read_form(Request::from_parts(parts.clone(), body)).await {
         Ok(parsed) => parsed,
         Err(error) => return problem(&problem::log(error, &cx.request_id)),
     };
     if action == ZnodeAction::Clear && form.needs_preview() {
         return Redirect::to(&routes::clear_znode(&name, &form).to_string()).into_response();
     }
+    let login = login.to_entry();
+    if let Ok(Some(entry)) = &login {
+        add_entry(&mut form.acl, entry);
+    }
     let changed = async {
+        login?;
         let change = form.to_change(action, file).map_err(invalid)?;
         let confirmation = Confirmation {
             reason: &form.reason,
@@ -188,15 +195,38 @@ fn redirect_with_warning(page: &routes::Href, counters_behind: &[ZnodePath]) -> 
     Redirect::to(&page.with_problem(&warning, "")).into_response()
 }
 
-/// Parses the form, and the uploaded file if there is one.
-async fn read_form(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)> {
+/// Puts a digest entry in place of those of the same user, whose earlier passwords would otherwise stay valid.
+fn add_entry(acl: &mut String, entry: &Acl) {
+    let prefix = format!("digest:{}:", entry.id.split(':').next().unwrap_or_default());
+    let line = entry.to_string();
+    let others = acl.lines().map(str::trim).filter(|other| !other.is_empty() && !other.starts_with(&prefix));
+    *acl = others.chain([line.as_str()]).collect::<Vec<_>>().join("\n");
+}
+
+struct PostedForm {
+    form: ZnodeForm,
+    login: AclLogin,
+    file: Option<Vec<u8>>,
+}
+
+async fn read_form(request: Request) -> Result<PostedForm> {
+    let (mut fields, file) = read_fields(request).await?;
+    let mut take = |name: &str| fields.remove(name).unwrap_or_default();
+    let login = AclLogin { user: take("login_user"), password: take("login_password").into(), permissions: take("login_permissions") };
+    let fields = fields.into_iter().collect();
+    let form = serde_json::from_value(fields).map_err(|error| multipart::form_error(400).with_source(error))?;
+    Ok(PostedForm { form, login, file })
+}
+
+/// Returns the text fields by name, and the uploaded file if there is one.
+async fn read_fields(mut request: Request) -> Result<(HashMap<String, String>, Option<Vec<u8>>)> {
     // A form without a file may be URL-encoded.
     if request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded")) {
         DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
-        let form = Form::<ZnodeForm>::from_request(request, &()).await;
-        return form.map(|Form(form)| (form, None)).map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
+        let form = Form::from_request(request, &()).await;
+        return form.map(|Form(fields)| (fields, None)).map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
     }
-    let mut pairs = serde_json::Map::new();
+    let mut fields = HashMap::new();
     let mut file = None;
     let parts = multipart::parts(request).await?;
     if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>() > ZNODE_FIELDS_LIMIT {
@@ -205,11 +235,10 @@ async fn read_form(mut request: Request) -> Result<(ZnodeForm, Option<Vec<u8>>)>
     for multipart::Part { name, has_file_name, bytes } in parts {
         if name != "file" {
             let text = str::from_utf8(&bytes).map_err(|error| multipart::form_error(400).with_source(error))?;
-            pairs.insert(name, text.into());
+            fields.insert(name, text.to_owned());
         } else if has_file_name || !bytes.is_empty() {
             file = Some(bytes.into());
         }
     }
-    let form = serde_json::from_value(pairs.into()).map_err(|error| multipart::form_error(400).with_source(error))?;
-    Ok((form, file))
+    Ok((fields, file))
 }

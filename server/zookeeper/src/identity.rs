@@ -8,6 +8,11 @@ use menagerie_model::{
 use secrecy::{ExposeSecret, SecretString};
 use sha1::{Digest, Sha1};
 
+/// Returns the ID that stands for a user and a password in a digest ACL, with ZooKeeper's default hash.
+pub fn digest_id(user: &str, password: &SecretString) -> String {
+    format!("{user}:{}", STANDARD.encode(Sha1::digest(format!("{user}:{}", password.expose_secret()))))
+}
+
 /// The IDs that a session has authenticated as.
 #[derive(Default)]
 pub struct Identity {
@@ -20,10 +25,7 @@ impl Identity {
         let id = |(credential, password): &(Credential, SecretString)| {
             let user = &credential.user;
             match credential.scheme {
-                Scheme::Digest | Scheme::Super => {
-                    let hash = Sha1::digest(format!("{user}:{}", password.expose_secret()));
-                    ("digest", format!("{user}:{}", STANDARD.encode(hash)))
-                }
+                Scheme::Digest | Scheme::Super => ("digest", digest_id(user, password)),
                 Scheme::Sasl => ("sasl", user.clone()),
                 Scheme::Tls => ("x509", user.clone()),
             }

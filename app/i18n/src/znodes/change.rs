@@ -76,6 +76,12 @@ pub struct ZnodeChangeMessages {
     pub undone: &'static str,
     /// Names the user who made a change.
     pub by: fn(&str) -> String,
+    pub add_login: &'static str,
+    /// The labels of a new digest entry's user, password and permissions.
+    pub login: [&'static str; 3],
+    /// The labels of `cdrwa`, `cdrw` and `r`.
+    pub login_rights: [&'static str; 3],
+    pub login_hint: &'static str,
     pub masked_digest_hint: &'static str,
     /// Names a row of an ACL by its number.
     pub entry: fn(usize) -> String,

@@ -201,6 +201,13 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     undo: text!("Undo", "撤销"),
     undone: text!("undone", "已撤销"),
     by: |name| message!("by {name}", "操作人 {name}"),
+    add_login: text!("Add a user with a password", "添加带密码的用户"),
+    login: [text!("User", "用户名"), text!("Password", "密码"), text!("Permissions", "权限")],
+    login_rights: [text!("All", "全部"), text!("Read and change", "读取和修改"), text!("Read", "只读")],
+    login_hint: text!(
+        "Only its SHA-1 hash is stored, in the ACL. It replaces that user's earlier entries.",
+        "只会在 ACL 中保存其 SHA-1 哈希值，并替换该用户原有的条目。"
+    ),
     masked_digest_hint: text!("A digest shown as user:x keeps its password.", "显示为 user:x 的 digest 会保留原密码。"),
     entry: |number| message!("Entry {number}", "第 {number} 条"),
     scheme: text!("Scheme", "认证方式"),
@@ -501,9 +508,12 @@ pub fn describe_error(error: &ZnodeInputError) -> String {
             "“{entry}” is not an ACL entry. Use scheme:id:permissions, e.g. world:anyone:cdrwa.",
             "“{entry}”不是 ACL 条目。请写 scheme:id:权限，例如 world:anyone:cdrwa。"
         ),
+        ZnodeInputError::BadLogin => {
+            message!("A new digest entry needs a user without a colon, and a password.", "新的 digest 条目需要不含冒号的用户名和密码。")
+        }
         ZnodeInputError::NotADigest => message!(
-            "A digest entry takes a hash, not a password: digest:USER:HASH:cdrwa. To compute it: printf %s USER:PASSWORD | openssl sha1 -binary | base64",
-            "digest 条目需要哈希值而不是密码：digest:USER:HASH:cdrwa。计算方法：printf %s USER:PASSWORD | openssl sha1 -binary | base64"
+            "A digest entry takes a hash, not a password: digest:USER:HASH:cdrwa. The console has fields for a user and a password. To compute it yourself: printf %s USER:PASSWORD | openssl sha1 -binary | base64",
+            "digest 条目需要哈希值而不是密码：digest:USER:HASH:cdrwa。控制台提供了用户名和密码字段。自行计算的方法：printf %s USER:PASSWORD | openssl sha1 -binary | base64"
         ),
         ZnodeInputError::Line { line, error: None } => message!("Line {line} is not an exported znode.", "第 {line} 行不是导出的 znode。"),
         ZnodeInputError::Line { line, error: Some(cause) } => message!("Line {line}: {}", "第 {line} 行：{}", describe_error(cause)),

@@ -136,6 +136,8 @@ pub enum ZnodeInputError {
     Acl { entry: String },
     /// A digest entry without a hash.
     NotADigest,
+    /// A new digest entry lacks its user or its password, or the user has a colon.
+    BadLogin,
     /// A line of a file isn't an exported znode. Includes the cause, if known.
     Line {
         line: u32,

@@ -61,10 +61,11 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
     let error_for = |field: FieldName| field_error(invalid, field);
     let ZnodeChangePage { path, form, .. } = page;
     let acl = |hint: &'static str| {
-        acl_control(&form.acl, hint).unwrap_or_else(|| {
+        let entries = acl_control(&form.acl, hint).unwrap_or_else(|| {
             let hint = punctuation().join(&[hint, text.acl_hint]);
             erased(view! { <Field name="acl" label=text.acl value=form.acl.clone() hint rows=4 error=error_for(FieldName::Acl)/> })
-        })
+        });
+        erased(view! { {entries}{login_fields()} })
     };
     let data = || {
         let formats = InputFormat::ALL.map(|format| Choice { value: format.key().into(), label: (text.format_label)(format).into() });
@@ -130,6 +131,28 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
         }
         // The deletion of children has a form of its own.
         ZnodeAction::Delete | ZnodeAction::Clear => EitherOf6::E(()),
+    })
+}
+
+/// Renders the fields of a new digest entry. The server adds it to the others, with the password's hash.
+fn login_fields() -> AnyView {
+    let text = &messages().znode_change;
+    let [user, password, permissions] = text.login;
+    let choices = ["cdrwa", "cdrw", "r"].into_iter().zip(text.login_rights);
+    let choices: Vec<Choice> = choices.map(|(value, label)| Choice { value: value.into(), label: label.into() }).collect();
+    erased(view! {
+        <details class="submit-option acl-login">
+            <summary><Icon name=IconName::Right/>{text.add_login}</summary>
+            <div class="pair">
+                <Field name="login_user" label=user value=""/>
+                <div class="field">
+                    <label for="login_password">{password}</label>
+                    <input class="in" id="login_password" name="login_password" type="password" autocomplete="new-password" aria-describedby="login-note"/>
+                    <p class="hint" id="login-note">{text.login_hint}</p>
+                </div>
+                <Field name="login_permissions" label=permissions value="" choices/>
+            </div>
+        </details>
     })
 }
 
