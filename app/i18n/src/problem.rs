@@ -95,6 +95,15 @@ impl Rejection {
                 Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },
                 None => AppError::BadRequest,
             },
+            "ensemble_silent" => form.parse_details().map_or(AppError::BadRequest, |name| AppError::EnsembleUnreachable { name }),
+            "ensemble_refuses" => form.parse_details().map_or(AppError::BadRequest, |name| AppError::EnsembleRefuses { name }),
+            "ensemble_tls" => form.parse_details().map_or(AppError::BadRequest, |(name, error)| AppError::EnsembleTls { name, error }),
+            "no_znode" => form.parse_details().map_or(AppError::BadRequest, |path| AppError::NoZnode { path }),
+            "znode_denied" => {
+                form.parse_details().map_or(AppError::BadRequest, |(path, permission)| AppError::ZnodeDenied { path, permission })
+            }
+            "changed" => AppError::Changed,
+            "too_fast" => AppError::RateLimited { wait_s: number(&form.wait) },
             "no_account" => AppError::NoAccount,
             "no_policy" => AppError::NoPolicy,
             "no_such_grant" => AppError::NoSuchGrant,
@@ -108,4 +117,33 @@ impl Rejection {
 
 pub(crate) fn delete_command(namespace: &str, objects: &[String]) -> String {
     format!("kubectl delete --ignore-not-found -n {namespace} {}", objects.join(" "))
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_model::{
+        EnsembleName,
+        znodes::{AclPermission, ZnodePath},
+    };
+
+    use super::*;
+
+    #[test]
+    fn errors_of_an_ensemble_survive_the_redirect() {
+        let name = EnsembleName::new("alpha", "orders", "zk");
+        let path = ZnodePath::parse("/a b&c").unwrap();
+        for error in [
+            AppError::EnsembleUnreachable { name: name.clone() },
+            AppError::EnsembleRefuses { name: name.clone() },
+            AppError::NoZnode { path: path.clone() },
+            AppError::ZnodeDenied { path, permission: AclPermission::Delete },
+            AppError::RateLimited { wait_s: 20 },
+            AppError::Changed,
+        ] {
+            let url = menagerie_routes::import_znodes(&name).with_problem(&error, "");
+            let form: FormError = menagerie_routes::parse_query(url.split_once('?').unwrap().1);
+            assert!(matches!(Rejection::parse(&form), Some(Rejection::Error(parsed)) if *parsed == error), "{url}");
+            assert_eq!(form.status(), Some(error.status()), "{url}");
+        }
+    }
 }

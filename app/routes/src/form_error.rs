@@ -65,15 +65,15 @@ impl FormError {
             | "platform_refused"
             | "nobody_yet" => Some(409),
             "invalid" | "wrong_password" | "package_faults" => Some(422),
-            "forbidden" | "approval_refused" | "not_requester" | "kubernetes_refused" | "account_disabled" | "temporary_admin" => Some(403),
-            "no_ensemble" | "no_request" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package" | "no_operator" => {
-                Some(404)
-            }
+            "forbidden" | "znode_denied" | "ensemble_refuses" | "ensemble_tls" | "approval_refused" | "not_requester"
+            | "kubernetes_refused" | "account_disabled" | "temporary_admin" => Some(403),
+            "no_ensemble" | "no_znode" | "no_request" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package"
+            | "no_operator" => Some(404),
             "changed" => Some(412),
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
-            "sign_in_slowed" => Some(429),
-            "cannot_record" | "cluster_silent" | "company_fails" => Some(503),
+            "sign_in_slowed" | "too_fast" => Some(429),
+            "cannot_record" | "cluster_silent" | "ensemble_silent" | "company_fails" => Some(503),
             "internal" => Some(500),
             _ => Some(400),
         }

@@ -98,21 +98,25 @@ impl Href {
         match problem {
             AppError::Busy { operation } => pairs.push(("operation", operation.to_string())),
             AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
-            AppError::SignInThrottled { wait_s } => pairs.push(("wait", wait_s.to_string())),
-            AppError::Invalid { field, error } => pairs.push(("fault", serde_json::to_string(&(field, error)).unwrap_or_default())),
-            AppError::OutsideWindow { until } => pairs.push(("fault", serde_json::to_string(until).unwrap_or_default())),
-            AppError::WrongRequestState { state } => pairs.push(("fault", serde_json::to_string(state).unwrap_or_default())),
-            AppError::ApprovalRefused { refusal } => pairs.push(("fault", serde_json::to_string(refusal).unwrap_or_default())),
+            AppError::SignInThrottled { wait_s } | AppError::RateLimited { wait_s } => pairs.push(("wait", wait_s.to_string())),
+            AppError::Invalid { field, error } => pairs.push(("fault", to_json(&(field, error)))),
+            AppError::OutsideWindow { until } => pairs.push(("fault", to_json(until))),
+            AppError::WrongRequestState { state } => pairs.push(("fault", to_json(state))),
+            AppError::ApprovalRefused { refusal } => pairs.push(("fault", to_json(refusal))),
             // The forms for an undo and a restore list no checks.
             AppError::Blocked { fact } => {
                 if let GuardFact::Policy(check) = &**fact
                     && matches!(check.fact, PolicyFact::Action { .. } | PolicyFact::Unreadable)
                 {
-                    pairs.push(("fault", serde_json::to_string(check).unwrap_or_default()));
+                    pairs.push(("fault", to_json(check)));
                 }
             }
-            AppError::BackupBlocked { blocker } => pairs.push(("fault", serde_json::to_string(blocker).unwrap_or_default())),
-            AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", serde_json::to_string(&(path, blocker)).unwrap_or_default())),
+            AppError::EnsembleUnreachable { name } | AppError::EnsembleRefuses { name } => pairs.push(("fault", to_json(name))),
+            AppError::EnsembleTls { name, error } => pairs.push(("fault", to_json(&(name, error)))),
+            AppError::NoZnode { path } => pairs.push(("fault", to_json(path))),
+            AppError::ZnodeDenied { path, permission } => pairs.push(("fault", to_json(&(path, permission)))),
+            AppError::BackupBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
+            AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", to_json(&(path, blocker)))),
             AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {
                 pairs.push(("said", message.chars().take(MAX_MESSAGE_CHARS).collect()))
             }
@@ -122,6 +126,10 @@ impl Href {
         let separator = if self.0.contains('?') { '&' } else { '?' };
         format!("{self}{separator}{}", query::encode_pairs(&pairs))
     }
+}
+
+fn to_json(details: &impl serde::Serialize) -> String {
+    serde_json::to_string(details).unwrap_or_default()
 }
 
 impl fmt::Display for Href {
