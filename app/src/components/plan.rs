@@ -236,7 +236,8 @@ fn write_diff(write: Write, steps: u16) -> impl IntoView {
     let title = (text.in_step)(&write.object, write.step + 1, steps);
     let is_short = write.lines.len() <= MAX_EXPANDED_LINES;
     let length = (!is_short).then(|| (text.lines)(write.lines.len() as u64));
-    let lines = write.lines.into_iter().map(diff_line).collect_view();
+    let deletion = write.deleted_uid().map(|uid| vec![DiffLine::Same((text.deletes_object)(uid))]);
+    let lines = deletion.unwrap_or(write.lines).into_iter().map(diff_line).collect_view();
     view! {
         <details open=is_short>
             <summary><Icon name=IconName::Right/><span>{title}</span><span class="dim">{length}</span></summary>

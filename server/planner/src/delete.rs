@@ -98,7 +98,7 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
         sim.record_write(title.clone(), lines);
     }
     sim.remove_all(Step::DeleteObject { object, stateful_sets: stateful_sets(cx) }, TERMINATE_S);
-    sim.record_write(title, vec![DiffLine::Removed(format!("uid: {}", cx.status.uid))]);
+    sim.record_write(title, DiffLine::deletion(&cx.status.uid));
     if cx.status.scaling == ScalingMethod::Menagerie || cx.adoption.is_some() {
         sim.push(Step::DeleteAuxiliary { secret: volumes }, CLEANUP_S);
         let kinds = ["ConfigMap", "Service", "PodDisruptionBudget"].into_iter().chain(volumes.then_some("Secret"));

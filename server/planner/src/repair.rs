@@ -153,10 +153,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, object: &str, imag
         let Some(facts) = member.facts.as_deref().filter(|facts| facts.image.as_deref() != Some(image)) else { continue };
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads: false };
         sim.restart(step, member.myid, rejoin_s(cx) + cx.pace.steady_s);
-        sim.record_write(
-            format!("Pod {}/{}", cx.status.name.namespace, member.pod),
-            vec![DiffLine::Removed(format!("uid: {}", facts.uid))],
-        );
+        sim.record_write(format!("Pod {}/{}", cx.status.name.namespace, member.pod), DiffLine::deletion(&facts.uid));
     }
     sim.push(Step::AwaitServing { voters: cx.voters().count() as u16 }, RECONCILE_S + ELECTION_S);
 }

@@ -175,8 +175,7 @@ fn check_remaining_quorum(cx: &PlanContext<'_>, myid: MyId) -> Guard {
 
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: LostMember, safeguard: Safeguard) {
     let namespace = &cx.status.name.namespace;
-    let deletion =
-        |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), vec![DiffLine::Removed(format!("uid: {uid}"))]);
+    let deletion = |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), DiffLine::deletion(uid));
     let claims = lost.claims().map(|claim| deletion("PersistentVolumeClaim", &claim.name, &claim.uid));
     let pod = lost.uid.as_ref().map(|uid| deletion("Pod", &lost.pod, uid));
     sim.push(Step::Recheck, 1);

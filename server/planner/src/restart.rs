@@ -223,10 +223,7 @@ pub(crate) fn simulate_matching(sim: &mut QuorumSimulation, cx: &PlanContext<'_>
         let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads };
         let election_s = if leads { ELECTION_S } else { 0 };
         sim.restart(step, member.myid, rejoin_s(cx) + election_s + cx.pace.steady_s);
-        sim.record_write(
-            format!("Pod {}/{}", cx.status.name.namespace, member.pod),
-            vec![DiffLine::Removed(format!("uid: {}", facts.uid))],
-        );
+        sim.record_write(format!("Pod {}/{}", cx.status.name.namespace, member.pod), DiffLine::deletion(&facts.uid));
     }
 }
 

@@ -276,10 +276,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: Vec<LostMemb
     sim.push(Step::Restore(RestoreStep::Save), copy_s);
     sim.push(Step::Restore(RestoreStep::Stage { voters }), copy_s.saturating_mul(2));
     for claim in lost.iter().flat_map(LostMember::claims) {
-        sim.record_write(
-            format!("PersistentVolumeClaim {namespace}/{}", claim.name),
-            vec![DiffLine::Removed(format!("uid: {}", claim.uid))],
-        );
+        sim.record_write(format!("PersistentVolumeClaim {namespace}/{}", claim.name), DiffLine::deletion(&claim.uid));
     }
     sim.set_all(Step::Restore(RestoreStep::Switch), VoterState::Syncing, 1);
     sim.record_write(config_map, vec![data(), DiffLine::Removed(hold()), DiffLine::Added("  restored: the time of the request".into())]);

@@ -63,6 +63,8 @@ pub struct PlanMessages {
     pub blocked_note: &'static str,
     /// Replaces `blocked_note` when the plan has no steps to preview.
     pub blocked_empty: &'static str,
+    pub blocked_by_policy: &'static str,
+    pub deletes_object: fn(&str) -> String,
     pub changed: &'static str,
     /// Takes the ensemble's current verdict, if known.
     pub changed_note: fn(Option<&str>) -> String,

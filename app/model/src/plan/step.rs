@@ -171,6 +171,18 @@ pub struct Write {
     pub lines: Vec<DiffLine>,
 }
 
+impl Write {
+    /// Returns the UID of the object, if the write deletes it.
+    pub fn deleted_uid(&self) -> Option<&str> {
+        match self.lines.as_slice() {
+            [DiffLine::Removed(line)] => line.strip_prefix(UID_PREFIX),
+            _ => None,
+        }
+    }
+}
+
+const UID_PREFIX: &str = "uid: ";
+
 /// A line of a diff.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -179,6 +191,13 @@ pub enum DiffLine {
     Same(String),
     Added(String),
     Removed(String),
+}
+
+impl DiffLine {
+    /// Returns the lines of a write that deletes the object with this UID.
+    pub fn deletion(uid: impl std::fmt::Display) -> Vec<Self> {
+        vec![Self::Removed(format!("{UID_PREFIX}{uid}"))]
+    }
 }
 
 /// The first writes of an adoption.

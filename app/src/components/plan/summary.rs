@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     QuorumBar,
-    plan::{Plan, PlanVerdict},
+    plan::{GuardOutcome, Plan, PlanVerdict},
 };
 
 use super::Drift;
@@ -63,6 +63,9 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
 pub fn describe_plan(plan: &Plan) -> String {
     let text = &messages().plan;
     match (plan.verdict, plan.steps.is_empty()) {
+        (PlanVerdict::Blocked, _) if plan.guards.iter().all(|guard| guard.outcome != GuardOutcome::Blocks) => {
+            text.blocked_by_policy.to_owned()
+        }
         (PlanVerdict::Blocked, true) => text.blocked_empty.to_owned(),
         (PlanVerdict::Blocked, false) => text.blocked_note.to_owned(),
         _ => (text.detail)(plan),

@@ -128,7 +128,7 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, target: &RollbackT
         .collect();
     sim.push(Step::ReplacePods { pods: pods.clone() }, REJOIN_S);
     for planned in pods {
-        sim.record_write(format!("Pod {namespace}/{}", planned.pod), vec![DiffLine::Removed(format!("uid: {}", planned.uid))]);
+        sim.record_write(format!("Pod {namespace}/{}", planned.pod), DiffLine::deletion(&planned.uid));
     }
     sim.serve_all(Step::AwaitServing { voters: cx.voters().count() as u16 }, REJOIN_S + ELECTION_S + cx.pace.steady_s);
 }

@@ -105,7 +105,7 @@ pub const CREATE: CreateMessages = CreateMessages {
         }
         Preset::Production => {
             text!(
-                "3 members, each 2 CPU, 4 Gi memory, 50 Gi volume; survives the loss of 1. Under Menagerie, also TLS and metrics",
+                "3 members, each 2 CPU, 4 Gi memory, 50 Gi volume; survives the loss of 1. With the Menagerie driver, it also gets TLS and metrics",
                 "3 个成员，每个 2 CPU、4 Gi 内存、50 Gi 卷；可失去 1 个。由 Menagerie 运行时还包含 TLS 和指标"
             )
         }

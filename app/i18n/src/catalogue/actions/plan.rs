@@ -62,6 +62,8 @@ pub const PLAN: PlanMessages = PlanMessages {
     leave: |intent| if has_form(intent) { text!("Back", "返回") } else { text!("Cancel", "取消") },
     blocked: |action, name| message!("Blocked: {} of {}/{}", "被阻止：{} {}/{}", action_noun(action), name.namespace, name.name),
     blocked_note: text!("Blocked by a failed check. Preview only.", "检查未通过，无法执行。此页仅显示计划内容。"),
+    blocked_by_policy: text!("Blocked by a policy. Its rules are listed below.", "被策略阻止，相关规则见下方。"),
+    deletes_object: |uid| message!("Deletes this object, if it still has the UID {uid}.", "删除此对象（前提是其 UID 仍为 {uid}）。"),
     blocked_empty: text!("Blocked by a failed check.", "检查未通过，无法执行。"),
     changed: text!("The ensemble has changed since this plan", "计划之后集群已变化"),
     changed_note: |now| match now {
@@ -83,10 +85,10 @@ pub const PLAN: PlanMessages = PlanMessages {
     size_note: |size, now| match size {
         n if n == now => text!("Current size", "与现在相同"),
         1 => text!("Survives no loss", "承受不了任何故障"),
-        3 => text!("Survives 1. Most services", "可失去 1 个。适合多数服务"),
-        5 => text!("Survives 2, even during maintenance", "可失去 2 个。允许一个节点维修"),
-        7 => text!("Survives 3. Each write waits for 4", "可失去 3 个。每次写入要等 4 个确认"),
-        _ => text!("Survives 4. Each write waits for 5", "可失去 4 个。每次写入要等 5 个确认"),
+        3 => text!("Keeps working when one member fails. This suits most services.", "一个成员故障时仍可服务，适合多数服务。"),
+        5 => text!("Keeps working when two fail, or one during maintenance.", "两个成员故障，或维护期间一个成员故障时仍可服务。"),
+        7 => text!("Keeps working when three fail. Each write waits for four.", "可失去 3 个。每次写入要等 4 个确认"),
+        _ => text!("Keeps working when four fail. Each write waits for five.", "可失去 4 个。每次写入要等 5 个确认"),
     },
     review: text!("Review plan", "生成计划"),
     survives: QUORUM_BAR.survives,

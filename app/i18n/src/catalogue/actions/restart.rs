@@ -147,7 +147,7 @@ pub fn guard(fact: &RestartFact) -> String {
             message!("All clients are disconnected for about {seconds} s.", "所有客户端将断开约 {seconds} 秒。")
         }
         RestartFact::SingleMemberOutage => {
-            message!("Clients are disconnected while the only member restarts.", "唯一的成员重启期间，客户端全部断开。")
+            message!("With only one member, each restart disconnects all clients.", "只有一个成员时，每次重启都会断开所有客户端。")
         }
         RestartFact::QuorumStops { pods } => {
             message!("The ensemble stops while {} restarts.", "{} 重启期间，集群停止服务。", list_with(text!(" or ", " 或 "), pods))
