@@ -42,6 +42,7 @@ impl From<ItemState> for Shape {
 pub fn request_state(request: &ChangeRequest) -> (Shape, &'static str) {
     let text = &messages().bulk;
     match (request.state, request.subject.bulk()) {
+        (RequestState::Started, Some(_)) if request.closure.is_some() => (Shape::Busy, text.aborting),
         (RequestState::Started, Some(bulk)) => {
             let is_paused = bulk.paused.is_some() || bulk.count(ItemState::Paused) > 0;
             let state = if is_paused { ItemState::Paused } else { ItemState::Running };

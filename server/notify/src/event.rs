@@ -29,6 +29,14 @@ pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
         runbook: None,
     };
     match event {
+        Event::Notice(_, notice) if notice.is_aborted => summary(
+            messages.bulk.aborted,
+            &notice.scope,
+            notice.action,
+            (text.aborted_by)(&notice.actor),
+            &notice.reason,
+            notice_page(notice),
+        ),
         Event::Notice(_, notice) => {
             let sentence = (text.notice_text)(notice.kind, &notice.actor);
             summary((text.notice)(notice.kind), &notice.scope, notice.action, sentence, &notice.reason, notice_page(notice))

@@ -57,6 +57,7 @@ pub fn notice(kind: NoticeKind, scope: &str) -> Notice {
         actor: "mei".into(),
         action: AuditAction::Restart,
         reason: "CHG-1".into(),
+        is_aborted: false,
     }
 }
 

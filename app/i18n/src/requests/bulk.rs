@@ -25,6 +25,7 @@ pub struct BulkMessages {
     pub controls: &'static str,
     pub controls_hint: &'static str,
     pub aborted: &'static str,
+    pub aborting: &'static str,
     pub aborted_by: &'static str,
     /// For example `Upgrade 12 ensembles to 3.9.4`.
     pub change: fn(&BulkChange) -> String,

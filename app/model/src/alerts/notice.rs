@@ -22,6 +22,9 @@ pub struct Notice {
     pub action: AuditAction,
     /// The reason that the actor gave. May be empty.
     pub reason: String,
+    /// Whether a withdrawn request is a bulk change that had begun.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_aborted: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]

@@ -34,6 +34,7 @@ impl RequestService {
             actor: cx.actor.clone(),
             action,
             reason: reason.to_owned(),
+            is_aborted: false,
         };
         AuditedNotice { audit: audit.with_change(None, Some(json!({"action": action}))), notices: vec![notice] }
     }
@@ -65,7 +66,14 @@ pub(super) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp
         after: Some(audited_state(request)),
         token: None,
     };
-    AuditedNotice { audit, notices: vec![notice(request, kind, &request.requested_by, &request.reason, at)] }
+    let notice = match &request.closure {
+        // Only an aborted bulk change is withdrawn this way, once its running operations have ended.
+        Some(abort) if kind == NoticeKind::Withdrawn => {
+            Notice { is_aborted: true, ..notice(request, kind, &abort.by, &request.reason, at) }
+        }
+        _ => notice(request, kind, &request.requested_by, &request.reason, at),
+    };
+    AuditedNotice { audit, notices: vec![notice] }
 }
 
 fn notice(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str, at: Timestamp) -> Notice {
@@ -78,6 +86,7 @@ fn notice(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str, 
         actor: actor.to_owned(),
         action: request.subject.audit_action(),
         reason: reason.to_owned(),
+        is_aborted: false,
     }
 }
 

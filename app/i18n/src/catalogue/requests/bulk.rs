@@ -36,6 +36,7 @@ pub const BULK: BulkMessages = BulkMessages {
         "暂停和中止只会阻止后续集群开始。正在运行的操作有自己的按钮。"
     ),
     aborted: text!("Aborted", "已中止"),
+    aborting: text!("Aborting", "中止中"),
     aborted_by: text!("Aborted by", "中止人"),
     change,
     verdict: |verdict| match verdict {

@@ -159,6 +159,7 @@ fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNot
         actor: emergency.by.clone(),
         action,
         reason: emergency.comment.clone(),
+        is_aborted: false,
     });
     AuditedNotice { audit: audit.with_ensemble(&plan.ensemble), notices: notice.into_iter().collect() }
 }
