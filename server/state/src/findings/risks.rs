@@ -22,7 +22,7 @@ pub fn check(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &R
         leader.and_then(check_epoch),
         check_open_snapshots(observed, views, reported),
         skipped,
-        leader.and_then(|leader| check_release(observed, leader)),
+        check_release(observed, views, leader),
     ];
     findings.into_iter().flatten().collect()
 }
@@ -72,9 +72,10 @@ fn is_admin_server_up(views: &[MemberView<'_>], reported: &ReportedConfig) -> bo
     has_recent_view || views.iter().any(responded)
 }
 
-/// Reports a release that is out of support, or else its vulnerabilities.
-fn check_release(observed: &ObservedEnsemble, leader: &MemberView<'_>) -> Option<Finding> {
-    let version = leader.fresh()?.version.clone();
+/// Reports a release that is out of support, or else its vulnerabilities. An election doesn't end that.
+fn check_release(observed: &ObservedEnsemble, views: &[MemberView<'_>], leader: Option<&MemberView<'_>>) -> Option<Finding> {
+    let last_reported = || views.iter().filter_map(|view| view.member.srvr.as_ref()).max_by_key(|srvr| srvr.at).map(|srvr| &srvr.value);
+    let version = leader.and_then(MemberView::fresh).or_else(last_reported)?.version.clone();
     let is_packaged = observed.driver == DriverKind::OpenSaola;
     if release::KnownIssue::end_of_life(&version).is_some() {
         return Some(Finding::ReleaseUnsupported { version, is_packaged });
