@@ -38,10 +38,20 @@ fn size_choice(key: &'static str, name: &'static str, hint: String, rule: Rule, 
     let note = (rule != Rule::Free).then(|| view! { <strong class="small">{(messages().policy.rule)(rule)}</strong> });
     let choice = view! {
         <label>
-            <b><input type="radio" name="preset" value=key checked=is_selected/>{name}</b>
+            <b><input type="radio" name="preset" value=key checked=is_selected on:change=move |_| show_sizes(key)/>{name}</b>
             <span class="soft small">{hint}</span>
             {note}
         </label>
     };
     (is_selected || rule != Rule::Forbidden).then(|| choice.into_any())
+}
+
+/// Opens the section that has the fields of a custom size.
+fn show_sizes(chosen: &str) {
+    if chosen == CUSTOM_SIZE
+        && let Some(advanced) = document().get_element_by_id("advanced")
+    {
+        // The name is valid, so this can't fail.
+        let _ = advanced.set_attribute("open", "");
+    }
 }
