@@ -77,13 +77,13 @@ pub fn remove_receiver(name: &str) -> Href {
 }
 
 /// Links to the receivers, with the form that allows a host prefilled.
-pub fn host_form(form: &HostForm) -> Href {
-    Href(format!("/alerts/receivers{}", query::suffix(form)))
+pub fn host_form(form: &HostForm, pending: &ReceiverForm) -> Href {
+    receiver_form(pending).with_params(&query::encode(form))
 }
 
 /// Returns the form target that allows a host.
-pub fn allow_host() -> Href {
-    Href("/alerts/hosts".into())
+pub fn allow_host(pending: &ReceiverForm) -> Href {
+    Href(format!("/alerts/hosts{}", query::suffix(pending)))
 }
 
 /// Returns the form target that removes an allowed host.

@@ -100,9 +100,10 @@ pub(crate) async fn remove_receiver(Caller(services, cx): Caller, Path(name): Pa
     redirect(services.alerts().remove_receiver(&cx, &name).await, &cx, &routes::receivers())
 }
 
-pub(crate) async fn allow_host(Caller(services, cx): Caller, Form(form): Form<HostForm>) -> Response {
+/// Allows a host, and returns to the receiver that needs it.
+pub(crate) async fn allow_host(Caller(services, cx): Caller, Query(pending): Query<ReceiverForm>, Form(form): Form<HostForm>) -> Response {
     let result = services.alerts().allow_host(&cx, &form).await.map(drop);
-    let page = if result.is_ok() { routes::receivers() } else { routes::host_form(&form.without_secrets()) };
+    let page = if result.is_ok() { routes::receiver_form(&pending) } else { routes::host_form(&form.without_secrets(), &pending) };
     redirect(result, &cx, &page)
 }
 

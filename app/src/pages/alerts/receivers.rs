@@ -53,8 +53,8 @@ fn Body(page: ReceiversPage, form: ReceiverForm, host_form: HostForm) -> impl In
     let no_deliveries = page.deliveries.is_empty().then(|| view! { <p class="more">{text.no_deliveries}</p> });
     let filter = (page.more > 0).then(|| scope_filter(page.more, form.scope.clone()));
     let edit = form.replace.then(|| form::edit(&page, form.clone()));
-    let add = (!form.replace).then(|| form::add(&page, form));
-    let hosts = hosts::panel(page.hosts, page.can_change_hosts.then_some(host_form));
+    let add = (!form.replace).then(|| form::add(&page, form.clone()));
+    let hosts = hosts::panel(page.hosts, page.can_change_hosts.then_some(host_form), form);
     let row = |receiver: Receiver| {
         let latest = page.deliveries.iter().find(|delivery| delivery.receiver == receiver.name).cloned();
         receiver_row(receiver, latest, now)
