@@ -19,7 +19,7 @@ mod time;
 
 pub use badge::Badge;
 pub use copy::CopyButton;
-pub use empty::Empty;
+pub use empty::{Empty, clear_filters, help_step, next_step};
 pub use facet::facet_menu;
 #[cfg(feature = "hydrate")]
 pub use failure::load_error_renderer;

@@ -38,7 +38,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_interval, use_query},
-    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel},
+    ui::{Choice, Empty, Field, FormErrorNote, IconName, Loaded, Panel, clear_filters},
 };
 
 pub(super) use self::header::{ProblemsHeader, Tab, rule_choices};
@@ -153,7 +153,7 @@ fn empty(query: &AlertQuery) -> AnyView {
         _ if query.ensemble.is_empty() => (IconName::Check, [text.finding.fleet.none, text.finding.fleet.none_detail]),
         _ => (IconName::Check, text.alerts.none),
     };
-    erased(view! { <Empty icon title detail/> })
+    erased(view! { <Empty icon title detail>{(icon == IconName::Search).then(clear_filters)}</Empty> })
 }
 
 /// Plots the periods in which the listed alerts fired.

@@ -18,7 +18,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_frame, use_query},
-    ui::{Empty, IconName, Loaded, Note, Shape},
+    ui::{Empty, IconName, Loaded, Note, Shape, clear_filters},
 };
 
 #[component]
@@ -71,7 +71,7 @@ fn Body(page: AuditPage, query: AuditQuery) -> impl IntoView {
     let is_filtered = AuditQuery { open: String::new(), before: String::new(), ..query.clone() } != AuditQuery::default();
     let table = if page.events.is_empty() {
         let (title, detail) = if is_filtered { (text.no_match, text.no_match_detail) } else { (text.empty, text.empty_detail) };
-        Either::Left(view! { <Empty icon=IconName::Audit title detail/> })
+        Either::Left(view! { <Empty icon=IconName::Audit title detail>{is_filtered.then(clear_filters)}</Empty> })
     } else {
         Either::Right(view! { <Table page query=query.clone()/> })
     };

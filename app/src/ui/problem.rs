@@ -114,8 +114,11 @@ fn redirect_to_sign_in() {
 pub fn FormErrorNote(error: FormError) -> impl IntoView {
     let text = &messages().problem;
     let description = (text.form_error)(&error)?;
-    let operation = error.operation().map(|id| routes::operation(&id).to_string());
-    let action = operation.map(|href| ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.see_operation}</a> }));
+    let link = match error.operation() {
+        Some(id) => Some((routes::operation(&id).to_string(), text.see_operation)),
+        None => (error.problem == "forbidden").then(|| (routes::own_roles().to_string(), messages().fleet.request_role)),
+    };
+    let action = link.map(|(href, label)| ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{label}</a> }));
     Some(match action {
         Some(action) => view! { <Note shape=Shape::Down title=description.message detail=description.advice action/> }.into_any(),
         None => view! { <Note shape=Shape::Down title=description.message detail=description.advice/> }.into_any(),

@@ -12,7 +12,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Choice, CopyButton, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape},
+    ui::{Choice, CopyButton, Empty, Field, FormErrorNote, IconName, Loaded, Note, Shape, help_step},
 };
 
 const KEY_COMMAND: &str = "(umask 077; set -C; openssl rand -base64 32 > menagerie.key)";
@@ -38,7 +38,9 @@ fn Body(page: CredentialsPage) -> impl IntoView {
     let text = &messages().access;
     let page_text = &text.credential_page;
     let table = if page.rows.is_empty() {
-        Either::Left(view! { <Empty icon=IconName::Lock title=page_text.empty detail=page_text.empty_detail/> })
+        Either::Left(
+            view! { <Empty icon=IconName::Lock title=page_text.empty detail=page_text.empty_detail>{help_step("znodes/credentials.md")}</Empty> },
+        )
     } else {
         let rows = page.rows.into_iter().map(|row| view! { <Row row/> }).collect_view();
         Either::Right(view! {

@@ -14,7 +14,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{oidc_name, subscribe_layout, use_form_error, use_query},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape, help_step},
 };
 
 #[component]
@@ -39,7 +39,9 @@ fn Body(page: OidcPage, q: String) -> impl IntoView {
     let text = &messages().access.oidc_page;
     let OidcPage { provider, rules, users, matched, scopes, can_manage, now } = page;
     let content = match provider {
-        None => Either::Left(view! { <Empty icon=IconName::Lock title=text.none detail=text.none_detail/> }),
+        None => Either::Left(
+            view! { <Empty icon=IconName::Lock title=text.none detail=text.none_detail>{help_step("install/single-sign-on.md")}</Empty> },
+        ),
         Some(provider) => Either::Right(view! {
             <ProviderStatus provider/>
             <Rules rules=rules.clone() scopes/>

@@ -18,7 +18,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Empty, FormErrorNote, Icon, IconName, Loaded, Pager},
+    ui::{Empty, FormErrorNote, Icon, IconName, Loaded, Pager, clear_filters},
 };
 
 pub(crate) use self::{add::role_choices, details::BindingItem, secret::SecretNote, tabs::Tabs};
@@ -77,7 +77,7 @@ fn Users(page: UsersPage, query: UsersQuery) -> impl IntoView {
         .map(|account| view! { <Row is_selected=selected_id.as_ref() == Some(&account.id) account query=query.clone() now/> })
         .collect_view();
     let table = if matched == 0 {
-        Either::Left(view! { <Empty icon=IconName::User title=text.no_match detail=text.no_match_detail/> })
+        Either::Left(view! { <Empty icon=IconName::User title=text.no_match detail=text.no_match_detail>{clear_filters()}</Empty> })
     } else {
         Either::Right(view! {
             <div class="scroll" tabindex="0" role="group" aria-labelledby="people">

@@ -30,7 +30,7 @@ use crate::{
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_query},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Panel},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Panel, next_step},
 };
 
 pub(crate) use self::{errors::ErrorSummary, form::field_error};
@@ -53,7 +53,7 @@ fn Body(page: CreatePage, confirming: Confirming) -> impl IntoView {
     let text = &messages().create;
     if page.offer.clusters.is_empty() {
         subscribe_layout();
-        return view! { <section class="panel"><Empty icon=IconName::Fleet title=text.no_cluster detail=text.no_cluster_detail/></section> }.into_any();
+        return view! { <section class="panel"><Empty icon=IconName::Fleet title=text.no_cluster detail=text.no_cluster_detail>{next_step(&routes::settings(), messages().shell.settings)}</Empty></section> }.into_any();
     }
     match page.plan {
         Some(plan) => {

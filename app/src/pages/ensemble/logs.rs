@@ -19,7 +19,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_interval, use_query},
-    ui::{Empty, IconName, Loaded, Note, Shape},
+    ui::{Empty, IconName, Loaded, Note, Shape, clear_filters},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
@@ -82,7 +82,7 @@ fn Body(logs: LogsInRange, query: LogQuery) -> impl IntoView {
         <section class="panel">
             <header><span class="dim">{text.order}</span><span class="row end">{follow}{newest}</span></header>
             <ol class="log"><For each=move || page.with(|page| page.entries.clone()) key children=line/></ol>
-            {reactive(move || page.with(|page| page.entries.is_empty()).then(|| view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail/> }))}
+            {reactive(move || page.with(|page| page.entries.is_empty()).then(|| view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail>{clear_filters()}</Empty> }))}
             {more}
         </section>
     }

@@ -18,7 +18,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_interval, use_query},
-    ui::{Empty, Field, IconName, Loaded, Note, Panel, Shape},
+    ui::{Empty, Field, IconName, Loaded, Note, Panel, Shape, help_step},
 };
 
 /// The server holds each request for a few seconds while it reads.
@@ -91,7 +91,9 @@ fn body(page: &WritesPage) -> AnyView {
         let totals = figures(vec![(writes, thousands(total.writes)), (written, bytes(total.bytes))]);
         erased(view! { {totals}{paths(page)}{writers(page)}{kinds(page)} })
     } else {
-        erased(page.read_until.is_none().then(|| view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail/> }))
+        erased(page.read_until.is_none().then(
+            || view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail>{help_step("monitoring/clients.md")}</Empty> },
+        ))
     };
     erased(view! { <div class="stack">{heading(page)}{notes(page)}{tables}</div> })
 }

@@ -11,7 +11,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{recent, subscribe_layout, use_query},
-    ui::{Empty, IconName, Loaded, Panel},
+    ui::{Empty, IconName, Loaded, Panel, help_step},
 };
 
 #[component]
@@ -49,7 +49,8 @@ fn Results(results: Vec<SearchHit>, term: String, history: RwSignal<Vec<Ensemble
         return view! { <p class="soft">{text.examples}</p> <Recent history/> }.into_any();
     }
     if results.is_empty() {
-        return view! { <Empty icon=IconName::Search title=text.no_match detail=text.no_match_detail/> }.into_any();
+        return view! { <Empty icon=IconName::Search title=text.no_match detail=text.no_match_detail>{help_step("README.md")}</Empty> }
+            .into_any();
     }
     let rows =
         reactive(move || history.with(|history| SearchRow::from_hits(results.clone(), history)).into_iter().map(row).collect::<Vec<_>>());

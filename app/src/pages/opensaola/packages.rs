@@ -15,7 +15,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape},
+    ui::{Empty, FormErrorNote, IconName, Loaded, Note, Shape, help_step},
 };
 
 /// The outcome of the last action, passed in the URL.
@@ -74,8 +74,7 @@ fn Body(page: PackagesPage) -> impl IntoView {
     let with_platform = page.clusters.into_iter().filter(|cluster| cluster.missing != Some(MissingPrerequisite::Platform));
     let clusters: Vec<_> = with_platform.map(|cluster| view! { <Cluster cluster/> }).collect();
     if clusters.is_empty() {
-        let empty =
-            view! { <section class="panel"><Empty icon=IconName::Folder title=text.no_platform detail=text.no_platform_detail/></section> };
+        let empty = view! { <section class="panel"><Empty icon=IconName::Folder title=text.no_platform detail=text.no_platform_detail>{help_step("ensembles/opensaola.md")}</Empty></section> };
         return Either::Left(empty);
     }
     Either::Right(clusters.collect_view())

@@ -13,7 +13,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_interval, use_query},
-    ui::{Empty, Icon, IconName, Loaded, Pager},
+    ui::{Empty, Icon, IconName, Loaded, Pager, clear_filters, help_step},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(10);
@@ -46,7 +46,9 @@ fn body(page: RequestsPage, query: RequestQuery) -> impl IntoView {
     let list = if page.rows.is_empty() && page.next.is_none() {
         let is_filtered = !query.state.is_empty() || !query.scope.is_empty();
         let [title, detail] = if is_filtered { text.no_match } else { (text.empty)(page.view) };
-        erased(view! { <Empty icon=IconName::Check title detail/> })
+        erased(
+            view! { <Empty icon=IconName::Check title detail>{if is_filtered { clear_filters() } else { help_step("teams/requests.md") }}</Empty> },
+        )
     } else {
         let summary = (text.count)(page.rows.len() as u64);
         let next = page.next.map(|id| page_url(id.0));

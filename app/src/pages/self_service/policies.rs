@@ -17,7 +17,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_form_error, use_query},
-    ui::{Ago, Empty, FormErrorNote, IconName, Loaded, Note, Pager, Shape},
+    ui::{Ago, Empty, FormErrorNote, IconName, Loaded, Note, Pager, Shape, help_step},
 };
 
 pub use self::{details::PolicyDetails, editor::PolicyEditor, onboarding::Onboarding};
@@ -51,7 +51,7 @@ fn body(PoliciesPage { list, can_add, now }: PoliciesPage, is_first_page: bool) 
     let unreadable = titles.map(|title| view! { <Note shape=Shape::Warn title detail=text.unreadable/> }).collect_view();
     let [title, detail] = text.empty;
     let content = if is_first_page && list == PolicyList::default() {
-        erased(view! { <Empty icon=IconName::Lock title detail/> })
+        erased(view! { <Empty icon=IconName::Lock title detail>{help_step("teams/self-service.md#policies")}</Empty> })
     } else {
         table(list, is_first_page, now)
     };

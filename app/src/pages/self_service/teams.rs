@@ -14,7 +14,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_query},
-    ui::{Badge, Empty, IconName, Loaded, Pager, Shape},
+    ui::{Badge, Empty, IconName, Loaded, Pager, Shape, clear_filters, help_step},
 };
 
 pub use self::home::TeamHome;
@@ -37,8 +37,9 @@ fn Body(page: TeamsPage, search: String) -> impl IntoView {
     let onboard = page.can_onboard.then(|| view! { <a class="btn primary" href=routes::new_team().to_string()>{text.onboard}</a> });
     let filters = (page.teams.total > 0 || !search.is_empty()).then(|| view! { <Filters search=search.clone()/> });
     let list = if page.teams.total == 0 {
-        let title = if search.is_empty() { text.empty } else { text.no_match };
-        view! { <Empty icon=IconName::User title detail=text.empty_detail/> }.into_any()
+        let is_searched = !search.is_empty();
+        let title = if is_searched { text.no_match } else { text.empty };
+        view! { <Empty icon=IconName::User title detail=text.empty_detail>{if is_searched { clear_filters() } else { help_step("teams/self-service.md#teams") }}</Empty> }.into_any()
     } else {
         view! { <Table teams=page.teams search/> }.into_any()
     };

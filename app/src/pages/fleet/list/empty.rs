@@ -23,7 +23,8 @@ pub fn EmptyFleet(page: FleetPage, query: FleetQuery) -> impl IntoView {
         return empty(IconName::Lock, text.no_role, text.no_role_detail.into(), Some(links([request_link])));
     }
     if page.clusters.is_empty() {
-        return empty(IconName::Fleet, text.no_clusters, text.no_clusters_detail.into(), None);
+        let settings_link = (routes::settings().to_string(), messages().shell.settings.to_owned());
+        return empty(IconName::Fleet, text.no_clusters, text.no_clusters_detail.into(), Some(links([settings_link])));
     }
     let is_queried = |name: &str| query.cluster == name || (query.cluster.is_empty() && page.tally.all == 0);
     let outages =
