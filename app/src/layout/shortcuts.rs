@@ -20,7 +20,7 @@ fn hints(kind: PageKind) -> impl IntoView {
     let text = &messages().shell;
     let keys = (text.footer_shortcuts)(kind)
         .iter()
-        .map(|(keys, description)| view! { <span>{key_caps(keys)} " " {*description}</span> })
+        .map(|(keys, description)| view! { <span class:letter=is_letter(keys)>{key_caps(keys)} " " {*description}</span> })
         .collect_view();
     view! {
         <footer class="keys" aria-label=text.shortcuts>
@@ -49,6 +49,11 @@ pub fn ShortcutDialog() -> impl IntoView {
             <form method="dialog"><button class="btn">{text.close}</button></form>
         </dialog>
     }
+}
+
+/// The tree of znodes takes letters to find a name, so the footer hides them while it has the focus.
+fn is_letter(keys: &[&str]) -> bool {
+    matches!(keys, [key] if key.len() == 1 && key.bytes().all(|byte| byte.is_ascii_alphabetic()))
 }
 
 fn key_caps(keys: &'static [&'static str]) -> impl IntoView {
