@@ -68,6 +68,10 @@ impl Fixture {
     }
 
     async fn with_form(form: impl Fn(&EnsembleName) -> CreateForm) -> Self {
+        Self::with_config(form, |_| {}).await
+    }
+
+    async fn with_config(form: impl Fn(&EnsembleName) -> CreateForm, configure: impl FnOnce(&mut Config)) -> Self {
         let database = TestDatabase::new().await;
         let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
         let folder = tempfile::tempdir().unwrap();
@@ -77,6 +81,7 @@ impl Fixture {
             image: "docker.io/local/zookeeper:3.6.4".into(),
             driver: Default::default(),
         });
+        configure(&mut config);
         let server = TestServer::start(config).await;
         let form = CreateForm { settings: "extendedTypesEnabled=true\nsnapCount=1000".into(), ..form(&ensemble.name()) };
         assert_succeeded(&create_from_form(&server.app.services, &form, "StatefulSet").await);

@@ -4,6 +4,7 @@ use std::fs;
 
 use menagerie_model::{Zxid, backups::exact::file_name};
 use menagerie_store::{LogChain, LogSegment};
+use menagerie_view::backups::protection::Protection;
 
 use super::*;
 
@@ -84,4 +85,26 @@ async fn writes_before_within_and_after_the_shipped_period_are_each_counted_once
     let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
     let writes: Value = serde_json::from_str(&succeed(&shell, &["writes", &name.to_string(), "/counted", "-o", "json"]).await).unwrap();
     assert_eq!(writes["kinds"]["set_data"], serde_json::json!({"writes": 30, "bytes": 3_000}), "{writes}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn logs_are_shipped_while_an_administrator_has_turned_them_on() {
+    let configure = |config: &mut Config| {
+        config.backup.exact.ensembles.clear();
+        config.backup.exact.ship_logs.clear();
+    };
+    let fixture = Fixture::with_config(|name| form(name, 1), configure).await;
+    let (backups, name) = (fixture.services().backups(), fixture.name());
+    let protection = async || backups.get_backups_page(&admin(), &name).await.unwrap().protection();
+    assert_eq!(protection().await, Protection::Off);
+
+    backups.save_backup_mode(&admin(), &name, "continuous", "").await.unwrap();
+    fixture.wait_until_shipped(next_second().await).await;
+    assert_eq!(protection().await, Protection::Protected);
+    assert_eq!(backups.list_backups(&admin(), &name).await.unwrap(), [], "exact backups suffice");
+
+    backups.save_backup_mode(&admin(), &name, "inherited", "").await.unwrap();
+    let has_ended = async || backups.get_exact_backups(&admin(), &name).await.unwrap().ranges.iter().all(|range| !range.is_open);
+    wait_until("the period has ended", 30, has_ended).await;
+    assert!(fixture.backups().await.iter().any(ExactBackup::is_done));
 }

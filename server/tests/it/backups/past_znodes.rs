@@ -1,5 +1,7 @@
 //! Access to the znodes in an exact backup, and to rehearsals. The tests pack the backup from the member's folder, because they have no `exec`.
 
+mod bring_back;
+
 use std::{fs, io, path::PathBuf};
 
 use menagerie_backup::{BLOCK_BYTES, Files, Keys, LogPosition, Manifest, RemoteFile, Volume, write_backup, write_segment};
