@@ -115,3 +115,34 @@ async fn refusal_says_when_the_token_is_the_limit() {
     assert_eq!((status, &problem["kind"]), (403, &json!("forbidden")));
     assert!(problem["detail"].as_str().unwrap().contains("token is limited to the role admin"), "{problem}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn user_and_password_open_the_znode_and_return_to_no_page() {
+    let fixture = Fixture::new("login").await;
+    grant_editor_role(&fixture.server).await;
+    fixture.seed("/a", b"plan").await;
+    let login = [("login_user", "app"), ("login_password", "open: sesame 芝麻"), ("login_permissions", "cdrwa")];
+    let (status, page) = fixture.submit("acl", &fixture.form("acl", "/a").await, &[&login[..], &[("acl", "")]].concat()).await;
+    assert!(status != 303 && page.contains("digest:app:") && !page.contains("sesame"), "{status} {page}");
+
+    assert_eq!(fixture.submit("acl", &page, &[&login[..], &[("acl", ""), ("lockout", "yes")]].concat()).await.0, 303);
+    assert_eq!(fixture.bytes("/a").await, None);
+    let address = Members::shared().await.addresses[0].to_string();
+    let app = connector().with_auth("digest", "app:open: sesame 芝麻".as_bytes()).connect(&address).await.unwrap();
+    assert_eq!(app.get_data(&fixture.path("/a")).await.unwrap().0, b"plan");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refused_deletion_names_the_missing_permission() {
+    let fixture = Fixture::new("read-only").await;
+    fixture.seed("/a", b"").await;
+    fixture.seed("/a/b", b"").await;
+    let acl = ["world:anyone:r", "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa"];
+    for path in ["/a/b", "/a"] {
+        fixture.apply("acl", json!({ "path": fixture.path(path), "version": 0, "acl": acl })).await;
+    }
+    grant_editor_role(&fixture.server).await;
+    let (_, page) = fixture.submit("delete", &fixture.form("delete", "/a").await, &[("below", "yes"), ("undoable", "")]).await;
+    assert!(page.contains("allow Menagerie to delete") && !page.contains("to read it"), "{page}");
+    assert!(fixture.bytes("/a/b").await.is_some());
+}
