@@ -2,6 +2,7 @@
 
 mod credentials;
 mod credentials_tls;
+mod first_sign_in;
 mod group_roles;
 mod matrix;
 mod roles;

@@ -30,6 +30,7 @@ mod external {
     mod forecasts;
     /// Slow to start, so only `make test-all` runs these.
     mod keycloak;
+    mod mail;
     mod oidc;
     mod pgbouncer;
 }
