@@ -7,10 +7,10 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   const shows = (text: string) =>
     expect(async () => {
       await page.goto(backups);
-      const restore = main.getByRole('link', { name: /^Restore: / }).first();
+      const restore = main.getByRole('link', { name: 'Restore…' });
       await expect(restore).toBeVisible({ timeout: 1_000 });
       await restore.click({ timeout: 15_000 });
-      await expect(page.locator('#restore')).toBeVisible();
+      await expect(page.locator('#choose')).toBeVisible();
       expect(await main.textContent()).toContain(text);
     }).toPass({ timeout: 150_000, intervals: [3_000] });
   await shows('Create an ensemble');
@@ -31,6 +31,7 @@ test('a restore is rehearsed into a new ensemble, and the page follows it to its
   await shows(name);
   await hydrated(page);
   await page.getByLabel('Into').selectOption(`beta/shop/${name}`);
+  await page.getByRole('button', { name: 'Preview' }).click();
   await page.getByLabel('Reason').fill('CHG-20: a rehearsal');
   await page.getByRole('button', { name: 'Restore and compare' }).click();
   const restore = main.getByRole('listitem').filter({ hasText: name });

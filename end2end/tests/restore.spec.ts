@@ -41,24 +41,22 @@ test('a deletion is found in the history, and undone by a restore to just before
   await expect(page.getByRole('region', { name: path })).toContainText(data);
   await main.getByRole('link', { name: 'Compare with now' }).click();
   await expect(page.getByRole('region', { name: 'Since then' })).toContainText('0 changed, 1 deleted, 0 created');
-  await main.getByRole('button', { name: 'Bring back' }).click();
+  await main.getByRole('link', { name: 'Bring back' }).click();
   await expect(page.getByRole('region', { name: 'Result of the check' })).toContainText('1 znode to create');
 
   await page.goto(backups);
   await page.getByRole('region', { name: 'Restorable to the second' }).getByRole('link', { name: /^Restore: / }).first().click();
-  await main.getByRole('link', { name: 'This ensemble' }).click();
-  await page.getByLabel('Time or zxid').fill('2020-01-01T00:00:00Z');
-  await main.getByRole('button', { name: 'Review' }).click();
-  await expect(main).toContainText('No exact backup');
-  await page.getByLabel('Time or zxid').fill(time);
-  await main.getByRole('button', { name: 'Review' }).click();
+  await page.getByLabel('Go back to').fill('2020-01-01T00:00:00Z');
+  await main.getByRole('button', { name: 'Preview' }).click();
+  await expect(main.getByRole('alert')).toContainText('backup');
+  await page.getByLabel('Go back to').fill(time);
+  await main.getByRole('button', { name: 'Preview' }).click();
   await expect(main).toContainText('are undone');
 
   await page.goto(`${backups}/znode?path=${encodeURIComponent(path)}`);
   const series = page.getByRole('region', { name: 'Changes to this subtree' }).getByRole('listitem');
   await series.filter({ hasText: '1 znode deleted by' }).getByRole('link', { name: 'Restore to just before' }).click();
-  await main.getByRole('link', { name: 'This ensemble' }).click();
-  await main.getByRole('button', { name: 'Review' }).click();
+  await main.getByRole('button', { name: 'Preview' }).click();
   await expect(main).toContainText('to zxid 0x');
   await page.fill('#reason', 'INC-230: prices were deleted');
   await page.fill('#typed', 'zk-shop');
@@ -74,6 +72,54 @@ test('a deletion is found in the history, and undone by a restore to just before
   expect(await after.read(path)).toBe(data);
   await after.delete(path);
   after.close();
+});
+
+test('logs are turned on, and a deleted subtree is brought back from the explorer', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {
+  test.setTimeout(600_000);
+  const [ensemble, main] = ['/ensembles/alpha/orders/zk-orders', page.getByRole('main')];
+  const saveMode = async (label: string) => {
+    await page.goto(`${ensemble}/backups`);
+    const form = page.getByRole('region', { name: 'What to back up' });
+    await form.getByLabel(label).check();
+    await form.getByRole('button', { name: 'Save' }).click();
+  };
+  await saveMode('Backups and shipped logs');
+  await expect(main).toContainText('Menagerie makes exact backups, because');
+  await expect(async () => {
+    await page.reload();
+    await expect(page.locator('.answers')).toContainText('Any second', { timeout: 1_000 });
+  }).toPass({ timeout: 200_000, intervals: [3_000] });
+  if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
+
+  const path = `/gone-${Date.now().toString(36)}`;
+  const client = await ZooKeeper.connect('orders', 'zk-orders-client');
+  await client.create(path, 'parent');
+  await client.create(`${path}/child`, '价格');
+  await page.waitForTimeout(2_100);
+  await client.delete(`${path}/child`);
+  await client.delete(path);
+  client.close();
+
+  await page.goto(`${ensemble}/znodes?path=${path}`);
+  await main.getByRole('link', { name: 'History' }).first().click();
+  const bringBack = main.getByRole('listitem').filter({ hasText: /^Deleted by / }).getByRole('link', { name: 'Bring back' });
+  await expect(async () => {
+    await expect(page).toHaveURL(/backups\/znode/);
+    await page.reload();
+    await expect(bringBack).toBeVisible({ timeout: 2_000 });
+  }).toPass({ timeout: 150_000, intervals: [3_000] });
+  await bringBack.click();
+  await expect(page.getByRole('region', { name: 'Result of the check' })).toContainText('2 znodes to create');
+  await page.getByLabel('Reason').fill('INC-231');
+  await main.getByRole('button', { name: 'Import 2 znodes' }).click();
+  await expect(main.getByRole('treeitem', { name: /^child/ })).toBeVisible();
+
+  const after = await ZooKeeper.connect('orders', 'zk-orders-client');
+  await expect.poll(() => after.read(`${path}/child`).catch(() => null)).toBe('价格');
+  await after.delete(`${path}/child`);
+  await after.delete(path);
+  after.close();
+  await saveMode('Nothing of its own');
 });
 
 test('a rehearsal proves the restore, and removes its ensemble', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {
