@@ -50,8 +50,8 @@ impl MailConfig {
     pub fn check_recipient(&self, text: &str) -> Result<String, ReceiverError> {
         let text = Some(text.trim()).filter(|text| text.len() <= MAX_ADDRESS_BYTES).ok_or(ReceiverError::NotAnAddress)?;
         let address: Address = text.parse::<Mailbox>().map_err(|_| ReceiverError::NotAnAddress)?.email;
-        // Some relays route by these characters, to any domain.
-        if address.user().contains(['@', '%', '!', '"']) {
+        // Some relays route by these characters, to any domain. Many take only ASCII, and one address would then hold up all mail.
+        if address.user().contains(['@', '%', '!', '"']) || !address.user().is_ascii() {
             return Err(ReceiverError::NotAnAddress);
         }
         let domain = address.domain().to_ascii_lowercase();
@@ -103,6 +103,7 @@ mod tests {
             ("\"mei@other.example\"@example.com", None),
             ("mei@example.com, bo@other.example", None),
             ("mei@example.com\r\nBcc: bo@other.example", None),
+            ("梅@example.com", None),
             ("mei", None),
         ] {
             assert_eq!(config.check_recipient(text).ok().as_deref(), expected, "{text}");

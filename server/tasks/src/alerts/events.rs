@@ -210,7 +210,7 @@ fn should_skip(receiver: &ReceiverConfig, error: DeliveryError, tries: u32) -> b
     // All accounts wait in one line, so one user's mistyped address or full mailbox must not hold it up.
     match error {
         DeliveryError::Refused(501 | 550..=553) if receiver.name == ACCOUNTS_RECEIVER => return true,
-        DeliveryError::Refused(450..=452) if receiver.name == ACCOUNTS_RECEIVER => return tries >= MAX_REJECTIONS,
+        DeliveryError::Refused(450..=452 | 454 | 555 | 556) if receiver.name == ACCOUNTS_RECEIVER => return tries >= MAX_REJECTIONS,
         _ => {}
     }
     let is_rejected = matches!(error, DeliveryError::Rejected(_) | DeliveryError::Refused(400 | 413 | 550..=554));
