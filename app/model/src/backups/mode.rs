@@ -68,6 +68,12 @@ impl Coverage {
         self.configured.logs || self.requested() == Some(BackupMode::Continuous)
     }
 
+    /// Returns whether it is a fault if no new exact backup comes. That holds if Menagerie has had to stop them, or has no other kind.
+    pub fn expects_exact(&self, has_made_one: bool) -> bool {
+        let kinds = self.kinds();
+        kinds.exact || (self.requested().is_some() && (has_made_one || !kinds.portable))
+    }
+
     pub fn kinds(&self) -> BackupKinds {
         let is_requested = self.requested().is_some();
         let exact = self.configured.exact || (is_requested && self.may_read_files == Some(true));
@@ -98,6 +104,14 @@ mod tests {
             let coverage = Coverage { has_storage: true, own, may_read_files, is_encrypted, ..Coverage::default() };
             assert_eq!(kinds(&coverage), expected, "{coverage:?}");
         }
+    }
+
+    #[test]
+    fn exact_backups_stay_expected_when_the_permission_is_lost() {
+        let lost = Coverage { has_storage: true, own: Some(Scheduled), may_read_files: Some(false), ..Coverage::default() };
+        assert_eq!([true, false].map(|has_made_one| lost.expects_exact(has_made_one)), [true, false]);
+        assert!(Coverage { is_encrypted: true, ..lost.clone() }.expects_exact(false));
+        assert!(!Coverage { own: None, ..lost }.expects_exact(true));
     }
 
     #[test]

@@ -148,16 +148,17 @@ impl BackupService {
         serving.filter(|status| is_due(&status.name, &status.uid)).map(|status| status.name.clone()).collect()
     }
 
-    /// Returns the state of each ensemble that should have exact backups.
+    /// Returns the state of each ensemble that should have exact backups, also while a lost permission prevents them.
     pub fn last_exact_backups(&self) -> Vec<LastExactBackup> {
-        let covered = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
+        let statuses = self.state.statuses.statuses().into_iter();
+        let covered = statuses.filter(|status| self.coverage(&status.name).expects_exact(self.newest_exact_backup(&status.uid).is_some()));
         let lasts = covered.map(|status| {
             let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
             let proven = self.backups.cache.exact.proven.borrow().get(&status.uid).copied();
             LastExactBackup {
                 ensemble: status.name.clone(),
                 at,
-                ships_logs: self.ships_logs(&status.name),
+                ships_logs: self.coverage(&status.name).wants_logs(),
                 shipped_until: shipped.flatten(),
                 has_rehearsals: proven.is_some(),
                 proven_at: proven.flatten(),
