@@ -218,6 +218,8 @@ pub enum BackupBlocker {
     SubtreeTooLarge { max_bytes: u32 },
     /// The point to restore is neither a time nor a zxid.
     NotATime,
+    /// The configuration file lets nobody turn on this ensemble's backups.
+    ModeNotAllowed,
     /// No backup is as old as the time to restore.
     NothingBefore,
 }

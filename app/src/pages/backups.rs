@@ -134,7 +134,7 @@ fn Body(
         })
     };
     let exact = exact_panels(&page);
-    let mode = page.coverage.as_ref().filter(|coverage| page.can_manage && coverage.has_storage);
+    let mode = page.coverage.as_ref().filter(|coverage| page.can_manage && coverage.has_storage && !coverage.is_fixed);
     let mode = mode.map(|coverage| mode_panel(&page.ensemble, coverage));
     let locked = (!page.can_manage).then(|| {
         let href = routes::explain_access(Verb::Admin, &page.ensemble.to_string()).to_string();

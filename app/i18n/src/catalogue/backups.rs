@@ -167,6 +167,10 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
                 "请输入时间，例如 2027-01-04 09:30；留空表示最新。"
             ),
         ),
+        BackupBlocker::ModeNotAllowed => (
+            text!("Only the configuration file turns on this ensemble's backups.", "此集群的备份只能由配置文件开启。"),
+            text!("Add its scope to backup.allow_modes there.", "请在其中将它的范围加入 backup.allow_modes。"),
+        ),
         BackupBlocker::NothingBefore => (
             text!("There is no backup from that time or before.", "该时间及之前没有备份。"),
             text!("Choose a later time, or Restore in the row of a backup.", "请选择更晚的时间，或点击某个备份所在行的“恢复”。"),

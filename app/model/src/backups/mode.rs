@@ -49,6 +49,8 @@ pub struct Coverage {
     pub has_storage: bool,
     /// What the configuration file turns on.
     pub configured: BackupKinds,
+    /// Whether the configuration file lets nobody else turn on backups here. `policy` and `own` are then empty.
+    pub is_fixed: bool,
     /// The policy that asks for the most.
     pub policy: Option<(Scope, BackupMode)>,
     pub own: Option<BackupMode>,

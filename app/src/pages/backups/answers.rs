@@ -54,6 +54,7 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
         Some(_) => erased(view! {
             <form method="post" action=routes::backups(&page.ensemble).to_string()><button class="btn">{messages().backups.back_up}</button></form>
         }),
+        None if coverage.is_fixed => help("backups/overview.md", text.turn_on),
         None => {
             let mode = if coverage.may_read_files == Some(true) { BackupMode::Continuous } else { BackupMode::Scheduled };
             let action = routes::backup_mode(&page.ensemble).to_string();

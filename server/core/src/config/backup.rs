@@ -35,8 +35,10 @@ pub struct BackupConfig {
     pub max_minutes: u16,
     /// Maximum compressed size. A larger backup fails.
     pub max_mib: u32,
-    /// The scopes to back up: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
+    /// The scopes that always get portable backups: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub ensembles: Vec<Scope>,
+    /// The scopes in which administrators and policies can [turn on backups](../backups/overview.md), in the same form.
+    pub allow_modes: Vec<Scope>,
     /// [Exact backups](../backups/exact.md).
     pub exact: ExactBackupConfig,
 }
@@ -157,6 +159,7 @@ impl Default for BackupConfig {
             max_minutes: 120,
             max_mib: 8_192,
             ensembles: vec![Scope::Everything],
+            allow_modes: vec![Scope::Everything],
             exact: ExactBackupConfig::default(),
         }
     }

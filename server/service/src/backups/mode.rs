@@ -41,6 +41,9 @@ impl BackupService {
         if !current.has_storage {
             return Err(blocked(BackupBlocker::NoStorage));
         }
+        if current.is_fixed && own.is_some() {
+            return Err(blocked(BackupBlocker::ModeNotAllowed));
+        }
         Ok(Coverage { own, ..current })
     }
 
@@ -48,7 +51,7 @@ impl BackupService {
     pub async fn save_backup_mode(&self, cx: &RequestContext, name: &EnsembleName, mode: &str, reason: &str) -> Result<Coverage> {
         let planned = self.plan_backup_mode(cx, name, mode).await?;
         let reason = validate_optional_reason(reason)?;
-        let before = self.coverage(name).own;
+        let before = self.backups.cache.modes.borrow().ensembles.get(name).copied();
         if before != planned.own {
             let audit_state = |mode: Option<BackupMode>| Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, BackupMode::key) }));
             let intent = AuditIntent::new(cx, AuditAction::SetBackupMode, self.clock.now())
@@ -76,12 +79,14 @@ impl BackupService {
         let config = &self.config.backup;
         let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
         let exact = covers(&config.exact.ensembles);
-        let modes = self.backups.cache.modes.borrow().clone();
+        let is_fixed = !covers(&config.allow_modes);
+        let modes = if is_fixed { Arc::default() } else { self.backups.cache.modes.borrow().clone() };
         let scopes = if modes.policies.is_empty() { Vec::new() } else { enclosing_scopes(&Scope::Ensemble(name.clone())) };
         let policies = scopes.into_iter().filter_map(|scope| modes.policies.get(&scope).map(|mode| (scope, *mode)));
         Coverage {
             has_storage: true,
             configured: BackupKinds { portable: covers(&config.ensembles), exact, logs: exact && covers(&config.exact.ship_logs) },
+            is_fixed,
             policy: policies.max_by_key(|(_, mode)| *mode),
             own: modes.ensembles.get(name).copied(),
             may_read_files: self.may_read_files(name),

@@ -94,6 +94,9 @@ fn coverage(coverage: &Coverage) -> String {
     if let Some(mode) = coverage.own {
         sentences.push(message!("An administrator has turned on {}.", "管理员开启了{}。", describe_mode(mode)));
     }
+    if coverage.is_fixed {
+        sentences.push(message!("backup.allow_modes leaves this ensemble out.", "backup.allow_modes 未包含此集群。"));
+    }
     if sentences.is_empty() {
         return message!("Backups are off for this ensemble.", "此集群未开启备份。");
     }
