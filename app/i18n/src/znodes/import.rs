@@ -8,6 +8,7 @@ pub struct ZnodeImportMessages {
     pub bring_back: &'static str,
     /// Says which backup the znodes come from.
     pub origin: fn(&BringBackQuery) -> String,
+    pub partial_backup: &'static str,
     pub options: &'static str,
     pub file: &'static str,
     /// Takes the maximum unpacked size in bytes.

@@ -16,7 +16,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_form_error, use_query},
-    ui::{Field, FormErrorNote, Loaded, Panel},
+    ui::{Field, FormErrorNote, Loaded, Note, Panel, Shape},
 };
 
 #[component]
@@ -47,15 +47,17 @@ fn body(page: ImportPage, subtree: &BringBackQuery) -> AnyView {
     let Some(preview) = page.preview.clone().filter(|_| !subtree.path.is_empty()) else { return erased(view! { <FileImport page/> }) };
     let origin = (messages().znode_import.origin)(subtree);
     let action = routes::bring_back(&page.ensemble, subtree).to_string();
-    erased(view! { <p>{origin}</p><Preview preview action source=messages().exact_backups.then/> })
+    let warning = subtree.partial.then(|| view! { <Note shape=Shape::Warn title=messages().znode_import.partial_backup detail=""/> });
+    erased(view! { <p>{origin}</p>{warning}<Preview preview action source=messages().exact_backups.then/> })
 }
 
 fn subtree_options(name: &EnsembleName, subtree: BringBackQuery) -> AnyView {
     let text = &messages().znode_import;
     let cancel_url = routes::znode(name, &subtree.path).to_string();
-    let BringBackQuery { path, at, backup, portable, from, replace, to, acl } = subtree;
+    let BringBackQuery { path, at, backup, portable, partial, from, replace, to, acl } = subtree;
+    let [portable, partial] = [portable, partial].map(|is_set| checkbox::value(is_set).to_owned());
     let action = routes::import_znodes(name).to_string();
-    let kept = [("path", path), ("at", at), ("backup", backup), ("portable", checkbox::value(portable).to_owned()), ("from", from)];
+    let kept = [("path", path), ("at", at), ("backup", backup), ("portable", portable), ("partial", partial), ("from", from)];
     let kept = kept.into_iter().filter(|(_, value)| !value.is_empty());
     let kept = kept.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
     erased(view! {

@@ -18,6 +18,9 @@ pub struct BringBackQuery {
     /// Whether `at` names a portable backup.
     #[serde(with = "checkbox::any_value")]
     pub portable: bool,
+    /// Whether ACLs kept branches out of that backup. It only adds a warning.
+    #[serde(with = "checkbox::any_value")]
+    pub partial: bool,
     /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that gets the znodes.
     pub from: String,
     /// Whether to overwrite znodes that have other data now.

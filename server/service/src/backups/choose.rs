@@ -4,7 +4,10 @@ use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     access::Scope,
-    backups::{BackupBlocker, BackupState, exact::Ownership},
+    backups::{
+        BackupBlocker, BackupState,
+        exact::{ExactBackup, Ownership},
+    },
     form_field::{Field, FieldError},
     timestamp::MINUTE,
     znodes::{ZnodePath, change::ZnodeInputError},
@@ -24,7 +27,11 @@ const SAME_ROUND_MS: i64 = 10 * MINUTE;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Moment {
     Exact(Timestamp),
-    Portable(Timestamp),
+    Portable {
+        at: Timestamp,
+        /// Whether ACLs kept branches out of it.
+        is_partial: bool,
+    },
 }
 
 impl BackupService {
@@ -51,8 +58,10 @@ impl BackupService {
             subtree.backup.clone_from(&choice.backup);
         } else {
             match self.find_moment(cx, name, &choice.point, status.is_native() || !can_fill).await? {
-                Moment::Portable(at) if can_fill => return Ok(RestorePreview::FillEmpty(target, at)),
-                Moment::Portable(at) => subtree = BringBackQuery { at: at.rfc3339(), portable: true, ..subtree },
+                Moment::Portable { at, .. } if can_fill => return Ok(RestorePreview::FillEmpty(target, at)),
+                Moment::Portable { at, is_partial } => {
+                    subtree = BringBackQuery { at: at.rfc3339(), portable: true, partial: is_partial, ..subtree }
+                }
                 Moment::Exact(at) => subtree.at = at.rfc3339(),
             }
         }
@@ -65,37 +74,39 @@ impl BackupService {
 
     /// Finds the last moment up to `point` that can be restored.
     ///
-    /// The data of another ensemble of this name, and what a restore has set aside, counts only if its very time is asked for.
+    /// While the ensemble exists, a deleted one's data counts only if its very time is asked for. So does what a restore has set aside.
+    /// Assigned and uploaded backups also count if nothing else is that old.
     async fn find_moment(&self, cx: &RequestContext, name: &EnsembleName, point: &str, prefers_exact: bool) -> Result<Moment> {
         let wanted = parse_time("point", point).map_err(|error| blocked(BackupBlocker::NotATime).with_source(error))?;
         let wanted = wanted.map_or_else(|| self.clock.now(), Timestamp::from);
         let (portable, exact) = tokio::try_join!(self.visible_backups(cx, name), self.get_exact_backups(cx, name))?;
-        let portable = portable
-            .iter()
-            .filter(|backup| backup.state == BackupState::Done && (backup.at == wanted || self.is_backup_of_current(name, backup)));
-        let backups = exact
-            .backups
-            .iter()
-            .filter(|backup| backup.is_done() && (backup.at == wanted || (backup.is_committed() && backup.ownership == Ownership::Own)));
+        let is_gone = self.state.observed(name).is_none();
+        let portable = portable.iter().filter(|backup| backup.state == BackupState::Done && backup.at <= wanted);
+        let portable = portable.filter(|backup| backup.at == wanted || is_gone || self.is_backup_of_current(name, backup));
+        let portable = portable.map(|backup| (backup.at, backup.denied > 0)).max();
+        let backups = exact.backups.iter().filter(|backup| backup.is_done() && backup.at <= wanted);
+        let is_own = |backup: &ExactBackup| backup.is_committed() && (is_gone || backup.ownership == Ownership::Own);
+        let own = backups.clone().filter(|backup| backup.at == wanted || is_own(backup)).map(|backup| backup.at);
         let own_since = self.ensembles().lifetime_start(name);
         let ranges = exact.ranges.iter().filter(|range| range.from <= wanted && (wanted <= range.until || own_since <= range.from));
-        let exact = backups.map(|backup| backup.at).chain(ranges.map(|range| range.until.min(wanted)));
-        let portable = portable.map(|backup| backup.at).filter(|at| *at <= wanted).max();
-        choose_moment(exact.filter(|at| *at <= wanted).max(), portable, wanted, prefers_exact)
-            .ok_or_else(|| blocked(BackupBlocker::NothingBefore))
+        let latest = own.chain(ranges.map(|range| range.until.min(wanted))).max();
+        let assigned = || backups.filter(|backup| backup.ownership == Ownership::Assigned).map(|backup| backup.at).max().map(Moment::Exact);
+        choose_moment(latest, portable, wanted, prefers_exact).or_else(assigned).ok_or_else(|| blocked(BackupBlocker::NothingBefore))
     }
 }
 
-fn choose_moment(exact: Option<Timestamp>, portable: Option<Timestamp>, wanted: Timestamp, prefers_exact: bool) -> Option<Moment> {
-    let (Some(exact), Some(portable)) = (exact, portable) else { return exact.map(Moment::Exact).or(portable.map(Moment::Portable)) };
-    let is_exact = match (exact == wanted, portable == wanted) {
+/// Chooses between the latest of each kind. `portable` also says whether that backup is partial.
+fn choose_moment(exact: Option<Timestamp>, portable: Option<(Timestamp, bool)>, wanted: Timestamp, prefers_exact: bool) -> Option<Moment> {
+    let Some((at, is_partial)) = portable else { return exact.map(Moment::Exact) };
+    let is_better = |exact: &Timestamp| match (*exact == wanted, at == wanted) {
         (true, true) => prefers_exact,
         (true, false) => true,
         (false, true) => false,
-        (false, false) if (exact.ms() - portable.ms()).abs() <= SAME_ROUND_MS => prefers_exact,
-        (false, false) => exact > portable,
+        (false, false) if is_partial => true,
+        (false, false) if (exact.ms() - at.ms()).abs() <= SAME_ROUND_MS => prefers_exact,
+        (false, false) => *exact > at,
     };
-    Some(if is_exact { Moment::Exact(exact) } else { Moment::Portable(portable) })
+    Some(exact.filter(is_better).map_or(Moment::Portable { at, is_partial }, Moment::Exact))
 }
 
 fn parse_chosen_path(text: &str) -> Result<ZnodePath> {
@@ -112,18 +123,24 @@ mod tests {
     #[test]
     fn asked_time_wins_then_the_later_round_then_the_suitable_kind() {
         let at = |minute: i64| Timestamp::from_ms(minute * MINUTE);
+        let whole = |at| Portable { at, is_partial: false };
+        assert_eq!(choose_moment(Some(at(10)), Some((at(50), true)), at(100), false), Some(Exact(at(10))), "a partial backup loses");
         for (exact, portable, prefers_exact, expected) in [
             (None, None, true, None),
-            (None, Some(5), true, Some(Portable(at(5)))),
-            (Some(99), Some(100), true, Some(Portable(at(100)))),
+            (None, Some(5), true, Some(whole(at(5)))),
+            (Some(99), Some(100), true, Some(whole(at(100)))),
             (Some(100), Some(99), false, Some(Exact(at(100)))),
-            (Some(100), Some(100), false, Some(Portable(at(100)))),
+            (Some(100), Some(100), false, Some(whole(at(100)))),
             (Some(50), Some(51), true, Some(Exact(at(50)))),
-            (Some(51), Some(50), false, Some(Portable(at(50)))),
-            (Some(10), Some(50), true, Some(Portable(at(50)))),
+            (Some(51), Some(50), false, Some(whole(at(50)))),
+            (Some(10), Some(50), true, Some(whole(at(50)))),
             (Some(50), Some(10), false, Some(Exact(at(50)))),
         ] {
-            assert_eq!(choose_moment(exact.map(at), portable.map(at), at(100), prefers_exact), expected, "{exact:?} {portable:?}");
+            assert_eq!(
+                choose_moment(exact.map(at), portable.map(|minute| (at(minute), false)), at(100), prefers_exact),
+                expected,
+                "{exact:?} {portable:?}"
+            );
         }
     }
 }

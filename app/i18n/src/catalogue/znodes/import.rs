@@ -11,12 +11,16 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     origin: |subtree| {
         let path = escape_invisible(&subtree.path);
         let path = if subtree.from.is_empty() { path } else { message!("{path} of {}", "{} 的 {path}", subtree.from) };
-        let at = if subtree.at.starts_with("0x") { message!("zxid {}", "zxid {}", subtree.at) } else { subtree.at.clone() };
+        let at = if subtree.at.starts_with("0x") { message!("zxid {}", "事务 {}", subtree.at) } else { subtree.at.clone() };
         message!(
             "This is {path} as it was at {at}. Znodes that were created since then stay.",
             "这是 {path} 在 {at} 时的内容。此后创建的 znode 会保留。"
         )
     },
+    partial_backup: text!(
+        "ACLs kept some branches out of this backup, so the subtree may lack znodes.",
+        "ACL 使部分分支未能进入此备份，因此该子树可能缺少 znode。"
+    ),
     options: text!("Options", "选项"),
     file: text!("Exported file", "导出的文件"),
     file_hint: |max| {
