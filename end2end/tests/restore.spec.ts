@@ -46,10 +46,10 @@ test('a deletion is found in the history, and undone by a restore to just before
 
   await page.goto(backups);
   await page.getByRole('region', { name: 'Restorable to the second' }).getByRole('link', { name: /^Restore: / }).first().click();
-  await page.getByLabel('Go back to').fill('2020-01-01T00:00:00Z');
+  await page.getByLabel('Go back to', { exact: true }).fill('2020-01-01T00:00:00Z');
   await main.getByRole('button', { name: 'Preview' }).click();
   await expect(main.getByRole('alert')).toContainText('backup');
-  await page.getByLabel('Go back to').fill(time);
+  await page.getByLabel('Go back to', { exact: true }).fill(time);
   await main.getByRole('button', { name: 'Preview' }).click();
   await expect(main).toContainText('are undone');
 
@@ -92,7 +92,7 @@ test('logs are turned on, and a deleted subtree is brought back from the explore
   if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
 
   const path = `/gone-${Date.now().toString(36)}`;
-  const client = await ZooKeeper.connect('orders', 'zk-orders-client');
+  const client = await ZooKeeper.connect('orders', 'zk-orders');
   await client.create(path, 'parent');
   await client.create(`${path}/child`, '价格');
   await page.waitForTimeout(2_100);
@@ -114,12 +114,12 @@ test('logs are turned on, and a deleted subtree is brought back from the explore
   await main.getByRole('button', { name: 'Import 2 znodes' }).click();
   await expect(main.getByRole('treeitem', { name: /^child/ })).toBeVisible();
 
-  const after = await ZooKeeper.connect('orders', 'zk-orders-client');
+  const after = await ZooKeeper.connect('orders', 'zk-orders');
   await expect.poll(() => after.read(`${path}/child`).catch(() => null)).toBe('价格');
   await after.delete(`${path}/child`);
   await after.delete(path);
   after.close();
-  await saveMode('Nothing of its own');
+  await saveMode('Default');
 });
 
 test('a rehearsal proves the restore, and removes its ensemble', { tag: '@long' }, async ({ page, javaScriptEnabled }) => {

@@ -58,7 +58,7 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
             text!("You can go back to any second, and see who changed a znode.", "可以回到任意一秒，并查看谁修改了 znode。")
         }
     },
-    inherited: text!("Nothing of its own", "不单独设置"),
+    inherited: text!("Default", "默认"),
     turn_on: text!("Turn on backups", "开启备份"),
     save_mode: text!("Save", "保存"),
     by_policy: text!("Set it for a whole team", "为整个团队设置"),

@@ -11,6 +11,12 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     origin: |subtree| {
         let path = escape_invisible(&subtree.path);
         let path = if subtree.from.is_empty() { path } else { message!("{path} of {}", "{} 的 {path}", subtree.from) };
+        if subtree.at.is_empty() {
+            return message!(
+                "This is {path} as it was last backed up. Znodes that were created since then stay.",
+                "这是 {path} 最近一次备份时的内容。此后创建的 znode 会保留。"
+            );
+        }
         let at = if subtree.at.starts_with("0x") { message!("zxid {}", "事务 {}", subtree.at) } else { subtree.at.clone() };
         message!(
             "This is {path} as it was at {at}. Znodes that were created since then stay.",
