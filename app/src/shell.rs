@@ -89,7 +89,8 @@ fn parts_to_preload(path: &str) -> Vec<String> {
     let language = language().chunk_name();
     let mut files = vec![format!("split_{language}_overview"), "shared_overview".into()];
     if routes::page_kind(path) != routes::PageKind::Ensemble {
-        files.extend([format!("split_{language}_pages"), "split_problems".into(), "shared_others".into()]);
+        files.extend([format!("split_{language}_pages"), "split_problems".into(), "shared_explorer".into()]);
+        files.push(if path.ends_with("/znodes") { "split_znodes" } else { "shared_others" }.into());
     }
     if path.strip_prefix("/ensembles/").is_some_and(|name| name.contains('/')) {
         files.push("split_ensemble".into());

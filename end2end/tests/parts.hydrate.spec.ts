@@ -24,6 +24,15 @@ test('an ensemble opened first needs at most eight scripts', async ({ page }) =>
   for (const file of ['shared_others', 'split_english_pages', 'split_problems']) expect([...fetched]).not.toContain(`/pkg/${file}.wasm`);
 });
 
+test('the explorer opened first needs no code of the other pages', async ({ page }) => {
+  const fetched = new Set<string>();
+  page.on('request', (request) => fetched.add(new URL(request.url()).pathname));
+  await page.goto('/ensembles/alpha/orders/zk-orders/znodes');
+  await hydrated(page);
+  expect([...fetched]).toContain('/pkg/split_znodes.wasm');
+  for (const file of ['shared_others', 'split_znode_tools']) expect([...fetched]).not.toContain(`/pkg/${file}.wasm`);
+});
+
 test.describe('on its way', () => {
   test('a click before the page is live leads where it says', async ({ page }) => {
     let arrives = () => {};

@@ -59,6 +59,8 @@ lazy_pages! {
     }
     znodes {
         znodes => Znodes,
+    }
+    znode_tools {
         znodes::change => ZnodeChange,
         znodes::compare => ZnodeCompare,
         znodes::import => ZnodeImport,

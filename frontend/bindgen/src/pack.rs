@@ -12,18 +12,28 @@ use std::{
 
 use wasm_encoder::{CustomSection, Module};
 
-/// The parts that an ensemble's overview needs, as named in `on_demand!` of `app`.
-const OVERVIEW_PARTS: [&str; 3] = ["ensemble", "english_overview", "chinese_overview"];
+/// The packs of the pages that are opened most, with their parts as named in `on_demand!` of `app`. A chunk goes into the first that needs it.
+const PACKS: [(&str, &[&str]); 2] = [
+    ("shared_overview.wasm", &["ensemble", "english_overview", "chinese_overview"]),
+    ("shared_explorer.wasm", &["znodes", "problems", "english_pages", "chinese_pages"]),
+];
+const LAST_PACK: &str = "shared_others.wasm";
 
 /// Replaces the chunks in `folder` with packs, and makes the `loader` read those. `parts` has the file stems that each part needs.
 pub fn pack_chunks(folder: &Path, loader: &Path, parts: &HashMap<String, Vec<String>>) -> Result<(), Box<dyn Error>> {
-    let mut overview = BTreeSet::new();
-    for part in OVERVIEW_PARTS {
-        overview.extend(parts.get(part).ok_or_else(|| format!("the page has no part `{part}`"))?);
+    let mut remaining: BTreeSet<&String> = parts.values().flatten().collect();
+    let mut packs = Vec::new();
+    for (file, names) in PACKS {
+        let mut stems = BTreeSet::new();
+        for name in names {
+            let needed = parts.get(*name).ok_or_else(|| format!("the page has no part `{name}`"))?;
+            stems.extend(needed.iter().filter(|stem| remaining.remove(stem)));
+        }
+        packs.push((file, stems));
     }
-    let others = parts.values().flatten().filter(|stem| !overview.contains(stem)).collect();
+    packs.push((LAST_PACK, remaining));
     let mut script = fs::read_to_string(loader)?;
-    for (file, stems) in [("shared_overview.wasm", overview), ("shared_others.wasm", others)] {
+    for (file, stems) in packs {
         let mut pack = Module::new();
         for chunk in stems.into_iter().filter(|stem| stem.starts_with("chunk_")) {
             let call = format!(r#"fetch(new URL("./{chunk}.wasm", import.meta.url))"#);
