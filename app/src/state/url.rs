@@ -13,6 +13,17 @@ pub fn use_query<T: DeserializeOwned + Default + PartialEq + Send + Sync + 'stat
     Memo::new(move |_| routes::parse_query(&search.get()))
 }
 
+/// Works like [`use_query`], but ignores the query of the next page, which a page sees while that one loads.
+pub fn use_own_query<T: DeserializeOwned + Default + Clone + PartialEq + Send + Sync + 'static>() -> Memo<T> {
+    let location = use_location();
+    let page_name = |path: &String| path.rsplit('/').next().map(str::to_owned);
+    let own_name = location.pathname.with_untracked(page_name);
+    Memo::new(move |previous: Option<&T>| match previous {
+        Some(previous) if location.pathname.with(page_name) != own_name => previous.clone(),
+        _ => routes::parse_query(&location.search.get()),
+    })
+}
+
 /// Returns the error of a rejected form, if the URL has one.
 ///
 /// On the server, it sets the error's HTTP status immediately, because the headers may be sent before the rest of the page renders.

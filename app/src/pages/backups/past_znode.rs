@@ -17,7 +17,7 @@ use crate::{
     components::{Differences, PageTitle},
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_ensemble_name, use_query},
+    state::{subscribe_layout, use_ensemble_name, use_own_query},
     ui::{Field, Loaded, Panel},
 };
 
@@ -25,7 +25,7 @@ use crate::{
 pub fn PastZnode() -> impl IntoView {
     let text = &messages().exact_backups;
     let name = use_ensemble_name();
-    let query = use_query::<PastQuery>();
+    let query = use_own_query::<PastQuery>();
     let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_past_znode(name, query));
     subscribe_layout();
     // Outside the loaded part, so that it stays when a time or a path is refused.

@@ -15,7 +15,7 @@ use crate::{
     components::{Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind, submit_label},
     i18n::messages,
     server_fns,
-    state::{use_ensemble_name, use_form_error, use_query},
+    state::{use_ensemble_name, use_form_error, use_own_query},
     ui::{Field, FormErrorNote, Loaded, Note, Panel, Shape},
 };
 
@@ -23,7 +23,7 @@ use crate::{
 pub fn ZnodeImport() -> impl IntoView {
     let name = use_ensemble_name();
     let form_error = use_form_error();
-    let subtree = use_query::<BringBackQuery>();
+    let subtree = use_own_query::<BringBackQuery>();
     let page =
         server_fns::page_resource(move || (name.get(), subtree.get()), |(name, subtree)| server_fns::get_znode_import(name, subtree));
     let text = &messages().znode_import;
