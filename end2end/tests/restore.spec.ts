@@ -56,6 +56,8 @@ test('a deletion is found in the history, and undone by a restore to just before
   await page.goto(`${backups}/znode?path=${encodeURIComponent(path)}`);
   const series = page.getByRole('region', { name: 'Changes to this subtree' }).getByRole('listitem');
   await series.filter({ hasText: '1 znode deleted by' }).getByRole('link', { name: 'Restore to just before' }).click();
+  await expect(page.getByLabel('One path')).toBeChecked();
+  await page.getByLabel('Everything', { exact: true }).check();
   await main.getByRole('button', { name: 'Preview' }).click();
   await expect(main).toContainText('to zxid 0x');
   await page.fill('#reason', 'INC-230: prices were deleted');

@@ -26,6 +26,7 @@ pub struct ExactBackupMessages {
     pub shipping: &'static str,
     pub stalled: &'static str,
     pub ended: &'static str,
+    pub name_clients: &'static str,
     pub in_place: &'static str,
     pub source: &'static str,
     pub source_hint: &'static str,

@@ -146,7 +146,13 @@ fn series(page: &PastPage) -> Option<AnyView> {
     let text = &messages().exact_backups;
     let row = |series: &ChangeSeries| {
         let (point, backup) = (series.before.to_string(), page.backup_at.rfc3339());
-        let choice = RestoreChoice { point, backup, path: page.path.to_string(), ..RestoreChoice::default() };
+        let choice = RestoreChoice {
+            point,
+            backup,
+            one_path: page.path.parent().is_some(),
+            path: page.path.to_string(),
+            ..RestoreChoice::default()
+        };
         let restore = routes::choose_restore(&page.ensemble, &choice).to_string();
         let detail = format!(" · {}", series.began_at.format_utc());
         erased(view! {
@@ -165,7 +171,13 @@ fn writes(page: &PastPage) -> AnyView {
     let rows: Vec<AnyView> = page.writes.iter().map(|write| write_row(page, write)).collect();
     let none = rows.is_empty().then(|| view! { <span class="soft">{text.no_writes}</span> });
     let earlier = page.earlier.map(|at| view! { <a class="btn s" href=link(page, &page.path, at)>{text.earlier}</a> });
-    let footer = (none.is_some() || earlier.is_some()).then(|| view! { <div class="body row">{none}{earlier}</div> });
+    let mut sessions =
+        page.writes.iter().filter_map(|write| write.session.as_ref()).chain(page.series.iter().map(|series| &series.session));
+    let help = sessions.any(|session| !page.clients.contains_key(session)).then(|| {
+        view! { <a href=routes::help_page("monitoring/clients.md#who-had-a-session").to_string()>{text.name_clients}</a> }
+    });
+    let footer =
+        (none.is_some() || earlier.is_some() || help.is_some()).then(|| view! { <div class="body row">{none}{earlier}{help}</div> });
     let note = (text.writes_since)(page.writes_since);
     erased(view! { <Panel id="writes" title=text.writes note><ul>{rows}</ul>{footer}</Panel> })
 }

@@ -57,13 +57,14 @@ fn subtree_options(name: &EnsembleName, subtree: BringBackQuery) -> AnyView {
     let BringBackQuery { path, at, backup, portable, partial, from, replace, to, acl } = subtree;
     let [portable, partial] = [portable, partial].map(|is_set| checkbox::value(is_set).to_owned());
     let action = routes::import_znodes(name).to_string();
-    let kept = [("path", path), ("at", at), ("backup", backup), ("portable", portable), ("partial", partial), ("from", from)];
+    let kept = [("at", at), ("backup", backup), ("portable", portable), ("partial", partial), ("from", from)];
     let kept = kept.into_iter().filter(|(_, value)| !value.is_empty());
     let kept = kept.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
     erased(view! {
         <Panel id="options" title=text.options>
             <form class="body stack" method="get" action=action>
                 {kept}
+                <Field name="path" label=messages().exact_backups.path value=path/>
                 {import_options(to, acl, replace, cancel_url)}
             </form>
         </Panel>

@@ -43,6 +43,7 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     shipping: text!("Shipping", "归档中"),
     stalled: text!("Stalled", "已停滞"),
     ended: text!("Ended", "已结束"),
+    name_clients: text!("How to name short-lived clients too", "如何识别短暂连接的客户端"),
     in_place: text!("This ensemble", "此集群"),
     source: text!("Backups of", "备份来源"),
     source_hint: text!("An ensemble as cluster/namespace/name.", "集群，格式为 cluster/namespace/name。"),

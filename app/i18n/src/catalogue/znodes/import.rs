@@ -47,10 +47,7 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     in_file: text!("In the file", "文件中"),
     current: text!("Now", "当前"),
     import_selected: text!("Import selected only", "仅导入所选"),
-    selected_hint: text!(
-        "Selected znodes get the data of the file. Nothing is deleted.",
-        "所选 znode 将使用文件中的数据。不会删除任何内容。"
-    ),
+    selected_hint: text!("Selected znodes get the imported data. Nothing is deleted.", "所选 znode 将使用导入的数据。不会删除任何内容。"),
     truncated: text!("Only the first differences are listed.", "仅列出前面的差异。"),
     skipped: |paths| {
         message!("Left out, because ZooKeeper keeps them for itself: {paths}", "以下路径由 ZooKeeper 自己保留，已略过：{paths}")
