@@ -22,8 +22,13 @@ const MAX_STATE_BYTES: usize = 32 << 10;
 pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
     let messages = message.messages();
     let text = &messages.receivers;
+    // A bulk change has the narrowest scope that holds its ensembles.
+    let target = |scope: &Scope, action: AuditAction| match (event, scope) {
+        (Event::Notice(..), Scope::Everything) if action != AuditAction::BindRole => text.several_ensembles.to_owned(),
+        _ => (messages.access.scope)(scope),
+    };
     let summary = |label: &str, scope: &Scope, action: AuditAction, sentence: String, reason: &str, page: Href| Summary {
-        title: format!("[{label}] {}: {}", (messages.access.scope)(scope), (messages.audit.action)(action)),
+        title: format!("[{label}] {}: {}", target(scope, action), (messages.audit.action)(action)),
         text: if reason.is_empty() { sentence } else { format!("{sentence} {}", (text.reason)(&shorten(reason))) },
         link: format!("{}{page}", message.origin),
         runbook: None,

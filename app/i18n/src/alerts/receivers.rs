@@ -42,6 +42,7 @@ pub struct ReceiverMessages {
     pub notice_text: fn(NoticeKind, &str) -> String,
     /// The label that starts the title of an operation's event.
     pub operation: fn(AuditResult) -> &'static str,
+    pub several_ensembles: &'static str,
     pub aborted_by: fn(&str) -> String,
     pub started_by: fn(&str) -> String,
     pub reason: fn(&str) -> String,

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     QuorumBar,
-    plan::{GuardOutcome, Plan, PlanVerdict},
+    plan::{GuardFact, GuardOutcome, Plan, PlanVerdict},
 };
 
 use super::Drift;
@@ -62,10 +62,10 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
 
 pub fn describe_plan(plan: &Plan) -> String {
     let text = &messages().plan;
+    let has_failed_check =
+        plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Blocks && !matches!(guard.fact, GuardFact::Policy(_)));
     match (plan.verdict, plan.steps.is_empty()) {
-        (PlanVerdict::Blocked, _) if plan.guards.iter().all(|guard| guard.outcome != GuardOutcome::Blocks) => {
-            text.blocked_by_policy.to_owned()
-        }
+        (PlanVerdict::Blocked, _) if !has_failed_check => text.blocked_by_policy.to_owned(),
         (PlanVerdict::Blocked, true) => text.blocked_empty.to_owned(),
         (PlanVerdict::Blocked, false) => text.blocked_note.to_owned(),
         _ => (text.detail)(plan),

@@ -111,8 +111,8 @@ pub(super) fn step_note(step: &Step) -> String {
             "删除它的 Pod；等它恢复服务并同步后才进行下一步。"
         ),
         Step::RestartMember { leads: true, .. } => message!(
-            "Causes one election: clients are disconnected until another member leads.",
-            "预计有一次选举：写入暂停，直到另一个成员成为 Leader。"
+            "Causes one election: clients are disconnected until there is a leader again.",
+            "预计有一次选举：写入暂停，直到重新选出 Leader。"
         ),
         Step::StartMember { .. } => message!(
             "Increases spec.replicas by one. The member copies the data and has no vote yet.",

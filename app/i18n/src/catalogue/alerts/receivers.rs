@@ -176,6 +176,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         AuditResult::Done => text!("Operation done", "操作已完成"),
         AuditResult::Refused | AuditResult::Failed => text!("Operation not completed", "操作未完成"),
     },
+    several_ensembles: text!("several ensembles", "多个集群"),
     aborted_by: |actor| message!("{actor} aborted the bulk change.", "{actor} 中止了该批量变更。"),
     started_by: |actor| message!("Started by {actor}.", "由 {actor} 发起。"),
     reason: |reason| message!("Reason: {reason}", "理由：{reason}"),

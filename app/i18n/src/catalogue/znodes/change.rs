@@ -205,8 +205,8 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     login: [text!("User", "用户名"), text!("Password", "密码"), text!("Permissions", "权限")],
     login_rights: [text!("All", "全部"), text!("Read and change", "读取和修改"), text!("Read", "只读")],
     login_hint: text!(
-        "Only its SHA-1 hash is stored, in the ACL. It replaces that user's earlier entries.",
-        "只会在 ACL 中保存其 SHA-1 哈希值，并替换该用户原有的条目。"
+        "Only its SHA-1 hash is stored, in the ACL. Other entries stay, so remove world:anyone to keep others out.",
+        "只会在 ACL 中保存其 SHA-1 哈希值，其他条目会保留；如需禁止他人访问，请删除 world:anyone。"
     ),
     masked_digest_hint: text!("A digest shown as user:x keeps its password.", "显示为 user:x 的 digest 会保留原密码。"),
     entry: |number| message!("Entry {number}", "第 {number} 条"),
