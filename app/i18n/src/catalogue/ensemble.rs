@@ -77,7 +77,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     ),
     data: text!("Data", "数据"),
     data_text: |znodes, size| match (znodes, size) {
-        (Some(n), Some(size)) => message!("{}, {}", "{}，{}", count::znodes(n), bytes(size)),
+        (Some(n), Some(size)) => message!("{}, {}", "{}，{}", count::znodes(n), super::znodes::bytes(size)),
         (Some(n), None) => count::znodes(n),
         (None, _) => message!("unknown", "未知"),
     },

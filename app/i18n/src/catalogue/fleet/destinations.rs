@@ -40,7 +40,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
     subpage: |page| match page {
         Subpage::Connect => [text!("Connect", "连接"), text!("address string", "地址")],
         Subpage::Znodes => [text!("Znodes", "浏览 znode"), text!("browse tree explorer export", "导出")],
-        Subpage::History => [text!("Znode history", "znode 历史"), text!("undelete bring back", "找回")],
+        Subpage::History => [text!("Znode history", "znode 历史"), text!("undelete bring back who deleted", "找回 删除")],
         Subpage::Timeline => [text!("Timeline", "时间线"), text!("monitoring charts metrics history", "监控 图表 指标")],
         Subpage::Logs => [text!("Logs", "日志"), ""],
         Subpage::Alerts => [text!("Alerts", "告警"), text!("mute", "静默")],
