@@ -11,13 +11,14 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 72] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 73] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
     ("GET", "/events/ensembles/nothing/nothing/nothing"),
     ("GET", "/events/operations/nothing"),
     ("GET", "/events/znodes/nothing/nothing/nothing"),
+    ("POST", "/ensembles/nothing/nothing/nothing/backups/exact"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/mode"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/preview"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearse"),
