@@ -154,12 +154,12 @@ impl EnsembleService {
         Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
     }
 
-    /// Lists the clients that aren't known to use the TLS port, with their pods.
+    /// Lists the other clients that aren't known to use the TLS port, with their pods.
     pub(crate) async fn plaintext_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
         self.status_of(name)?;
         let mut clients = self.to_clients(name, &*self.read_sessions(name, MAX_AGE).await, |_, _| {});
-        clients.sessions.retain(|session| session.uses_tls != Some(true));
+        clients.sessions.retain(|session| !session.is_own && session.uses_tls != Some(true));
         self.resolve_client_pods(name, &mut clients.sessions).await;
         Ok(clients)
     }

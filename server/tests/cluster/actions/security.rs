@@ -117,6 +117,13 @@ async fn tls_and_sasl_are_turned_on_under_writes_then_required_then_scaled() {
     let is_blocked = async || fixture.blocker(json!({"tls": "menagerie", "plaintext": "no"})).await == premature;
     wait_until("the client keeps the plaintext port open", 30, is_blocked).await;
     fixture.change(json!({"tls": "menagerie", "memberSasl": "yes", "addUsers": "app"})).await;
+    let own_sessions_use_tls = async || {
+        fixture.assert_menagerie_has_access().await;
+        let sessions = fixture.services().ensembles().list_clients(&admin(), &fixture.name).await.unwrap().sessions;
+        let own: Vec<_> = sessions.iter().filter(|session| session.is_own).map(|session| session.uses_tls).collect();
+        !own.is_empty() && own.iter().all(|uses_tls| *uses_tls == Some(true))
+    };
+    wait_until("Menagerie's sessions use TLS", 30, own_sessions_use_tls).await;
     let overview = fixture.overview().await;
     assert_eq!(overview["plaintextClients"].as_array().map(Vec::len), Some(1), "{overview}");
     holder.assert_nothing_lost().await;

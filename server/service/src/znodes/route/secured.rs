@@ -125,9 +125,8 @@ async fn serves_plaintext(cluster: &Cluster, port: &PodPort) -> bool {
 
 async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security) -> MemberAccess {
     let mut access = MemberAccess::default();
-    if !security.allows_plaintext()
-        && let Some(source) = security.certificate_source()
-    {
+    // Also while the plaintext port is open, because Menagerie's sessions carry passwords and data.
+    if let Some(source) = security.certificate_source() {
         access.transport = tls_transport(cluster, name, source).await;
     }
     if security.requires_sasl {
