@@ -70,7 +70,8 @@ impl Coverage {
         self.configured.logs || self.requested() == Some(BackupMode::Continuous)
     }
 
-    /// Returns whether it is a fault if no new exact backup comes. That holds if Menagerie has had to stop them, or has no other kind.
+    /// Returns whether missing exact backups should raise an alert: they are on, have stopped for lack of a permission, or are the only
+    /// kind that is possible.
     pub fn expects_exact(&self, has_made_one: bool) -> bool {
         let kinds = self.kinds();
         kinds.exact || (self.requested().is_some() && (has_made_one || !kinds.portable))

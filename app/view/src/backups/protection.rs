@@ -8,10 +8,10 @@ use menagerie_model::{
 
 use super::page::BackupsPage;
 
-/// The time that a due backup has to wait for its turn and to finish.
+/// How long a due backup may be queued and running before it counts as overdue.
 const GRACE_MS: i64 = 2 * HOUR;
 
-/// Whether an ensemble is protected. Only `Protected` says yes, and it takes a recent backup that is whole.
+/// Whether an ensemble is protected. Only `Protected` means yes, and it requires a recent, complete backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Protection {
     /// No new backups are made.
@@ -29,7 +29,7 @@ pub enum Protection {
     Protected,
 }
 
-/// What the answers need to know of a backup of either kind.
+/// The fields that portable and exact backups have in common.
 struct Attempt<'a> {
     at: Timestamp,
     state: &'a BackupState,
@@ -40,21 +40,21 @@ impl BackupsPage {
     pub fn protection(&self) -> Protection {
         let (Some(coverage), Some(schedule)) = (&self.coverage, self.schedule) else { return Protection::Off };
         let due_since = self.read_at.plus_ms(-i64::from(schedule.effective().every_hours) * HOUR - GRACE_MS);
-        let done = || self.own_attempts().filter(|attempt| *attempt.state == BackupState::Done);
-        let newest = done().map(|attempt| attempt.at).max();
+        let newest = self.newest_own_backup();
+        let is_recent_and_whole = |attempt: Attempt<'_>| *attempt.state == BackupState::Done && attempt.is_whole && attempt.at >= due_since;
         let failed = self.own_attempts().filter(|attempt| attempt.state.failure_reason().is_some()).map(|attempt| attempt.at).max();
         let is_shipping = self.exact.ranges.first().is_some_and(|range| range.is_open && range.error.is_none());
         match newest {
             _ if failed > newest => Protection::Failing,
             None => Protection::Waiting,
             Some(at) if at < due_since => Protection::Overdue,
-            Some(_) if !done().any(|attempt| attempt.is_whole && attempt.at >= due_since) => Protection::Incomplete,
+            Some(_) if !self.own_attempts().any(is_recent_and_whole) => Protection::Incomplete,
             Some(_) if coverage.wants_logs() && !is_shipping => Protection::WithoutLogs,
             Some(_) => Protection::Protected,
         }
     }
 
-    /// Returns the time of the newest finished backup of the ensemble that has the name now.
+    /// Returns the time of the newest finished backup. Those of a deleted ensemble with the same name don't count.
     pub fn newest_own_backup(&self) -> Option<Timestamp> {
         self.own_attempts().filter(|attempt| *attempt.state == BackupState::Done).map(|attempt| attempt.at).max()
     }

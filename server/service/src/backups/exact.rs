@@ -140,31 +140,41 @@ impl BackupService {
 
     /// Returns the serving ensembles that have no exact backup for the current period, or whose log shipping needs a new one.
     pub fn due_exact_backups(&self) -> Vec<EnsembleName> {
+        if !self.may_have_exact_backups() {
+            return Vec::new();
+        }
         let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
         let is_due = |name: &EnsembleName, uid: &Uid| {
             let is_shipping = self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
-            self.has_exact_backups(name) && (self.lacks_scheduled_backup(name, uid) || self.ships_logs(name) && !is_shipping)
+            let kinds = self.coverage(name).kinds();
+            kinds.exact && (self.lacks_scheduled_backup(name, uid) || kinds.logs && !is_shipping)
         };
         serving.filter(|status| is_due(&status.name, &status.uid)).map(|status| status.name.clone()).collect()
     }
 
     /// Returns the state of each ensemble that should have exact backups, also while a lost permission prevents them.
     pub fn last_exact_backups(&self) -> Vec<LastExactBackup> {
-        let statuses = self.state.statuses.statuses().into_iter();
-        let covered = statuses.filter(|status| self.coverage(&status.name).expects_exact(self.newest_exact_backup(&status.uid).is_some()));
-        let lasts = covered.map(|status| {
-            let (at, shipped) = self.newest_exact_backup(&status.uid).unzip();
-            let proven = self.backups.cache.exact.proven.borrow().get(&status.uid).copied();
-            LastExactBackup {
-                ensemble: status.name.clone(),
-                at,
-                ships_logs: self.coverage(&status.name).wants_logs(),
-                shipped_until: shipped.flatten(),
-                has_rehearsals: proven.is_some(),
-                proven_at: proven.flatten(),
-            }
-        });
-        lasts.collect()
+        if !self.may_have_exact_backups() {
+            return Vec::new();
+        }
+        self.state.statuses.statuses().iter().filter_map(|status| self.last_exact_backup(&status.name, &status.uid)).collect()
+    }
+
+    fn last_exact_backup(&self, name: &EnsembleName, uid: &Uid) -> Option<LastExactBackup> {
+        let coverage = self.coverage(name);
+        let (at, shipped) = self.newest_exact_backup(uid).unzip();
+        if !coverage.expects_exact(at.is_some()) {
+            return None;
+        }
+        let proven = self.backups.cache.exact.proven.borrow().get(uid).copied();
+        Some(LastExactBackup {
+            ensemble: name.clone(),
+            at,
+            ships_logs: coverage.wants_logs(),
+            shipped_until: shipped.flatten(),
+            has_rehearsals: proven.is_some(),
+            proven_at: proven.flatten(),
+        })
     }
 
     pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
