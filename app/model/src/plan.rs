@@ -120,6 +120,11 @@ impl Plan {
         self.steps.iter().map(|planned| u32::from(planned.estimate_s)).sum()
     }
 
+    /// Returns the guards other than the refusals of policies.
+    pub fn own_guards(&self) -> impl Iterator<Item = &Guard> {
+        self.guards.iter().filter(|guard| !matches!(guard.fact, GuardFact::Policy(_)))
+    }
+
     /// Returns the first permanent blocker, or else the first of any kind.
     pub fn blocker(&self) -> Option<&GuardFact> {
         self.guards

@@ -97,7 +97,7 @@ pub fn PlanPreview(plan: Plan) -> impl IntoView {
 
 /// Renders the checks of the policies, then the plan's own. A policy's refusal is also a guard, but is shown only once.
 fn checks(plan: &Plan) -> AnyView {
-    let mut guards: Vec<Guard> = plan.guards.iter().filter(|guard| !matches!(guard.fact, GuardFact::Policy(_))).cloned().collect();
+    let mut guards: Vec<Guard> = plan.own_guards().cloned().collect();
     // The plan's own order is part of its fingerprint, so it can't change.
     guards.sort_by_key(|guard| (guard.outcome, !guard.fact.is_permanent()));
     erased(view! { <PolicyChecks decision=plan.policy.clone()/> <Guards guards/> })

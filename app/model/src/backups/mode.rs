@@ -26,6 +26,11 @@ impl BackupMode {
     pub const fn key(self) -> &'static str {
         self.into_str()
     }
+
+    /// Parses an ensemble's own mode. [`Self::INHERITED`] gives `None`.
+    pub fn parse_own(key: &str) -> Result<Option<Self>, strum::ParseError> {
+        if key == Self::INHERITED { Ok(None) } else { key.parse().map(Some) }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

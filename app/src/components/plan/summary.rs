@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use menagerie_model::{
     QuorumBar,
-    plan::{GuardFact, GuardOutcome, Plan, PlanVerdict},
+    plan::{GuardOutcome, Plan, PlanVerdict},
 };
 
 use super::Drift;
@@ -62,8 +62,7 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
 
 pub fn describe_plan(plan: &Plan) -> String {
     let text = &messages().plan;
-    let has_failed_check =
-        plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Blocks && !matches!(guard.fact, GuardFact::Policy(_)));
+    let has_failed_check = plan.own_guards().any(|guard| guard.outcome == GuardOutcome::Blocks);
     match (plan.verdict, plan.steps.is_empty()) {
         (PlanVerdict::Blocked, _) if !has_failed_check => text.blocked_by_policy.to_owned(),
         (PlanVerdict::Blocked, true) => text.blocked_empty.to_owned(),

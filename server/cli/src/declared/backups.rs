@@ -11,7 +11,7 @@ use crate::run::ensemble_path;
 
 pub async fn plan(cx: &Context<'_>, backups: &Backups) -> Result<Vec<Difference>> {
     let wanted = backups.mode.as_str();
-    if wanted != mode::BackupMode::INHERITED && wanted.parse::<mode::BackupMode>().is_err() {
+    if mode::BackupMode::parse_own(wanted).is_err() {
         return Err(EntryError::new("mode", format!("`{wanted}` is not scheduled, continuous or inherited")));
     }
     let path = path(backups)?;

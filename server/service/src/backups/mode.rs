@@ -33,10 +33,8 @@ impl BackupService {
     /// Returns what [`Self::save_backup_mode`] would lead to.
     pub async fn plan_backup_mode(&self, cx: &RequestContext, name: &EnsembleName, mode: &str) -> Result<Coverage> {
         cx.authorize(Verb::Admin, name)?;
-        let own = match mode.trim() {
-            BackupMode::INHERITED => None,
-            key => Some(key.parse().map_err(|_| not_offered(Field::Mode, key))?),
-        };
+        let key = mode.trim();
+        let own = BackupMode::parse_own(key).map_err(|_| not_offered(Field::Mode, key))?;
         let current = self.get_backup_coverage(cx, name).await?;
         if !current.has_storage {
             return Err(blocked(BackupBlocker::NoStorage));
