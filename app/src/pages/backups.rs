@@ -21,10 +21,10 @@ use menagerie_view::backups::{page::BackupsPage, protection::Protection, restore
 
 use self::{
     answers::answers,
-    choose::choice_panel,
+    choose::render_restore_choice,
     exact::exact_panels,
     lists::{BackupList, Restores},
-    mode::mode_panel,
+    mode::render_mode_form,
     rehearsals::{RehearsalFormPanel, rehearsal_panel},
     restore::{emptied_note, restore_panel},
     schedule::SchedulePanel,
@@ -130,12 +130,12 @@ fn Body(
         let page = page.clone();
         reactive(move || {
             let choice = chosen.get();
-            (page.can_manage && choice.is_open()).then(|| choice_panel(&page, choice))
+            (page.can_manage && choice.is_open()).then(|| render_restore_choice(&page, choice))
         })
     };
     let exact = exact_panels(&page);
     let mode = page.coverage.as_ref().filter(|coverage| page.can_manage && coverage.has_storage && !coverage.is_fixed);
-    let mode = mode.map(|coverage| mode_panel(&page.ensemble, coverage));
+    let mode = mode.map(|coverage| render_mode_form(&page.ensemble, coverage));
     let locked = (!page.can_manage).then(|| {
         let href = routes::explain_access(Verb::Admin, &page.ensemble.to_string()).to_string();
         view! { <span class="soft">{messages().protection.needs_admin}" "<a href=href>{messages().roles.request}</a></span> }

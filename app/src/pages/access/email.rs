@@ -12,7 +12,7 @@ use crate::{
     ui::{Choice, Field, Panel},
 };
 
-pub fn email_panel(settings: EmailSettings) -> AnyView {
+pub fn render_email_settings(settings: EmailSettings) -> AnyView {
     let text = &messages().access.profile_page;
     let label = messages().problem.field;
     let status = (text.email_status)(&settings);

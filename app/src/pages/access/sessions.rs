@@ -5,7 +5,7 @@ use menagerie_model::{Timestamp, access::AccountId};
 use menagerie_routes as routes;
 use menagerie_view::access::account::{SessionRow, SessionsPage, SessionsQuery};
 
-use super::{email::email_panel, password::password_form, users::Tabs};
+use super::{email::render_email_settings, password::password_form, users::Tabs};
 use crate::{
     adaptations::reactive,
     components::PageTitle,
@@ -43,7 +43,7 @@ fn Body(page: SessionsPage) -> impl IntoView {
     let rows = page.rows.into_iter().map(|session| view! { <Row session account=account.clone() now/> }).collect_view();
     view! {
         <Tabs active="you" can_admin=page.can_admin/>
-        {page.email.map(email_panel)}
+        {page.email.map(render_email_settings)}
         <section class="panel" aria-labelledby="sessions">
             <header><h2 id="sessions">{page_text.sessions}</h2><span class="dim">{page_text.sessions_note}</span></header>
             <div class="scroll" tabindex="0" role="group" aria-labelledby="sessions">

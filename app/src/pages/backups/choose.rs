@@ -21,7 +21,7 @@ pub fn restore_link(page: &BackupsPage, at: Timestamp) -> AnyView {
     erased(view! { <a class="btn s" href=href aria-label=format!("{label}: {}", at.format_utc())>{label}</a> })
 }
 
-pub fn choice_panel(page: &BackupsPage, choice: RestoreChoice) -> AnyView {
+pub fn render_restore_choice(page: &BackupsPage, choice: RestoreChoice) -> AnyView {
     let text = &messages().protection;
     let name = &page.ensemble;
     let mut times: Vec<String> = page.backup_times().into_iter().map(Timestamp::rfc3339).collect();

@@ -10,7 +10,7 @@ use menagerie_routes as routes;
 
 use crate::{adaptations::erased, i18n::messages, ui::Panel};
 
-pub fn mode_panel(name: &EnsembleName, coverage: &Coverage) -> AnyView {
+pub fn render_mode_form(name: &EnsembleName, coverage: &Coverage) -> AnyView {
     let text = &messages().protection;
     let choice = |mode: Option<BackupMode>| {
         let key = mode.map_or(BackupMode::INHERITED, BackupMode::key);
