@@ -21,7 +21,7 @@ test('a review shows each changed line, and leads back to what was typed', async
   await page.locator('[id="syncLimit"]').fill('7');
   await page.getByRole('button', { name: 'Review' }).click();
   await expect(page.locator('.diff')).toContainText('spec.config.syncLimit: 7');
-  await expect(page.getByRole('main')).toContainText('the leader, last');
+  await expect(page.getByRole('main')).toContainText(', the leader');
   await page.getByRole('link', { name: 'Back', exact: true }).click();
   await expect(page.locator('[id="syncLimit"]')).toHaveValue('7');
 });

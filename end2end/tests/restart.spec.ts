@@ -4,7 +4,7 @@ const payments = '/ensembles/beta/payments/zk-payments';
 
 test('a plan shows its checks, its steps with the leader last, and asks for a reason', async ({ page }) => {
   await page.goto(`${payments}/restart`);
-  await expect(page.getByRole('main')).toContainText('the leader, last');
+  await expect(page.getByRole('main')).toContainText(', the leader');
   await expect(page.getByRole('button', { name: 'Restart every member' })).toBeVisible();
   await expect(page.locator('#reason')).toHaveAttribute('required', '');
 });

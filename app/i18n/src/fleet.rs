@@ -124,14 +124,16 @@ impl Headline {
         let degraded = tally.count(Health::Degraded);
         let unknown = tally.count(Health::Unknown);
         let maintenance = tally.in_maintenance();
+        // As on the tile, this includes those that are fully healthy between two steps.
+        let changing = tally.changing.max(maintenance);
         let stopped = tally.count(Health::Stopped);
         match (tally.count(Health::NoQuorum), tally.count(Health::AtRisk)) {
             (0, 0) if degraded > 0 => Self::Degraded(degraded),
             (0, 0) if unknown > 0 && unknown == tally.all => Self::AllUnknown(unknown),
             (0, 0) if unknown > 0 => Self::Unknown(unknown),
             (0, 0) if tally.all == 0 => Self::Empty,
-            (0, 0) if maintenance == tally.all => Self::AllInMaintenance(maintenance),
-            (0, 0) if maintenance > 0 => Self::InMaintenance(maintenance),
+            (0, 0) if maintenance > 0 && changing == tally.all => Self::AllInMaintenance(changing),
+            (0, 0) if maintenance > 0 => Self::InMaintenance(changing),
             (0, 0) if stopped == tally.all => Self::AllStopped(stopped),
             (0, 0) if stopped > 0 => Self::Stopped(stopped),
             (0, 0) => Self::AllHealthy(tally.all),

@@ -74,7 +74,7 @@ fn health_labels_are_distinct() {
 #[test]
 fn steps_and_guards_name_members_by_id() {
     let step = Step::RestartMember { myid: 3, pod: "zk-orders-2".into(), uid: Uid::default(), leads: true };
-    assert_eq!((ENGLISH.plan.step)(&step), "Member 3 · zk-orders-2, the leader, last");
+    assert_eq!((ENGLISH.plan.step)(&step), "Member 3 · zk-orders-2, the leader");
     assert_eq!((ENGLISH.plan.guard)(&GuardFact::VoterDown { myid: 4, cause: None }), "Voter 4 is down.");
 }
 

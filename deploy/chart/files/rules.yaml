@@ -51,7 +51,7 @@ groups:
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_volume_ratio) > 0.7) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 60s
         labels: {severity: warning}
-        annotations: {"description":"Do: expand the volume, or turn on autopurge to remove old snapshots and logs.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Volume usage"}
+        annotations: {"description":"Do: free space, or expand the volume if its StorageClass allows that. Autopurge removes old snapshots and logs.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Volume usage"}
       - alert: ZooKeeperCpu
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_cpu_request_ratio) > 0.8) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s
@@ -81,7 +81,7 @@ groups:
         expr: '(min by (cluster, namespace, ensemble) (menagerie_member_volume_left_seconds) < 604800) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 900s
         labels: {severity: warning}
-        annotations: {"description":"Do: expand the volume, or turn on autopurge to remove old snapshots and logs.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Volume full soon"}
+        annotations: {"description":"Do: free space, or expand the volume if its StorageClass allows that. Autopurge removes old snapshots and logs.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Volume full soon"}
       - alert: ZooKeeperCertificate
         expr: '(min by (cluster, namespace, ensemble) (menagerie_member_certificate_left_seconds) < 1209600) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s

@@ -23,6 +23,8 @@ pub struct SecurityMessages {
     /// The headings for a client and its number of sessions.
     pub client_columns: [&'static str; 2],
     pub users: &'static str,
+    /// Stands for an empty list of users. Menagerie's own logins aren't listed there.
+    pub no_own_users: &'static str,
     pub users_note: &'static str,
     /// The headings for a user, its logins with their Secrets, and its buttons.
     pub user_columns: [&'static str; 3],

@@ -151,8 +151,8 @@ const fn advice(rule: Rule) -> &'static str {
             "排查泄漏连接的客户端，或调大容器的打开文件数上限。"
         ),
         Rule::Volume | Rule::VolumeFills => text!(
-            "expand the volume, or turn on autopurge to remove old snapshots and logs.",
-            "扩容存储卷，或开启 autopurge 清理旧的快照和日志。"
+            "free space, or expand the volume if its StorageClass allows that. Autopurge removes old snapshots and logs.",
+            "释放空间，或在 StorageClass 允许时扩容存储卷。autopurge 会清理旧的快照和日志。"
         ),
         Rule::Cpu | Rule::Memory => text!("raise the request in the pod template.", "在 Pod 模板中调大申请量。"),
         Rule::Connections => text!(

@@ -145,7 +145,7 @@ fn security(overview: &SecurityOverview) -> AnyView {
     ];
     let rows = choices.map(|(field, value)| ((text.label)(field).to_owned(), erased((text.choice)(field, value))));
     let users: Vec<&str> = security.users.keys().map(String::as_str).collect();
-    let users = if users.is_empty() { erased(Dash()) } else { erased(users.join(", ")) };
+    let users = if users.is_empty() { erased(text.no_own_users) } else { erased(users.join(", ")) };
     let expiry = source
         .zip(overview.certificate_expires_at)
         .map(|(source, at)| view! { <p class="soft">{(text.expiry)(source, &at.format_utc())}</p> });

@@ -49,7 +49,7 @@ async fn forms_keep_their_input_and_lead_to_the_request() {
     let request = TestServer::location(&mei.post(&restart, &form).await);
     assert!(request.starts_with("/requests/"), "{request}");
     let page = mei.get_text(&request).await;
-    assert!(page.contains("/withdraw\"") && !page.contains("/approve\"") && page.contains("the leader, last"), "{page}");
+    assert!(page.contains("/withdraw\"") && !page.contains("/approve\"") && page.contains(", the leader"), "{page}");
     let decline = format!("{request}/decline");
     assert!(TestServer::location(&server.post(&decline, &[("reason", " ")]).await).contains("problem=invalid"));
     assert_eq!(TestServer::location(&server.post(&decline, &[("reason", "not this week")]).await), request);

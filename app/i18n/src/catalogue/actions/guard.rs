@@ -206,8 +206,8 @@ fn note(fact: &GuardFact) -> Option<String> {
             )
         }
         GuardFact::ClientsConnected { clients: 1.. } => message!(
-            "Their sessions end, and they cannot reconnect while no member runs.",
-            "它们会失去会话，且在没有成员运行期间无法重新连接。"
+            "Their sessions end, and they cannot reconnect while no member runs. Menagerie itself counts as one for a minute after it has read znodes.",
+            "它们会失去会话，且在没有成员运行期间无法重新连接。Menagerie 读取 znode 后的一分钟内也算作一个客户端。"
         ),
         GuardFact::FieldOwned { .. } => message!("It would overwrite the change.", "它会把自己的值写回去。"),
         GuardFact::DataAtRisk(data) => data_at_risk::note(data),

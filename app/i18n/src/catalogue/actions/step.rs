@@ -17,7 +17,7 @@ pub(super) fn step(step: &Step) -> String {
         Step::Recheck => message!("Re-run the checks", "开始前再检查一次"),
         Step::RestartMember { myid, pod, leads: false, .. } => message!("Member {myid} · {pod}", "成员 {myid} · {pod}"),
         Step::RestartMember { myid, pod, leads: true, .. } => {
-            message!("Member {myid} · {pod}, the leader, last", "成员 {myid} · {pod}，Leader，最后")
+            message!("Member {myid} · {pod}, the leader", "成员 {myid} · {pod}，Leader")
         }
         Step::StartMember { myid, pod } => message!("Start member {myid} · {pod}, without a vote", "启动成员 {myid} · {pod}，暂无投票权"),
         Step::GiveVote { myid, others } if others.is_empty() => message!("Member {myid} gets its vote", "成员 {myid} 获得投票权"),

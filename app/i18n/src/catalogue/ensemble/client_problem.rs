@@ -41,9 +41,12 @@ pub fn fact(problem: ClientProblem) -> String {
             end()
         ),
         ClientProblem::Quota { kind, used, limit, is_rejecting } => {
+            let is_exceeded = used > limit;
             let [used, limit] = if kind.is_bytes() { [used, limit].map(bytes) } else { [thousands(used), count::znodes(limit)] };
             if is_rejecting {
                 message!("A quota rejects writes. It has {used} of {limit}.", "某个配额正在拒绝写入，已用 {used}，上限为 {limit}。")
+            } else if is_exceeded {
+                message!("A quota of {limit} is exceeded, with {used}.", "某个配额已超出，已用 {used}，上限为 {limit}。")
             } else {
                 message!("A quota has {used} of {limit}.", "某个配额已用 {used}，上限为 {limit}。")
             }
