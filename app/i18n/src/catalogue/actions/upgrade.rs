@@ -3,6 +3,7 @@ use menagerie_model::{
     ensemble::driver::DriverKind,
 };
 
+use super::super::{PUNCTUATION, ensemble::release};
 use crate::actions::upgrade::UpgradeMessages;
 
 pub const UPGRADE: UpgradeMessages = UpgradeMessages {
@@ -132,6 +133,9 @@ pub fn guard_note(fact: &UpgradeFact) -> Option<String> {
             )
         }
         UpgradeFact::VersionOffered { offered: false, .. } => UPGRADE.none_detail.into(),
+        UpgradeFact::TargetVersion { to, change: change @ (VersionChange::PatchDowngrade | VersionChange::Downgrade), .. } => {
+            PUNCTUATION.join(&[change_note(*change)?, &release::vulnerable(to)])
+        }
         UpgradeFact::TargetVersion { change, .. } => change_note(*change)?.into(),
         UpgradeFact::UpgradeUnsupported { driver } => (UPGRADE.managed_elsewhere)(*driver).into(),
         UpgradeFact::VersionOffered { .. } => return None,
