@@ -49,6 +49,7 @@ pub fn request_state(request: &ChangeRequest) -> (Shape, &'static str) {
             (state.into(), (text.state)(state))
         }
         (RequestState::Withdrawn, Some(bulk)) if bulk.items.iter().any(|item| item.operation.is_some()) => (Shape::Stopped, text.aborted),
+        (RequestState::Failed, Some(bulk)) if bulk.is_aborted() => (Shape::Stopped, text.aborted),
         (state, _) => (state.into(), (messages().request.state)(state)),
     }
 }

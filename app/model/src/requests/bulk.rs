@@ -50,6 +50,9 @@ pub struct BulkItem {
     /// The time of the next attempt, after one that had to wait.
     pub retry_at: Option<Timestamp>,
     pub operation: Option<OperationId>,
+    /// Whether it has failed only in that someone aborted its operation.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_aborted: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
@@ -109,6 +112,7 @@ impl BulkItem {
             cause: None,
             retry_at: None,
             operation: None,
+            is_aborted: false,
         }
     }
 
@@ -169,6 +173,11 @@ impl BulkChange {
         self.items.iter().find(|item| item.state.is_failure())
     }
 
+    /// Returns whether it was stopped by aborting operations, and nothing else went wrong.
+    pub fn is_aborted(&self) -> bool {
+        self.failure().is_some() && self.items.iter().all(|item| item.is_aborted || !item.state.is_failure())
+    }
+
     pub fn is_finished(&self) -> bool {
         !self.items.iter().any(|item| item.state == ItemState::Waiting || item.state.is_active())
     }
@@ -200,6 +209,7 @@ impl BulkChange {
         for item in &mut self.items {
             if let Some(row) = operations.iter().find(|row| item.operation.as_ref() == Some(&row.id)) {
                 item.state = row.state.into();
+                item.is_aborted = row.state == OperationState::Aborted;
             }
         }
     }

@@ -221,6 +221,7 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
     let bulk = start().await;
     services.operations().control_operation(&admin(), &bulk.operation(0).await.row.id, ControlRequest::Abort).await.unwrap();
     assert_eq!(bulk.wait_for([Failed, Cancelled, Cancelled]).await, RequestState::Failed);
+    assert!(bulk.change().await.is_aborted());
 
     // So does a rule that is saved while it runs.
     let bulk = start().await;

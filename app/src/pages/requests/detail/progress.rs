@@ -27,7 +27,7 @@ pub fn items(progress: &BulkProgress) -> Option<AnyView> {
 
 fn item_row(item: &BulkItem, is_canary: bool, operations: &[OperationRow]) -> AnyView {
     let text = &messages().bulk;
-    let state = item.state;
+    let (shape, label) = if item.is_aborted { (Shape::Stopped, text.aborted) } else { (item.state.into(), (text.state)(item.state)) };
     let steps = operations.iter().find(|row| item.operation.as_ref() == Some(&row.id)).map(messages().fleet.progress);
     let operation = item.operation.as_ref().map(|id| routes::operation(id).to_string());
     let cause = item.cause.as_ref().map(messages().request.cause);
@@ -39,7 +39,7 @@ fn item_row(item: &BulkItem, is_canary: bool, operations: &[OperationRow]) -> An
                 <span class="row end">
                     <span class="soft">{steps}</span>
                     {operation.map(|href| view! { <a href=href>{messages().request.open_operation}</a> })}
-                    <Badge shape=Shape::from(state) label=(text.state)(state)/>
+                    <Badge shape label/>
                 </span>
             </div>
             {cause.map(|cause| view! { <p class="soft">{cause}</p> })}

@@ -36,8 +36,17 @@ impl FrozenBulk {
         frozen
             .edit(|request| {
                 let Subject::Operation { ensemble, uid, intent, warnings } = request.subject.clone() else { panic!("{request:?}") };
-                let item =
-                    BulkItem { ensemble, uid, intent, warnings, state: ItemState::Waiting, cause: None, retry_at: None, operation: None };
+                let item = BulkItem {
+                    ensemble,
+                    uid,
+                    intent,
+                    warnings,
+                    is_aborted: false,
+                    state: ItemState::Waiting,
+                    cause: None,
+                    retry_at: None,
+                    operation: None,
+                };
                 request.subject = Subject::Bulk(BulkChange { action: ActionKind::Create, concurrency: 1, items: vec![item], paused: None });
             })
             .await;
