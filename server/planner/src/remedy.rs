@@ -14,7 +14,7 @@ use menagerie_model::{
     actions::{
         ActionKind,
         create::VersionOffer,
-        remedy::{Purpose, Remedy},
+        remedy::{Purpose, Remedy, lacks_cure},
     },
     ensemble::{
         client_problem::{ClientProblem, Growing, Refusal},
@@ -27,7 +27,7 @@ use menagerie_model::{
 };
 
 use self::kubectl::Kubectl;
-use super::{configure, context::PlanContext, pod_template, replace, upgrade::deployed};
+use super::{adopt, configure, context::PlanContext, pod_template, replace, scale, upgrade::deployed};
 
 pub use self::{alert::for_alert, version::manual_upgrade};
 
@@ -47,7 +47,23 @@ pub fn for_finding(
         return for_clients.into_iter().chain(action).collect();
     }
     let command = needs_command.then(|| possible_command(cx, command(cx, finding, versions), &finding.faulty_members(), is_available));
-    action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect()
+    let mut remedies: Vec<Remedy> = action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect();
+    let adoption = Remedy::Action(ActionKind::Adopt);
+    if lacks_cure(finding, &remedies) && needs_adoption(cx, finding, versions) && is_available(&adoption) {
+        remedies.insert(0, adoption);
+    }
+    remedies
+}
+
+/// Returns whether the action that fixes the finding is unsupported until the ensemble is adopted.
+fn needs_adoption(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> bool {
+    let blocker = match actions(cx, finding, versions).first().and_then(Remedy::action) {
+        Some(ActionKind::Scale) => scale::blocker(cx),
+        Some(ActionKind::PodTemplate) => pod_template::blocker(cx),
+        Some(ActionKind::Configure) => configure::blocker(cx),
+        _ => None,
+    };
+    adopt::is_adoptable(cx.status) && is_unsupported(cx, blocker)
 }
 
 /// Returns the pages that lead to the znode or the client behind a finding. No command of kubectl would help there.

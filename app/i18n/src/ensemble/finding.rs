@@ -36,6 +36,8 @@ pub struct FindingMessages {
     pub add_version_advice: fn(&str) -> String,
     /// Puts a possible step before the advice that it is given, which calls for a change that the user can't plan now.
     pub blocked_advice: fn(&str) -> String,
+    /// The same, where an adoption makes the change possible.
+    pub adoption_advice: fn(&str) -> String,
     /// These replace the advice for a fault when their action is possible.
     pub expand_advice: &'static str,
     pub replace_advice: &'static str,
@@ -94,6 +96,7 @@ impl FindingMessages {
             (Some(Remedy::Command(Purpose::ListImages, _)), Some(version)) => (self.add_version_advice)(version),
             (_, Some(version)) => (self.upgrade_advice)(version),
             (Some(Remedy::ReplaceMember(_)), _) if finding.is_data_difference() => self.replace_diverged_advice.to_owned(),
+            (Some(Remedy::Action(ActionKind::Adopt)), _) => (self.adoption_advice)((self.advice)(finding)),
             _ if lacks_cure(finding, remedies) => (self.blocked_advice)((self.advice)(finding)),
             _ if !needs_other_volume => return None,
             (Some(Remedy::ReplaceMember(_)), _) => self.replace_advice.to_owned(),

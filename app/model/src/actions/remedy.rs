@@ -105,6 +105,11 @@ pub fn lacks_cure(finding: &Finding, remedies: &[Remedy]) -> bool {
         | Finding::Stopped { .. } => true,
         _ => false,
     };
-    let makes_change = |remedy: &Remedy| remedy.action().is_some() || matches!(remedy, Remedy::Command(purpose, _) if purpose.is_write());
+    let makes_change = |remedy: &Remedy| match remedy {
+        // It only makes the change possible.
+        Remedy::Action(ActionKind::Adopt) => false,
+        Remedy::Command(purpose, _) => purpose.is_write(),
+        _ => remedy.action().is_some(),
+    };
     needs_change && !remedies.is_empty() && !remedies.iter().any(makes_change)
 }

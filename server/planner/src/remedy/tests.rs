@@ -3,7 +3,6 @@ mod samples;
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    actions::remedy::lacks_cure,
     alerts::{Alert, Evidence, Rule},
     ensemble::{
         driver::{DriverKind, RolloutBlocker},
@@ -52,6 +51,15 @@ fn cure_is_lacking_only_if_no_remedy_makes_the_change() {
     assert!(!lacks_cure(&Finding::NoLeader, &without_actions(&Finding::NoLeader)), "its advice is to read logs");
     let frozen = Finding::Faulty { members: vec![1], fault: ServerFault::Suspended };
     assert!(!lacks_cure(&frozen, &without_actions(&frozen)), "a signal needs no plan");
+}
+
+#[test]
+fn adoption_is_offered_if_it_unlocks_the_cure() {
+    let adoption = Remedy::Action(ActionKind::Adopt);
+    let remedies = |example: Example, finding| for_finding(&example.context(), finding, &versions(), &|remedy| *remedy == adoption);
+    assert_eq!(remedies(ensemble(1).third_party(), &Finding::SingleMember).first(), Some(&adoption));
+    assert!(!remedies(ensemble(1), &Finding::SingleMember).contains(&adoption));
+    assert!(!remedies(ensemble(3).third_party(), &Finding::NoLeader).contains(&adoption));
 }
 
 #[test]

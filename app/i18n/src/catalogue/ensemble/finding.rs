@@ -54,6 +54,9 @@ pub const FINDINGS: FindingMessages = FindingMessages {
             "你现在无法在 Menagerie 中进行此变更，请先查看是什么阻止了它。然后{advice}"
         )
     },
+    adoption_advice: |advice| {
+        message!("adopt the ensemble, so that Menagerie can change it. Then {advice}", "请先接管该集群，Menagerie 才能变更它。然后{advice}")
+    },
     expand_advice: text!("expand the volume.", "扩大卷。"),
     replace_diverged_advice: text!(
         "don't restart anything, which could spread its data. Replace that member.",
