@@ -16,11 +16,13 @@ pub struct Authority {
     dir: TempDir,
     /// The CA certificate, in PEM.
     pub certificate: String,
+    /// How long the certificates that it issues are valid. If negative, they have expired.
+    pub days: i32,
 }
 
 impl Authority {
     pub fn new() -> Self {
-        let mut this = Self { dir: tempfile::tempdir().expect("a folder"), certificate: String::new() };
+        let mut this = Self { dir: tempfile::tempdir().expect("a folder"), certificate: String::new(), days: 30 };
         fs::write(this.dir.path().join("leaf"), "basicConstraints=CA:FALSE\n").expect("a file");
         this.openssl(&["req", "-x509", "-days", "30", "-subj", "/CN=authority", "-keyout", "own.key", "-out", "own.crt"], &KEY_ARGS);
         this.certificate = this.read_file("own.crt");
@@ -32,7 +34,8 @@ impl Authority {
         let subject = format!("/CN={name}");
         let [key, request, certificate] = ["key", "csr", "crt"].map(|kind| format!("{name}.{kind}"));
         self.openssl(&["req", "-subj", &subject, "-keyout", &key, "-out", &request], &KEY_ARGS);
-        let sign_args = ["x509", "-req", "-days", "30", "-CA", "own.crt", "-CAkey", "own.key", "-CAcreateserial", "-extfile", "leaf"];
+        let days = self.days.to_string();
+        let sign_args = ["x509", "-req", "-days", &days, "-CA", "own.crt", "-CAkey", "own.key", "-CAcreateserial", "-extfile", "leaf"];
         self.openssl(&sign_args, &["-in", &request, "-out", &certificate]);
         self.read_file(&key) + &self.read_file(&certificate)
     }

@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, time::Duration};
 use menagerie_core::error::LogError;
 use menagerie_kubernetes::{Cluster, PodPort, Tls};
 use menagerie_model::{
-    EnsembleName, Member,
+    EnsembleName, Member, Timestamp,
     ensemble::security::{CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
 };
 use menagerie_zookeeper::{
@@ -54,7 +54,7 @@ impl ZnodeService {
             let access = match known.iter().find(|(other, _)| *other == security) {
                 Some((_, access)) => access.clone(),
                 None => {
-                    let access = required_access(&cluster, name, security).await;
+                    let access = required_access(&cluster, name, security, self.clock.now()).await;
                     known.push((security, access.clone()));
                     access
                 }
@@ -75,7 +75,7 @@ impl ZnodeService {
     /// Of the users' passwords, it tries those that `before` lacks.
     pub async fn verify_access(&self, name: &EnsembleName, member: &Member, before: &Security, security: &Security) -> Vec<(String, bool)> {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return vec![(name.cluster.clone(), false)] };
-        let required = required_access(&cluster, name, security).await;
+        let required = required_access(&cluster, name, security, self.clock.now()).await;
         let resolve = async |transport, sasl| {
             let (host, endpoint) = self.resolve_host(name, member, transport).await?;
             Some(Hosts { hosts: vec![Host { sasl, ..host }], resources: Box::new(endpoint) })
@@ -123,16 +123,24 @@ async fn serves_plaintext(cluster: &Cluster, port: &PodPort) -> bool {
     !matches!(four_letter::srvr(stream, PLAINTEXT_TIMEOUT).await, Err(CommandError::UnexpectedEof(0) | CommandError::Io(_)))
 }
 
-async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security) -> MemberAccess {
+async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security, now: Timestamp) -> MemberAccess {
     let mut access = MemberAccess::default();
     // Also while the plaintext port is open, because Menagerie's sessions carry passwords and data.
-    if let Some(source) = security.certificate_source() {
+    if let Some(source) = security.certificate_source()
+        && !(security.allows_plaintext() && has_expired(cluster, name, source, now).await)
+    {
         access.transport = tls_transport(cluster, name, source).await;
     }
     if security.requires_sasl {
         access.sasl = sasl_login(cluster, name, MENAGERIE_USER, security.super_user.current).await;
     }
     access
+}
+
+/// Asks Kubernetes and not the member, so that nobody on the network can force a session onto the plaintext port.
+async fn has_expired(cluster: &Cluster, name: &EnsembleName, source: &CertificateSource, now: Timestamp) -> bool {
+    let validity = cluster.certificate_validity(name, source).await.ok_or_debug("could not read the members' certificate");
+    validity.flatten().is_some_and(|validity| validity.until < now)
 }
 
 async fn tls_transport(cluster: &Cluster, name: &EnsembleName, source: &CertificateSource) -> Option<(u16, Tls)> {

@@ -87,6 +87,17 @@ async fn members_move_to_another_authority_and_reload_its_secret() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn expired_certificate_does_not_lock_menagerie_out_of_the_plaintext_port() {
+    let fixture = Fixture::new(1, json!({})).await;
+    let mut authority = Authority::new();
+    fixture.write_certificate("company", &authority, &authority);
+    fixture.change(json!({"tls": "secret/company"})).await;
+    authority.days = -1;
+    fixture.wait_until_served(&fixture.write_certificate("company", &authority, &authority)).await;
+    fixture.assert_menagerie_has_access().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn no_member_restarts_before_cert_manager_has_issued() {
     let fixture = Fixture::new(1, json!({})).await;
     install_kind("cert-manager.io", "Certificate");
