@@ -11,7 +11,10 @@ beta() { "$LOCAL/node.sh" kubectl "$(node_of beta)" "$@"; }
 written() {
   local cluster=$1 name
   shift
-  for name in "$@"; do "$cluster" apply -f "$REPO/end2end/demo/zk-$name.yaml" || return; done
+  for name in "$@"; do
+    if [ -n "$("$cluster" get statefulset -A --field-selector "metadata.name=zk-$name" -o name)" ]; then continue; fi
+    "$cluster" apply -f "$REPO/end2end/demo/zk-$name.yaml" || return
+  done
 }
 
 # serving: until those do. A member that is broken on purpose is not waited for.
