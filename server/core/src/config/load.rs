@@ -24,7 +24,7 @@ impl ClusterConfig {
 }
 
 /// The top-level keys.
-const KEYS: [&str; 22] = [
+const KEYS: [&str; 23] = [
     "listen",
     "metrics_listen",
     "public_url",
@@ -45,6 +45,7 @@ const KEYS: [&str; 22] = [
     "backup",
     "history",
     "alerts",
+    "mail",
     "prometheus",
     "log",
 ];
@@ -129,7 +130,7 @@ mod tests {
             Environment::new(variables, |first| KEYS.contains(&first)).extract(Figment::new(), |figment| figment).unwrap()
         };
         // Setting a key of these tables would create the table.
-        let is_optional = |key: &str| key.starts_with("alerts.receivers.") || key.starts_with("backup.s3.");
+        let is_optional = |key: &str| ["alerts.receivers.", "backup.s3.", "mail."].iter().any(|table| key.starts_with(table));
         let explicit: Vec<_> =
             rows.iter().copied().filter(|(key, default)| !default.is_empty() && !is_optional(key)).chain(required.clone()).collect();
         let mut documented = load(&explicit);
@@ -139,5 +140,14 @@ mod tests {
         defaults.versions.truncate(1);
         documented.versions.truncate(1);
         assert_eq!(format!("{documented:?}"), format!("{defaults:?}"));
+    }
+
+    #[test]
+    fn every_key_can_come_from_the_environment() {
+        // The error for an unknown key lists the known ones.
+        let error = serde_json::from_str::<Config>(r#"{"unknown": 1}"#).unwrap_err().to_string();
+        let known: Vec<&str> = error.split('`').skip(3).step_by(2).collect();
+        assert_eq!(known.len(), KEYS.len(), "{error}");
+        assert!(known.iter().all(|key| KEYS.contains(key)), "{error}");
     }
 }
