@@ -3,6 +3,7 @@
 
 mod access;
 mod actions;
+mod addresses;
 mod alerts;
 mod audit;
 mod backups;

@@ -32,6 +32,7 @@ use menagerie_view::{
         security::{SecurityPage, form::SecurityForm},
         settings::form::ConfigureForm,
     },
+    addresses::AddressesPage,
     alerts::{
         list::AlertQuery,
         page::{AlertsPage, ReceiversPage, RulesPage},
@@ -132,6 +133,7 @@ reads! {
     "get_company" => fn get_oidc(query: OidcQuery) -> Result<OidcPage, AppError>;
     /// Lists the clusters with their connections.
     "get_cluster_connections" => fn get_cluster_connections() -> Result<ConnectionsPage, AppError>;
+    "get_addresses" => fn get_addresses() -> Result<AddressesPage, AppError>;
     /// Lists the credentials for ensembles.
     "get_credentials" => fn get_credentials() -> Result<CredentialsPage, AppError>;
     /// Lists the user's own web sessions.

@@ -5,7 +5,8 @@
 //! - Every route has a defined outcome for every role, inside and outside its scope.
 
 pub mod access;
-pub mod alerts;
+pub mod addresses;
+mod alerts;
 pub mod assets;
 mod backups;
 mod base;
@@ -108,6 +109,10 @@ pub fn router(state: AppState) -> Router {
         .route("/access/bindings/{id}/remove", post(access::unbind))
         .route("/access/company", post(access::oidc::add_rule))
         .route("/access/company/{id}/{change}", post(access::oidc::change_rule))
+        .route("/addresses", post(addresses::save))
+        .route("/addresses/remove", post(addresses::remove))
+        .route("/addresses/allow", post(addresses::allow))
+        .route("/addresses/disallow", post(addresses::disallow))
         .route("/clusters", post(clusters::save))
         .route("/clusters/remove", post(clusters::remove))
         .route("/access/credentials", post(access::credentials::add))

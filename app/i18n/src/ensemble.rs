@@ -95,6 +95,8 @@ pub struct EnsembleMessages {
     pub recognised_by_text: fn(&[Evidence]) -> String,
     /// Takes the blocked actions and the first reason that blocks them.
     pub blocked: fn(&[ActionKind], &str) -> String,
+    /// Says why an ensemble outside Kubernetes has no actions.
+    pub by_address: &'static str,
     pub unsupported: fn(&[ActionKind]) -> String,
     pub not_granted: fn(&[ActionKind]) -> String,
     pub column: MemberColumnMessages,
@@ -121,6 +123,7 @@ pub struct SpareVolumeMessages {
 pub struct MemberColumnMessages {
     pub member: &'static str,
     pub role: &'static str,
+    pub address: &'static str,
     pub pod: &'static str,
     pub zxid: &'static str,
     pub behind: &'static str,

@@ -14,6 +14,7 @@
 
 pub mod access;
 mod actions;
+pub mod addresses;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
@@ -99,6 +100,7 @@ pub struct Excerpts {
 /// The messages of all other pages. [`OverviewMessages`] dereferences to them.
 pub struct PageMessages {
     pub team: self_service::team::TeamMessages,
+    pub addresses: addresses::AddressMessages,
     pub clusters: clusters::ClusterMessages,
     pub access: access::AccessMessages,
     pub destinations: fleet::destinations::DestinationMessages,

@@ -70,6 +70,7 @@ impl Rejection {
             "not_requester" => AppError::NotRequester,
             "too_many_requests" => AppError::TooManyRequests { max: menagerie_model::requests::MAX_OPEN_PER_ACCOUNT },
             "not_now" => AppError::InvalidState,
+            "not_in_kubernetes" => AppError::NotInKubernetes,
             "cannot_record" => AppError::CannotRecord,
             "internal" => AppError::Internal { request_id: form.request.clone() },
             "signed_out" => AppError::SignedOut,

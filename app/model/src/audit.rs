@@ -66,6 +66,12 @@ pub enum AuditAction {
     /// Adds a Kubernetes cluster, or changes its connection.
     SetCluster,
     RemoveCluster,
+    /// Adds an ensemble by its address, or changes that.
+    SetAddress,
+    RemoveAddress,
+    /// Adds an entry to the list of addresses at which such ensembles may be.
+    AllowAddress,
+    DisallowAddress,
     /// Change the ZooKeeper version.
     Upgrade,
     /// Stop every member.

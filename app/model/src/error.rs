@@ -92,6 +92,8 @@ pub enum AppError {
     NoCluster {
         cluster: String,
     },
+    /// The ensemble is known only by its address, and this needs Kubernetes.
+    NotInKubernetes,
     /// There is no such OpenSaola package.
     NoPackage {
         package: String,
@@ -282,7 +284,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 61] = [
+    pub const KINDS: [&'static str; 62] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -299,6 +301,7 @@ impl AppError {
         "no_ensemble",
         "no_operation",
         "no_cluster",
+        "not_in_kubernetes",
         "no_package",
         "no_operator",
         "no_page",
@@ -381,6 +384,7 @@ impl AppError {
             | AppError::BackupBlocked { .. }
             | AppError::PlatformRefused { .. }
             | AppError::InvalidState
+            | AppError::NotInKubernetes
             | AppError::ApprovalRequired
             | AppError::OutsideWindow { .. }
             | AppError::WrongRequestState { .. }

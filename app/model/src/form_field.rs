@@ -12,6 +12,7 @@ use crate::{
         settings::{SettingError, SettingKey},
         size::SizeError,
     },
+    addresses::AddressError,
     alerts::receiver::ReceiverError,
     clusters::ConnectionError,
     ensemble::driver::DriverKind,
@@ -141,6 +142,10 @@ pub enum Field {
     ApiServer,
     CertificateAuthority,
     BearerToken,
+    ConnectString,
+    AddressGroup,
+    AdminPort,
+    AllowedAddress,
     Bulk(BulkField),
     Security(SecurityField),
 }
@@ -221,6 +226,10 @@ impl Field {
             Field::ApiServer => "server",
             Field::CertificateAuthority => "certificateAuthority",
             Field::BearerToken => "token",
+            Field::ConnectString => "connectString",
+            Field::AddressGroup => "group",
+            Field::AdminPort => "adminPort",
+            Field::AllowedAddress => "pattern",
             Field::Policy(field) => field.key(),
         }
     }
@@ -406,6 +415,7 @@ pub enum FieldError {
     /// Invalid value for a field of a policy.
     Policy(PolicyError),
     Connection(ConnectionError),
+    Address(AddressError),
     /// Invalid selection for a bulk change.
     Bulk(BulkError),
     /// Invalid input for a znode.

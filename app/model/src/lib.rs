@@ -9,6 +9,7 @@
 
 pub mod access;
 pub mod actions;
+pub mod addresses;
 pub mod alerts;
 pub mod audit;
 pub mod backups;

@@ -7,6 +7,7 @@
 
 mod access;
 mod actions;
+pub mod addresses;
 pub mod alerts;
 pub mod backups;
 pub mod base;
@@ -52,6 +53,7 @@ pub use actions::{
     DELETE_VOLUMES, action, api_action, configure, configure_with, create, delete, delete_choice, expand_volumes, plan, pod_template,
     pod_template_with, replace, restart, restart_by, restart_member, scale, scale_with_observers, security, stop, upgrade,
 };
+pub use addresses::{addresses, allow_address, disallow_address, remove_address};
 pub use alerts::{
     acknowledge, alert_rules, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, problems, receiver_form, receivers,
     remove_host, remove_receiver, remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,

@@ -23,7 +23,9 @@ pub enum Area {
 impl Area {
     pub fn of(path: &str) -> Option<Self> {
         Some(match segments(path, 0) {
-            ["alerts", "receivers"] | ["settings" | "clusters" | "teams" | "policies" | "access" | "packages", _] => Self::Settings,
+            ["alerts", "receivers"] | ["settings" | "clusters" | "addresses" | "teams" | "policies" | "access" | "packages", _] => {
+                Self::Settings
+            }
             ["" | "ensembles" | "create" | "objects" | "views" | "what-if", _] => Self::Fleet,
             ["problems" | "findings" | "alerts", _] => Self::Problems,
             ["changes" | "requests" | "operations" | "bulk", _] => Self::Changes,
@@ -88,6 +90,7 @@ pub fn configured_versions() -> Href {
 pub fn settings_section(section: SettingsSection) -> Href {
     match section {
         SettingsSection::Clusters => crate::clusters(&Default::default()),
+        SettingsSection::Addresses => crate::addresses(&Default::default()),
         SettingsSection::Teams => crate::teams(),
         SettingsSection::Accounts => crate::users(&Default::default()),
         SettingsSection::OwnAccess => crate::tokens(),
@@ -100,6 +103,7 @@ pub fn is_in_section(path: &str, section: SettingsSection) -> bool {
     matches!(
         (section, segments(path, 0)),
         (SettingsSection::Clusters, ["clusters", _])
+            | (SettingsSection::Addresses, ["addresses", _])
             | (SettingsSection::Teams, ["teams" | "policies", _])
             | (SettingsSection::Accounts | SettingsSection::OwnAccess, ["access", _])
             | (SettingsSection::Receivers, ["alerts", "receivers"])

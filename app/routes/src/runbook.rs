@@ -134,6 +134,7 @@ impl Runbook {
             | Finding::ServiceShared { .. }
             | Finding::Stopped { .. } => Self::Membership,
             Finding::TlsOnly { .. }
+            | Finding::Address { .. }
             | Finding::MemberUnreachable { .. }
             | Finding::LeaderUnreachable
             | Finding::KubernetesUnreachable { .. } => Self::Unreachable,

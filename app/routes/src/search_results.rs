@@ -49,6 +49,7 @@ fn global_page(page: GlobalPage, cluster: &str) -> Href {
         GlobalPage::Packages => crate::packages(),
         GlobalPage::Publish => crate::publish(cluster),
         GlobalPage::NewOperator => crate::new_operator(&OperatorForm { cluster: cluster.into(), ..Default::default() }),
+        GlobalPage::Addresses => crate::addresses(&Default::default()),
         GlobalPage::Clusters => crate::clusters(&Default::default()),
         GlobalPage::Objects => crate::objects(),
         GlobalPage::Views => crate::views(),

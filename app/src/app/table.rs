@@ -87,6 +87,7 @@ pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/teams/home", Page::TeamHome),
     ("/settings", Page::Installation),
     ("/clusters", Page::Clusters),
+    ("/addresses", Page::Addresses),
     ("/what-if", Page::WhatIf),
     ("/views", Page::Views),
     ("/search", Page::Search),

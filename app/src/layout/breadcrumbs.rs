@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_view::{
-    fleet::{FleetQuery, object_action::ObjectAction},
+    fleet::{FleetQuery, installation::SettingsSection, object_action::ObjectAction},
     self_service::policy_form::PoliciesQuery,
     znodes::{ZnodeQuery, change::action::ZnodeAction},
 };
@@ -70,6 +70,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["teams"] => vec![settings(), last(text.teams)],
         ["teams", "home"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().team.team)],
         ["clusters"] => vec![settings(), last(text.clusters)],
+        ["addresses"] => vec![settings(), last((text.settings_section)(SettingsSection::Addresses))],
         ["what-if"] => vec![fleet(), last(messages().what_if.title)],
         ["views"] => vec![fleet(), last(messages().fleet.views.title)],
         ["objects"] => vec![fleet(), last(messages().objects.title)],

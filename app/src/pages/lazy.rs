@@ -132,6 +132,7 @@ lazy_pages! {
         access::tokens => Tokens,
         access::users => Access,
         access::why => Why,
+        addresses => Addresses,
         audit => Audit,
         audit => EnsembleAudit,
         clusters => Clusters,

@@ -6,6 +6,7 @@
 
 pub mod access;
 pub mod actions;
+pub mod addresses;
 pub mod age;
 pub mod alerts;
 pub mod audit;

@@ -7,6 +7,7 @@
 
 mod access;
 mod actions;
+mod addresses;
 mod alerts;
 mod audit;
 mod backups;
@@ -180,6 +181,12 @@ fn endpoints() -> Vec<Endpoint> {
         route!(access::group_rules::enforce),
         route!(access::group_rules::suspend),
         route!(access::group_rules::remove),
+        route!(addresses::list),
+        route!(addresses::save),
+        route!(addresses::remove),
+        route!(addresses::list_allowed),
+        route!(addresses::allow),
+        route!(addresses::disallow),
         route!(clusters::connections::list),
         route!(clusters::connections::save),
         route!(clusters::connections::remove),

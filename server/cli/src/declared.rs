@@ -1,4 +1,4 @@
-//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, backups and their schedules in YAML files.
+//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, backups and their schedules in YAML files.
 //!
 //! # Invariants
 //!
@@ -6,6 +6,7 @@
 //! - Nothing is deleted because a file leaves it out.
 //! - Secrets are neither in files nor in the output.
 
+mod address;
 mod backups;
 mod binding;
 mod ensemble;

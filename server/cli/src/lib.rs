@@ -5,6 +5,7 @@
 
 mod access;
 mod actions;
+mod addresses;
 mod alerts;
 mod backups;
 mod client;
@@ -30,6 +31,7 @@ use std::path::PathBuf;
 
 pub use access::Roles;
 pub use actions::{Change, Confirm};
+pub use addresses::Addresses;
 pub use alerts::ReceiverCommand;
 pub use backups::Backups;
 use clap::{Args, Subcommand, ValueEnum};
@@ -131,6 +133,9 @@ pub enum ClientCommand {
     /// Manage Kubernetes clusters.
     #[command(subcommand)]
     Clusters(Clusters),
+    /// Manage ensembles outside Kubernetes, which are known by their address.
+    #[command(subcommand)]
+    Addresses(Addresses),
     /// List, show, change or delete policies.
     #[command(subcommand)]
     Policies(Policies),

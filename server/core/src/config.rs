@@ -64,9 +64,12 @@ pub struct Config {
     /// Directory of static assets (`pkg/menagerie.js` etc.) to serve instead of the embedded ones.
     #[serde(default)]
     pub site_root: Option<PathBuf>,
-    /// Kubernetes clusters to show.
+    /// Kubernetes clusters to show. Administrators can add further ones in the console, and [ensembles by address](../ensembles/addresses.md).
     #[serde(default)]
     pub clusters: Vec<ClusterConfig>,
+    /// The ensembles that `menagerie local --zookeeper` names.
+    #[serde(skip)]
+    pub local_addresses: Vec<crate::addresses::EnsembleAddress>,
     /// The account to create if none exists.
     #[serde(default)]
     pub first_admin: Option<FirstAdminConfig>,

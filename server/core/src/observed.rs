@@ -1,6 +1,7 @@
 //! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to the fleet state, which evaluates it.
 //! Performs no I/O.
 
+mod addresses;
 pub mod canary;
 mod inspection;
 pub mod join;
@@ -31,6 +32,7 @@ use menagerie_model::{
 };
 use tokio::time::Instant;
 
+pub use addresses::{Addresses, Endpoint};
 pub use inspection::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 pub use mismatches::{DigestMismatches, MismatchTrend, SettledCount};
 pub use mounts::{Directories, Mount, Mounts};
@@ -115,6 +117,8 @@ pub struct ObservedEnsemble {
     pub formed: Option<bool>,
     /// The Secret with the super-user's password, for ensembles created by Menagerie.
     pub super_secret: Option<String>,
+    /// Set for an ensemble outside Kubernetes. Each of its members has the facts of a running pod, so that it is polled like one.
+    pub addresses: Option<Arc<Addresses>>,
     /// Newest first, at most [`MAX_EVENTS`].
     pub events: Vec<Arc<KubeEvent>>,
     pub seen_at: Timestamp,
@@ -123,7 +127,12 @@ pub struct ObservedEnsemble {
 impl ObservedEnsemble {
     /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
     pub fn started_at(&self) -> Option<Timestamp> {
-        if self.stateful_set.is_some() { self.created_at } else { None }
+        if self.stateful_set.is_some() || self.addresses.is_some() { self.created_at } else { None }
+    }
+
+    /// Returns a member's client port. Only outside Kubernetes can it differ between members.
+    pub fn client_port_of(&self, pod: &str) -> u16 {
+        self.addresses.as_ref().and_then(|addresses| addresses.member(pod)).map_or(self.client_port, |endpoint| endpoint.port)
     }
 }
 

@@ -7,9 +7,10 @@ pub(crate) mod contexts;
 use std::{collections::BTreeMap, sync::Arc};
 
 use menagerie_core::config::ClusterConfig;
+use menagerie_model::addresses::BY_ADDRESS;
 use parking_lot::RwLock;
 
-use super::Cluster;
+use super::{Cluster, MemberRoute};
 
 type ByName = BTreeMap<String, Arc<Cluster>>;
 
@@ -41,6 +42,11 @@ impl Clusters {
 
     pub fn find(&self, name: &str) -> Option<Arc<Cluster>> {
         self.configured.iter().find(|cluster| cluster.name() == name).cloned().or_else(|| self.added.read().as_ref()?.get(name).cloned())
+    }
+
+    /// Returns the way to the members of the ensembles that have this cluster in their name.
+    pub fn route(&self, cluster: &str) -> Option<MemberRoute> {
+        if cluster == BY_ADDRESS { Some(MemberRoute::Direct) } else { self.find(cluster).map(MemberRoute::Cluster) }
     }
 
     /// Replaces the added clusters. The caller runs their watches.

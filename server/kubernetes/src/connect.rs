@@ -5,6 +5,7 @@
 
 mod bridge;
 mod forward;
+mod route;
 mod trial;
 
 use std::{
@@ -27,8 +28,8 @@ use tokio::{
 };
 use tracing::debug;
 
-pub use self::bridge::Tls;
 use self::{bridge::Bridge, trial::TrialStream};
+pub use self::{bridge::Tls, route::MemberRoute};
 use super::{Cluster, permissions::PORT_FORWARD};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
@@ -120,9 +121,11 @@ impl Cluster {
         let on_trial = self.transports.get(target).filter(|choice| choice.is_on_trial);
         match (self.transport(target), on_trial) {
             (None, _) => self.detect_transport(target).await,
-            (Some(Transport::Direct), None) => connect_direct(target).await,
+            (Some(Transport::Direct), None) => connect_direct(target, CONNECT_TIMEOUT).await,
             (Some(Transport::PortForward), None) => self.forward(target, Duration::ZERO).await,
-            (Some(Transport::Direct), Some(_)) => Ok(self.on_trial(target, Transport::Direct, connect_direct(target).await?)),
+            (Some(Transport::Direct), Some(_)) => {
+                Ok(self.on_trial(target, Transport::Direct, connect_direct(target, CONNECT_TIMEOUT).await?))
+            }
             (Some(Transport::PortForward), Some(_)) => self.try_forward(target).await,
         }
     }
@@ -141,7 +144,7 @@ impl Cluster {
             }
         }
         self.transports.insert(target, Transport::Direct, false);
-        connect_direct(target).await
+        connect_direct(target, CONNECT_TIMEOUT).await
     }
 
     fn on_trial(&self, target: &PodPort, transport: Transport, stream: Box<dyn MemberStream>) -> Box<dyn MemberStream> {
@@ -163,26 +166,16 @@ impl Cluster {
         if transport == Transport::Direct {
             return Ok(MemberEndpoint { address: socket_addr(&target)?, _bridge: None });
         }
-        self.bridge(target, None).await
+        MemberRoute::Cluster(self.clone()).bridge(target, None).await
     }
 
     /// Connects to the pod's address. Returns `None` if that fails, or if members are only reached by port-forward.
     pub async fn open_directly(&self, target: &PodPort) -> Option<Box<dyn MemberStream>> {
         if self.transport(target) == Some(Transport::Direct) {
-            connect_direct(target).await.ok_or_debug("could not connect to a member directly")
+            connect_direct(target, CONNECT_TIMEOUT).await.ok_or_debug("could not connect to a member directly")
         } else {
             None
         }
-    }
-
-    /// Returns a plaintext loopback endpoint that forwards to a TLS port.
-    pub async fn tls_endpoint(self: &Arc<Self>, target: PodPort, tls: Tls) -> Result<MemberEndpoint, ConnectError> {
-        self.bridge(target, Some(tls)).await
-    }
-
-    async fn bridge(self: &Arc<Self>, target: PodPort, tls: Option<Tls>) -> Result<MemberEndpoint, ConnectError> {
-        let bridge = Bridge::open(self.clone(), target, tls).await.map_err(|error| ConnectError::NoRoute(error.to_string()))?;
-        Ok(MemberEndpoint { address: bridge.address, _bridge: Some(bridge) })
     }
 
     fn transport(&self, target: &PodPort) -> Option<Transport> {
@@ -197,7 +190,7 @@ impl Cluster {
     ///
     /// A refused connection comes from the pod, so it also proves the route. A missing pod proves nothing.
     async fn detect_transport(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
-        let direct_result = connect_direct(target).await;
+        let direct_result = connect_direct(target, CONNECT_TIMEOUT).await;
         if matches!(direct_result, Ok(_) | Err(ConnectError::Refused)) {
             self.transports.insert(target, Transport::Direct, true);
             return direct_result.map(|stream| self.on_trial(target, Transport::Direct, stream));
@@ -231,8 +224,8 @@ fn socket_addr(target: &PodPort) -> Result<SocketAddr, ConnectError> {
     Ok(SocketAddr::new(ip, target.port))
 }
 
-async fn connect_direct(target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
-    match timeout(CONNECT_TIMEOUT, TcpStream::connect(socket_addr(target)?)).await {
+async fn connect_direct(target: &PodPort, time_limit: Duration) -> Result<Box<dyn MemberStream>, ConnectError> {
+    match timeout(time_limit, TcpStream::connect(socket_addr(target)?)).await {
         Ok(Ok(stream)) => {
             // Requests are small, so Nagle's algorithm could delay the second one until an ACK.
             drop(stream.set_nodelay(true));

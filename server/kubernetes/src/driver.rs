@@ -152,7 +152,7 @@ pub(crate) fn driver(kind: DriverKind) -> &'static dyn Driver {
     match kind {
         DriverKind::OpenSaola => &opensaola::OpenSaola,
         DriverKind::Stackable => &stackable::Stackable,
-        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign => &pravega::Pravega,
+        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => &pravega::Pravega,
     }
 }
 
@@ -217,6 +217,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         spare_volumes: sets.spare_volumes,
         formed: sets.super_secret.as_ref().and_then(|_| mark::has_formed(meta)),
         super_secret: sets.super_secret,
+        addresses: None,
         events: sets.events,
         seen_at,
     })

@@ -56,7 +56,7 @@ pub use changes::Changed;
 pub use client::Cluster;
 pub use clusters::Clusters;
 pub use clusters::contexts::clusters_from_kubeconfigs;
-pub use connect::{ConnectError, MemberEndpoint, MemberStream, PodPort, Tls};
+pub use connect::{ConnectError, MemberEndpoint, MemberRoute, MemberStream, PodPort, Tls};
 pub use custom::DEFAULT_PASSWORD;
 pub use deployed_settings::LiveDeployment;
 pub use driver::stateful_set::patch::StopCommand;

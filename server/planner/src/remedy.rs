@@ -2,7 +2,7 @@
 //!
 //! # Invariants
 //!
-//! - Every finding gets an action or a command, whatever the viewer may do.
+//! - Every finding gets an action or a command, whatever the viewer may do. Outside Kubernetes, the caller drops both.
 //! - No command deletes anything. Only plans remove pods and volumes, because they check the quorum first.
 
 mod alert;
@@ -193,6 +193,7 @@ fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
         Finding::NoLeader | Finding::TwoLeaders { .. } => Some(Remedy::Logs(String::new())),
         Finding::ConnectionsNearLimit { .. } => Some(Remedy::Clients),
         Finding::TlsOnly { .. } => Some(Remedy::Credentials),
+        Finding::Address { .. } => Some(Remedy::Addresses),
         Finding::VolumeDeleted { .. }
         | Finding::DataInPods { .. }
         | Finding::Owner { problem: OperatorProblem::EphemeralData { .. }, .. } => Some(Remedy::Backups),
@@ -230,9 +231,10 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         Finding::CertificateExpiry { pod, .. } => kubectl.describe_pods(&kubectl.members_in(pod)),
         Finding::VolumeFills { pod, .. } => kubectl.expand_volumes(&kubectl.members_in(pod)),
         Finding::ClockDiffers { pod, .. } => kubectl.check_clock(pod),
-        Finding::MembersIsolated { .. } | Finding::ServiceShared { .. } | Finding::AclsSkipped { by: SkippedBy::Operator } => {
-            kubectl.check_network()
-        }
+        Finding::MembersIsolated { .. }
+        | Finding::Address { .. }
+        | Finding::ServiceShared { .. }
+        | Finding::AclsSkipped { by: SkippedBy::Operator } => kubectl.check_network(),
         Finding::VotersScaledAway { voters, desired, .. } => kubectl.restore_replicas(*desired, *voters),
         Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => {
             edit_if_unsupported(cx, pod_template::blocker(cx))

@@ -81,9 +81,7 @@ impl AlertService {
         thresholds.retain(|threshold| !is_stale(&threshold.scope, &threshold.id));
         self.alerts.cache.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
-        alerts.retain(|alert| {
-            self.config.alerts.enabled && alert.scope.parts()[0].is_none_or(|cluster| self.clusters.find(cluster).is_some())
-        });
+        alerts.retain(|alert| self.config.alerts.enabled && alert.scope.parts()[0].is_none_or(|cluster| self.watches(cluster)));
         let alerts = Arc::new(alerts);
         self.alerts.cache.alerts.send_replace(alerts.clone());
         Ok(alerts)

@@ -31,6 +31,7 @@ macro_rules! subject {
 
 pub mod access;
 pub mod actions;
+pub mod addresses;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
@@ -120,6 +121,7 @@ pub struct Components {
     /// Cancelled on shutdown.
     pub stop: CancellationToken,
     access: access::State,
+    addresses: addresses::State,
     alerts: alerts::State,
     backups: backups::State,
     ensemble: ensemble::State,
@@ -135,6 +137,7 @@ impl Services {
         let state = Arc::new(FleetState::default());
         Self(Arc::new(Components {
             access: access::State::new(encryption_key.as_ref()),
+            addresses: addresses::State::default(),
             alerts: alerts::State::new(&config, encryption_key.as_ref()),
             backups: backups::State::new(archive),
             ensemble: ensemble::State::default(),

@@ -7,7 +7,7 @@ use menagerie_core::{
     observed::ObservedEnsemble,
 };
 use menagerie_kubernetes::Cluster;
-use menagerie_model::{EnsembleName, EnsembleStatus, OperationId, error::AppError, kubernetes::node::Node};
+use menagerie_model::{EnsembleName, EnsembleStatus, OperationId, addresses::BY_ADDRESS, error::AppError, kubernetes::node::Node};
 
 use super::Services;
 
@@ -30,8 +30,21 @@ impl Services {
         Ok((status, observed.ok_or_else(not_found)?))
     }
 
-    /// Returns a cluster, or an error if it is no longer configured.
+    /// Returns whether this replica follows the ensembles that have this cluster in their name.
+    pub fn watches(&self, cluster: &str) -> bool {
+        cluster == BY_ADDRESS || self.clusters.find(cluster).is_some()
+    }
+
+    /// Returns whether an ensemble of this cluster that isn't in the fleet is known to be gone.
+    pub(crate) fn is_listing_current(&self, cluster: &str) -> bool {
+        let is_reachable =
+            cluster == BY_ADDRESS || self.clusters.find(cluster).is_some_and(|cluster| cluster.unreachable_since().is_none());
+        is_reachable && self.state.is_listed(cluster)
+    }
+
+    /// Returns a cluster, or an error if it is no longer configured or only stands in for one.
     pub(crate) fn cluster(&self, name: &str) -> Result<Arc<Cluster>> {
+        require_kubernetes(name)?;
         let not_found =
             || Error::new(AppError::ClusterUnreachable { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
         self.clusters.find(name).ok_or_else(not_found)
@@ -45,5 +58,14 @@ impl Services {
     /// Returns a cluster's nodes, if Menagerie can read them.
     pub(crate) fn nodes(&self, cluster: &str) -> Option<Vec<Node>> {
         self.clusters.find(cluster)?.nodes()
+    }
+}
+
+/// Fails for the cluster of the ensembles that are known only by their address.
+pub(crate) fn require_kubernetes(cluster: &str) -> Result<()> {
+    if cluster == BY_ADDRESS {
+        Err(Error::new(AppError::NotInKubernetes, "could not use Kubernetes for an ensemble outside it"))
+    } else {
+        Ok(())
     }
 }

@@ -6,6 +6,7 @@
 //! - An operator that doesn't act is reported, with the change that waits for it.
 //! - A Service that selects two ensembles is reported.
 
+pub(crate) mod addresses;
 mod causes;
 pub(crate) mod clients;
 mod forecasts;
@@ -68,6 +69,9 @@ pub(super) fn collect(
     findings.extend(of_clients.iter().map(|(finding, _)| finding.clone()));
     findings.extend(if has_unseen_leader { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
+    if observed.addresses.is_some() {
+        findings.iter_mut().for_each(|finding| addresses::remove_pod_claims(finding, leader.is_some(), now));
+    }
     findings.extend(evidence.findings(views, leader));
     findings.extend(check_versions(views));
     findings.extend(check_membership(observed, views, reported, now));

@@ -249,9 +249,11 @@ impl FleetState {
         })
     }
 
-    /// Returns whether a probe found that the pod's client port accepts only TLS.
+    /// Returns whether the pod's client port accepts only TLS, as a probe has found or an administrator has declared.
     pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> bool {
-        self.probe_matches(name, pod, uid, |probe| probe.tls_only == Some(true))
+        let is_declared = name.is_by_address()
+            && self.observed(name).and_then(|observed| observed.addresses.clone()).is_some_and(|addresses| addresses.uses_tls);
+        is_declared || self.probe_matches(name, pod, uid, |probe| probe.tls_only == Some(true))
     }
 
     /// Returns the pod's TLS client port, if it differs from the ensemble's client port.

@@ -61,7 +61,8 @@ pub(super) fn detect(
     operation: Option<&OperationRow>,
     now: Timestamp,
 ) -> Option<Maintenance> {
-    if !status.health.needs_attention() || status.findings.iter().any(is_real_failure) {
+    // Menagerie neither starts nor changes an ensemble outside Kubernetes, and can't tell when others do.
+    if observed.addresses.is_some() || !status.health.needs_attention() || status.findings.iter().any(is_real_failure) {
         return None;
     }
     let is_recent = |at: Timestamp, ms| at.plus_ms(ms) > now;
@@ -107,7 +108,7 @@ fn is_real_failure(finding: &Finding) -> bool {
             DownCause::Crashing { restarts, .. } => *restarts > MAX_RESTARTS,
             DownCause::PodFailed { .. } => true,
             DownCause::PodPending { reason, .. } => reason.as_deref() == Some(UNSCHEDULABLE),
-            DownCause::PodMissing | DownCause::Terminating | DownCause::ConnectionRefused => false,
+            DownCause::PodMissing | DownCause::Terminating | DownCause::ConnectionRefused | DownCause::AddressRefuses => false,
         },
         Finding::MemberCannotJoin { .. }
         | Finding::TwoLeaders { .. }

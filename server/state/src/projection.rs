@@ -16,7 +16,7 @@ pub(super) use leader::claims_leadership;
 pub(super) use member::down_cause;
 use menagerie_core::observed::{Inspection, ObservedEnsemble, ProbeState, Probes, ReportedConfig, Sighting, Sign};
 use menagerie_model::{
-    EnsembleStatus, Member, MemberState, QuorumBar, Timestamp, VoterState,
+    EnsembleStatus, Health, Member, MemberState, QuorumBar, Timestamp, VoterState,
     ensemble::{
         finding::Finding,
         member::Srvr,
@@ -80,12 +80,16 @@ pub fn project(
 
     let has_unseen_leader = leader::has_unseen_leader(&views, previous, now);
     let leadership = Leadership { leader, has_unseen_leader, weights: weights.as_ref() };
-    let (findings, explanations) = findings::collect(observed, &views, reported, evidence, leadership, unreachable_since, now);
+    let (mut findings, explanations) = findings::collect(observed, &views, reported, evidence, leadership, unreachable_since, now);
     mark_faulty_as_down(&mut views, &findings);
     let quorum_status = QuorumStatus::new(&views, leadership);
     let is_stopped = observed.stopped.is_some() && observed.replicas == 0;
-    let health = verdict::health(is_stopped, &quorum_status, &findings);
+    let lacks_members = findings::addresses::is_list_incomplete(observed, &views, leader, &quorum_status);
+    let health = if lacks_members { Health::Unknown } else { verdict::health(is_stopped, &quorum_status, &findings) };
     let since = previous.filter(|previous| previous.health == health).map_or(now, |previous| previous.since);
+    if health == Health::Unknown {
+        findings::addresses::explain_unknown_health(observed, lacks_members, since, &mut findings);
+    }
     let mut status = EnsembleStatus {
         name: observed.name.clone(),
         uid: observed.uid.clone(),

@@ -4,6 +4,7 @@
 //! and makes no authorisation decisions. Rules that a constraint can enforce belong in `migrations/`.
 
 mod access;
+mod addresses;
 mod alerts;
 mod audit;
 mod backups;
@@ -32,6 +33,7 @@ pub use access::email::AccountEmail;
 pub use access::oidc::{Identity, LinkedAccount, OidcSession};
 pub use access::session::{SessionRow, session_key};
 pub use access::{AccessChange, ChangeOutcome, GroupMember, NewToken};
+pub use addresses::{AddressChange, StoredAddress};
 pub use alerts::receiver::{ReceiverChange, StoredReceiver};
 pub use alerts::subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use alerts::{AlertChange, ResolvedAlerts};

@@ -7,6 +7,7 @@
 #![recursion_limit = "256"]
 
 mod access;
+mod addresses;
 pub mod alerts;
 pub mod backups;
 mod clusters;
@@ -69,6 +70,7 @@ async fn run_database_tasks(services: Services, stop: CancellationToken) {
     tokio::join!(
         prepare::ensure_first_admin(&services, &stop),
         clusters::added::run(services.clone(), stop.clone()),
+        addresses::run(services.clone(), stop.clone()),
         ensemble::agreement::run(services.clone(), stop.clone()),
         operations::engine::run(services.clone(), stop.clone()),
         operations::run(services.clone(), stop.clone()),

@@ -73,6 +73,7 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         database_connections: MIN_DATABASE_CONNECTIONS,
         site_root: None,
         clusters,
+        local_addresses: Vec::new(),
         first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),
         oidc: None,
         session: menagerie_core::config::SessionConfig { secure_cookie: false, ..Default::default() },

@@ -22,6 +22,9 @@ pub struct Declarations {
     pub receivers: Vec<Receiver>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub ensembles: Vec<Ensemble>,
+    /// Ensembles outside Kubernetes. Their hosts must be on the allowed list already.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub addresses: Vec<EnsembleAddress>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub backups: Vec<Backups>,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -83,6 +86,38 @@ pub struct SecretSource {
     /// A path, relative to the file that names it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
+}
+
+/// An ensemble outside Kubernetes.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct EnsembleAddress {
+    /// `by_address/group/name`.
+    pub name: String,
+    pub connect_string: String,
+    /// Whether its ports speak TLS.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub tls: bool,
+    /// The port of every member's AdminServer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub admin_port: Option<u16>,
+    /// Those that the ensemble lacks are added. A stored secret can't be read, so it is neither compared nor replaced.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub credentials: Vec<EnsembleCredential>,
+}
+
+/// A credential whose scope is one ensemble.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct EnsembleCredential {
+    /// `digest`, `sasl` or `tls`.
+    pub kind: String,
+    /// The user name in ZooKeeper, or a name for the certificates.
+    pub name: String,
+    /// The permission that users must hold for it to be used, such as `znode_read`.
+    pub used_for: String,
+    /// The password, or the certificates and the key as PEM.
+    pub secret_from: SecretSource,
 }
 
 /// An ensemble. Fields that are absent keep their values.

@@ -13,6 +13,7 @@
 
 mod access;
 mod actions;
+mod addresses;
 mod alerts;
 mod audit;
 mod backups;
@@ -43,6 +44,7 @@ pub use actions::{
     ChangePodTemplate, Configure, Confirm, Delete, ExpandVolumes, FieldValue, NewEnsemble, ReplaceMember, Restart, RestartStrategy,
     ScaleTo, SettingValue, UpgradeTo,
 };
+pub use addresses::{Address, AllowedAddress, SaveAddress};
 pub use alerts::receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, ReceiverSettings};
 pub use alerts::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub use audit::{AuditChain, AuditEvent};

@@ -91,7 +91,7 @@ async fn confirm(host: &Host, request: &'static str, error: &Error) -> CanaryOut
 }
 
 /// Waits for the session's end, because the caller may then close the route to the member.
-async fn close(client: Client) {
+pub(crate) async fn close(client: Client) {
     let mut states = client.state_watcher();
     let mut state = client.state();
     drop(client);

@@ -53,9 +53,18 @@ impl EnsembleConfig {
 
 impl ConfigServer {
     /// Returns the host, without the brackets of an IPv6 address.
-    fn host(&self) -> &str {
+    pub fn host(&self) -> &str {
         let bracketed = self.address.strip_prefix('[').and_then(|rest| rest.split_once(']'));
         bracketed.map_or_else(|| self.address.split(':').next().unwrap_or_default(), |(host, _)| host)
+    }
+
+    /// Returns where the server accepts clients, if the line says so. It doesn't if `zoo.cfg` has `clientPort`.
+    pub fn client_address(&self) -> (&str, Option<u16>) {
+        let client = self.address.split(';').nth(1).unwrap_or_default();
+        let (host, port) = client.rsplit_once(':').unwrap_or(("", client));
+        let host = host.trim_matches(['[', ']']);
+        let is_wildcard = host.is_empty() || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_unspecified());
+        (if is_wildcard { self.host() } else { host }, port.parse().ok())
     }
 }
 

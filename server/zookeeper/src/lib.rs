@@ -27,6 +27,7 @@ pub mod session;
 pub mod srvr;
 pub mod tls;
 pub mod validity;
+pub mod visit;
 pub mod znodes;
 
 /// The sessions and child names that requests share.

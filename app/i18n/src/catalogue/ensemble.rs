@@ -1,3 +1,4 @@
+mod address_problem;
 mod advice;
 pub(super) mod client_problem;
 pub(super) mod clients;
@@ -125,11 +126,16 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     blocked: |actions, fact| {
         plural!(actions.len(), ["{} is blocked: {fact}", "{} are blocked: {fact}"], ["{}被阻止：{fact}"], action_names(actions))
     },
+    by_address: text!(
+        "Menagerie knows this ensemble only by its address. Restarts, scaling, settings and logs need Kubernetes.",
+        "Menagerie 仅通过地址接入此集群。重启、扩缩容、设置和日志都需要 Kubernetes。"
+    ),
     unsupported: |actions| message!("Not supported for this ensemble: {}.", "此集群不支持：{}。", action_names(actions)),
     not_granted: |actions| message!("You don't have permission for: {}.", "你没有权限执行：{}。", action_names(actions)),
     column: MemberColumnMessages {
         member: text!("Member", "成员"),
         role: text!("Role", "角色"),
+        address: text!("Address", "地址"),
         pod: text!("Pod", "Pod 名"),
         zxid: text!("zxid", "事务 zxid"),
         behind: text!("Behind", "落后"),

@@ -116,7 +116,10 @@ pub const FLEET: FleetMessages = FleetMessages {
     no_role_detail: text!("Without one you see no ensembles.", "没有角色就看不到任何集群。"),
     request_role: text!("Request a role", "申请角色"),
     no_clusters: text!("No cluster connected", "没有接入 Kubernetes 集群"),
-    no_clusters_detail: text!("An administrator can connect one under Settings.", "管理员可在“设置”中接入 Kubernetes 集群。"),
+    no_clusters_detail: text!(
+        "Under Settings, an administrator can connect one, or add an ensemble by its address.",
+        "管理员可在“设置”中接入 Kubernetes 集群，或按地址添加集群。"
+    ),
     no_data: text!("No data yet", "状态未知"),
     no_match: text!("No matching ensembles", "没有匹配项"),
     no_match_detail: |total, query, has_filters| {

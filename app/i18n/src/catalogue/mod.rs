@@ -4,6 +4,7 @@
 
 mod access;
 mod actions;
+mod addresses;
 mod alerts;
 mod audit;
 mod backups;
@@ -66,6 +67,7 @@ pub static OVERVIEW: OverviewMessages = OverviewMessages {
 
 pub static PAGES: PageMessages = PageMessages {
     team: self_service::team::TEAM,
+    addresses: addresses::ADDRESSES,
     clusters: clusters::CLUSTERS,
     access: access::ACCESS,
     destinations: fleet::destinations::DESTINATIONS,

@@ -9,6 +9,7 @@ use menagerie_routes::FormError;
 use self::{error::message_and_advice, field::field_error};
 use super::{
     actions::{pod_template::POD_TEMPLATE, security},
+    addresses::ADDRESSES,
     clusters::CLUSTERS,
     self_service::policy::POLICY,
     znodes::change::ZNODE_CHANGE,
@@ -94,6 +95,10 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Ttl => text!("Time to live", "存活时间"),
         Field::Quota(limit) => (ZNODE_CHANGE.limit)(limit),
         Field::Setting(key) => key.key(),
+        Field::ConnectString => ADDRESSES.connect_string,
+        Field::AddressGroup => ADDRESSES.group,
+        Field::AdminPort => ADDRESSES.admin_port,
+        Field::AllowedAddress => ADDRESSES.pattern,
         Field::ApiServer => CLUSTERS.server,
         Field::CertificateAuthority => CLUSTERS.authority,
         Field::BearerToken => CLUSTERS.token,

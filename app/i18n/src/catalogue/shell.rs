@@ -27,6 +27,7 @@ pub const SHELL: ShellMessages = ShellMessages {
     teams: text!("Teams", "团队"),
     settings: text!("Settings", "设置"),
     settings_section: |section| match section {
+        SettingsSection::Addresses => text!("Addresses", "地址"),
         SettingsSection::Clusters => text!("Clusters", "Kubernetes 集群"),
         SettingsSection::Teams => text!("Teams", "团队"),
         SettingsSection::Accounts | SettingsSection::OwnAccess => text!("Access", "访问权限"),

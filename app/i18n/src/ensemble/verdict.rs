@@ -114,7 +114,11 @@ impl<'a> Advice<'a> {
         match status.health {
             _ if status.maintenance.is_some() => Self::AwaitMaintenance,
             Health::Stopped => Self::Start,
-            Health::Unknown => Self::CheckNetwork,
+            Health::Unknown => status
+                .findings
+                .iter()
+                .find(|finding| matches!(finding, Finding::Address { .. }))
+                .map_or(Self::CheckNetwork, Self::FixRootCause),
             Health::NoQuorum if could_elect && status.since.plus_ms(ELECTION_MS) > now => Self::AwaitElection,
             Health::NoQuorum if could_elect || lost.is_empty() => Self::ReadLogs,
             Health::NoQuorum => Self::RestoreQuorum(voter_ids(status, |member| !member.state.responds())),

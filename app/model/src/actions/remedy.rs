@@ -35,6 +35,8 @@ pub enum Remedy {
     CleanUp(ZnodePath),
     Backups,
     Credentials,
+    /// The page of the ensembles outside Kubernetes.
+    Addresses,
     /// Lines for a POSIX shell.
     Command(Purpose, String),
 }
@@ -42,6 +44,10 @@ pub enum Remedy {
 impl Remedy {
     pub const fn expands_volumes(&self) -> bool {
         matches!(self, Self::Action(ActionKind::ExpandVolumes) | Self::Command(Purpose::ExpandVolume, _))
+    }
+
+    pub const fn needs_kubernetes(&self) -> bool {
+        self.action().is_some() || matches!(self, Self::Logs(_) | Self::Command(..))
     }
 
     /// Returns the action that the remedy plans, if it is one.
@@ -52,9 +58,14 @@ impl Remedy {
             Self::ReplaceMember(_) => Some(ActionKind::Replace),
             Self::ScaleTo(_) => Some(ActionKind::Scale),
             Self::UpgradeTo(_) => Some(ActionKind::Upgrade),
-            Self::Logs(_) | Self::Clients | Self::Znode(_) | Self::CleanUp(_) | Self::Backups | Self::Credentials | Self::Command(..) => {
-                None
-            }
+            Self::Logs(_)
+            | Self::Clients
+            | Self::Znode(_)
+            | Self::CleanUp(_)
+            | Self::Backups
+            | Self::Credentials
+            | Self::Addresses
+            | Self::Command(..) => None,
         }
     }
 }

@@ -24,6 +24,8 @@ pub enum DriverKind {
     StatefulSet,
     /// Owned by an unsupported controller. Displayed, but never modified.
     Foreign,
+    /// Outside Kubernetes, and known only by its address.
+    Address,
 }
 
 impl DriverKind {

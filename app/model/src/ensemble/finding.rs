@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Health, MyId, ServerFault, Timestamp,
+    addresses::AddressProblem,
     ensemble::{
         client_problem::ClientProblem,
         heap,
@@ -76,6 +77,11 @@ pub enum Finding {
     /// The client port of these members accepts only TLS, and no other endpoint responds.
     TlsOnly {
         members: Vec<MyId>,
+    },
+    /// Menagerie can't see these members of an ensemble outside Kubernetes. Empty if the problem is the whole ensemble's.
+    Address {
+        members: Vec<MyId>,
+        problem: AddressProblem,
     },
     /// Some voters run where Menagerie can't see them: in another namespace or cluster, or outside Kubernetes. `in_sync` means that the
     /// leader reports them as synced.
@@ -317,6 +323,8 @@ pub enum DownCause {
     Terminating,
     /// The pod runs, but nothing listens on the client port.
     ConnectionRefused,
+    /// Nothing listens at the address of a member outside Kubernetes.
+    AddressRefuses,
     /// The pod has terminated.
     PodFailed { reason: Option<String>, message: Option<String> },
 }
@@ -408,6 +416,7 @@ impl Finding {
             Finding::LeaderUnreachable
             | Finding::MemberUnreachable { .. }
             | Finding::TlsOnly { .. }
+            | Finding::Address { .. }
             | Finding::ExternalMembers { in_sync: false, .. }
             | Finding::KubernetesUnreachable { .. } => Health::Unknown,
             Finding::Clients { problem: ClientProblem::Unserved { member: None } } => Health::AtRisk,

@@ -225,6 +225,9 @@ pub struct PodFacts {
     /// When the owner will replace the pod because its certificates expire.
     #[serde(default)]
     pub replaced_at: Option<Timestamp>,
+    /// Whether there is no pod, but a server outside Kubernetes. Only `uid` and `ip` are facts then.
+    #[serde(skip)]
+    pub is_stand_in: bool,
 }
 
 /// The member's data volume.
@@ -315,6 +318,11 @@ impl Member {
     pub fn is_sluggish(&self, now: Timestamp) -> bool {
         let latency = self.mntr.as_ref().and_then(|mntr| mntr.value.load.latency);
         latency >= Some(SLUGGISH_LATENCY) || self.diagnostics.stalled_at.is_some_and(|at| at.plus_ms(SLUGGISH_FOR_MS) > now)
+    }
+
+    /// Returns the pod's status, unless it only stands in for a server outside Kubernetes.
+    pub fn pod_facts(&self) -> Option<&PodFacts> {
+        self.facts.as_deref().filter(|facts| !facts.is_stand_in)
     }
 
     /// Returns the pod's status for a change. Other statuses that share it keep their copy.

@@ -153,6 +153,17 @@ impl EnsembleStatus {
         self.findings.iter().any(|finding| matches!(finding, Finding::KubernetesUnreachable { .. }))
     }
 
+    /// Returns whether an ensemble outside Kubernetes is known to serve, although too little of it is visible to judge its health.
+    pub fn is_partly_visible(&self) -> bool {
+        self.findings.iter().any(|finding| matches!(finding, Finding::Address { problem, .. } if problem.proves_service()))
+    }
+
+    /// Returns the chroot in the connect string of an ensemble outside Kubernetes.
+    pub fn chroot(&self) -> Option<&str> {
+        let endpoint = self.client_endpoint.as_deref()?;
+        endpoint.find('/').map(|start| &endpoint[start..])
+    }
+
     /// Returns whether the ensemble is a StatefulSet in Menagerie's own layout, with no operator above it.
     pub fn is_native(&self) -> bool {
         (self.driver, self.scaling) == (DriverKind::StatefulSet, ScalingMethod::Menagerie)

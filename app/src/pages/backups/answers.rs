@@ -44,7 +44,10 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
     if !coverage.has_storage {
         return Some(help("backups/portable.md#storage", text.set_up_storage));
     }
-    if coverage.may_read_files == Some(false) && (coverage.wants_logs() || (coverage.requested().is_some() && !coverage.kinds().any())) {
+    if coverage.may_read_files == Some(false)
+        && !coverage.is_by_address
+        && (coverage.wants_logs() || (coverage.requested().is_some() && !coverage.kinds().any()))
+    {
         return Some(help("backups/exact.md#turn-them-on", text.grant_files));
     }
     if !page.can_manage || page.is_busy() {

@@ -63,6 +63,7 @@ pub fn Ensemble() -> impl IntoView {
 fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let name = page.status.name.clone();
     let cluster = name.cluster.clone();
+    let has_objects = !name.is_by_address();
     let state = frame.follow(page);
     let forbidden = Memo::new(move |_| state.with(|page| page.forbidden.clone()));
     view! {
@@ -76,12 +77,14 @@ fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
             <SpareVolumes state/>
             <OverviewCharts name/>
             <Connect state/>
-            <div class="two">
-                <div class="stack gap">
-                    <Events state/>
-                    <Operations state/>
-                    <PlatformActions state/>
-                </div>
+            <div class:two=has_objects>
+                {has_objects.then(|| view! {
+                    <div class="stack gap">
+                        <Events state/>
+                        <Operations state/>
+                        <PlatformActions state/>
+                    </div>
+                })}
                 <div class="stack gap">
                     <OwnerChain state/>
                     <About state/>

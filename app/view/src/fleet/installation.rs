@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SettingsSection {
     Clusters,
+    Addresses,
     Teams,
     /// Access as administrators see it, which begins with the accounts.
     Accounts,

@@ -129,6 +129,7 @@ pub enum GlobalPage {
     Publish,
     NewOperator,
     Clusters,
+    Addresses,
     Objects,
     Views,
     Audit,
@@ -151,7 +152,7 @@ impl GlobalPage {
     fn is_permitted(self, rights: &Rights, cluster: &str) -> bool {
         match self {
             Self::Publish | Self::NewOperator => rights.may_within(Verb::Package, &Scope::Cluster(cluster.into())),
-            Self::Clusters => rights.may_everywhere(Verb::Admin),
+            Self::Clusters | Self::Addresses => rights.may_everywhere(Verb::Admin),
             Self::Users | Self::Oidc | Self::Credentials | Self::Onboarding | Self::NewPolicy => rights.may_somewhere(Verb::Admin),
             Self::Audit => rights.may_somewhere(Verb::AuditRead),
             Self::Receivers => rights.may_somewhere(Verb::Configure),

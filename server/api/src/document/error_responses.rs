@@ -56,6 +56,9 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_archive = path.ends_with("/clusters/{cluster}/packages");
     match name {
         "Invalid" | "Changed" | "NoPackage" if path.contains("/cluster-connections/") => true,
+        "Invalid" | "Changed" | "NoEnsemble" if path.contains("/addresses/") => true,
+        "Invalid" | "Changed" | "NoGrant" if path.ends_with("/allowed-addresses") && (is_post || is_delete) => true,
+        "OutsideKubernetes" => reads_object,
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
         "NoEnsemble" if path.ends_with("/bulk-changes") => true,
         "NoZnode" | "BadPath" if path.ends_with("/exact-backup/export") || path.ends_with("/exact-backup/compare") => true,
@@ -197,8 +200,10 @@ pub(super) fn all() -> Vec<ErrorResponse> {
                 AppError::Blocked { fact: Box::new(GuardFact::VoterDown { myid: 3, cause: None }) },
                 AppError::PlanOutdated,
                 AppError::InvalidState,
+                AppError::NotInKubernetes,
             ],
         ),
+        response("OutsideKubernetes", 409, "The ensemble is known only by its address.", vec![AppError::NotInKubernetes]),
         response(
             "ZnodeConflict",
             409,

@@ -5,11 +5,11 @@ use std::fmt;
 use menagerie_model::access::Scope;
 use menagerie_wire::{
     Policy, PolicyPreview, SavePolicy, StoredPolicy,
-    declared::{Backups, Binding, Ensemble, Receiver, Schedule},
+    declared::{Backups, Binding, Ensemble, EnsembleAddress, Receiver, Schedule},
 };
 use serde::Serialize;
 
-use super::{File, backups, binding, ensemble, receiver, schedule};
+use super::{File, address, backups, binding, ensemble, receiver, schedule};
 use crate::{Failure, Output, client::ApiClient};
 
 /// The input and the options of one run.
@@ -25,7 +25,10 @@ pub struct Context<'a> {
 impl Context<'_> {
     /// Fails unless the files create this ensemble, which the server doesn't have.
     pub fn require_declared(&self, name: &str) -> Result<()> {
-        let is_declared = self.files.iter().flat_map(|file| &file.content.ensembles).any(|ensemble| ensemble.name == name);
+        let declares = |file: &File| {
+            file.content.ensembles.iter().any(|entry| entry.name == name) || file.content.addresses.iter().any(|entry| entry.name == name)
+        };
+        let is_declared = self.files.iter().any(declares);
         if is_declared { Ok(()) } else { Err(EntryError::new("ensemble", format!("there is no ensemble {name}"))) }
     }
 }
@@ -43,6 +46,7 @@ enum Item<'a> {
     Binding(&'a Binding),
     Receiver(&'a Receiver),
     Ensemble(&'a Ensemble),
+    Address(&'a EnsembleAddress),
     Backups(&'a Backups),
     Schedule(&'a Schedule),
 }
@@ -64,6 +68,7 @@ impl<'a> Entry<'a> {
         add("bindings", |file| file.content.bindings.iter().map(Item::Binding).collect());
         add("receivers", |file| file.content.receivers.iter().map(Item::Receiver).collect());
         add("ensembles", |file| file.content.ensembles.iter().map(Item::Ensemble).collect());
+        add("addresses", |file| file.content.addresses.iter().map(Item::Address).collect());
         add("backups", |file| file.content.backups.iter().map(Item::Backups).collect());
         add("schedules", |file| file.content.schedules.iter().map(Item::Schedule).collect());
         entries
@@ -85,6 +90,7 @@ impl<'a> Entry<'a> {
             Item::Binding(binding) => binding::plan(cx.client, binding).await,
             Item::Receiver(receiver) => receiver::plan(cx.client, self.file, receiver).await,
             Item::Ensemble(ensemble) => ensemble::plan(cx, ensemble).await,
+            Item::Address(address) => address::plan(cx.client, self.file, address).await,
             Item::Backups(backups) => backups::plan(cx, backups).await,
             Item::Schedule(schedule) => schedule::plan(cx, schedule).await,
         }
@@ -97,6 +103,7 @@ impl<'a> Entry<'a> {
             Item::Policy(policy) if differs => apply_policy(cx, policy).await,
             Item::Binding(binding) if differs => binding::apply(cx.client, binding).await,
             Item::Receiver(receiver) if differs => receiver::apply(cx.client, self.file, receiver).await,
+            Item::Address(address) if differs => address::apply(cx.client, self.file, address).await,
             Item::Backups(backups) if differs => backups::apply(cx, backups).await,
             Item::Schedule(schedule) if differs => schedule::apply(cx, schedule).await,
             _ => Ok(Outcome::Unchanged),
@@ -117,6 +124,7 @@ impl fmt::Display for Entry<'_> {
             }
             Item::Receiver(receiver) => write!(f, "receiver {}", receiver.name.trim()),
             Item::Ensemble(ensemble) => write!(f, "ensemble {}", ensemble.name),
+            Item::Address(address) => write!(f, "address {}", address.name),
             Item::Backups(backups) => write!(f, "backups {}", backups.ensemble),
             Item::Schedule(schedule) => write!(f, "schedule {}", schedule.ensemble),
         }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, ValueEnum};
-use menagerie_model::{access::Scope, backups::mode};
+use menagerie_model::{access::Scope, addresses::BY_ADDRESS, backups::mode};
 use menagerie_wire::{
     self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
-    declared::{Backups, Binding, Declarations, Ensemble, OnCreate, Receiver, Schedule},
+    declared::{Backups, Binding, Declarations, Ensemble, EnsembleAddress, OnCreate, Receiver, Schedule},
 };
 use serde::Deserialize;
 use serde_json::json;
@@ -36,6 +36,7 @@ enum Kind {
     Bindings,
     Receivers,
     Ensembles,
+    Addresses,
     Backups,
     Schedules,
 }
@@ -57,6 +58,7 @@ impl Get {
                 Kind::Bindings => self.bindings(client).await.map(|items| file.bindings = items),
                 Kind::Receivers => self.receivers(client).await.map(|items| file.receivers = items),
                 Kind::Ensembles => self.ensembles(client).await.map(|items| file.ensembles = items),
+                Kind::Addresses => self.addresses(client).await.map(|items| file.addresses = items),
                 Kind::Backups => self.backups(client).await.map(|items| file.backups = items),
                 Kind::Schedules => self.schedules(client).await.map(|items| file.schedules = items),
             };
@@ -106,7 +108,7 @@ impl Get {
 
     async fn ensembles(&self, client: &ApiClient) -> Result<Vec<Ensemble>, Failure> {
         let mut ensembles = Vec::new();
-        for (name, row) in self.rows(client).await? {
+        for (name, row) in self.rows(client).await?.into_iter().filter(|(_, row)| row.cluster != BY_ADDRESS) {
             let mut template: PodTemplate = client.get(&ensemble_path(&name, &["pod-template"])?, &[]).await?;
             template.items.retain(|field| field.refused.is_none());
             let settings: Settings = client.get(&ensemble_path(&name, &["settings"])?, &[]).await?;
@@ -126,6 +128,20 @@ impl Get {
             });
         }
         Ok(ensembles)
+    }
+
+    /// Leaves out the credentials, whose secrets can't be read.
+    async fn addresses(&self, client: &ApiClient) -> Result<Vec<EnsembleAddress>, Failure> {
+        // An older server doesn't have this endpoint.
+        let stored = none_if("no_page", fetch_all::<wire::Address>(client, &["addresses"], &[]).await)?.unwrap_or_default();
+        let declare = |wire::Address { ensemble, connect_string, tls, admin_port, .. }| EnsembleAddress {
+            name: ensemble,
+            connect_string,
+            tls,
+            admin_port,
+            credentials: Vec::new(),
+        };
+        Ok(stored.into_iter().filter(|address| self.includes(&address.ensemble)).map(declare).collect())
     }
 
     async fn backups(&self, client: &ApiClient) -> Result<Vec<Backups>, Failure> {

@@ -71,7 +71,7 @@ fn to_settings(file: &File, receiver: &Receiver) -> Result<ReceiverSettings> {
 
 /// Reads a secret. Errors don't quote the reference, in case the secret was pasted in its place.
 #[expect(clippy::disallowed_methods, reason = "secrets must stay out of files and arguments")]
-fn read_secret(declared_in: &Path, source: &SecretSource) -> std::result::Result<String, String> {
+pub(super) fn read_secret(declared_in: &Path, source: &SecretSource) -> std::result::Result<String, String> {
     let text = match (&source.env, &source.file) {
         (Some(name), None) => std::env::var(name).map_err(|_| "the environment variable is not set")?,
         (None, Some(path)) => {

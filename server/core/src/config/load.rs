@@ -76,6 +76,7 @@ impl Config {
             database_connections: super::DEFAULT_DATABASE_CONNECTIONS,
             site_root: None,
             clusters,
+            local_addresses: Vec::new(),
             first_admin: Some(FirstAdminConfig { name: "me".into(), password_file: None, password: Some(password.into()) }),
             oidc: None,
             session: SessionConfig { secure_cookie: false, ..SessionConfig::default() },

@@ -89,9 +89,6 @@ impl Config {
     pub(super) fn validate(&self) -> Result<(), ConfigError> {
         self.validate_database()?;
         self.validate_public_url()?;
-        if self.clusters.is_empty() {
-            return Err(invalid("clusters", "name at least one Kubernetes cluster"));
-        }
         if self.metrics_listen == Some(self.listen) {
             return Err(invalid("metrics_listen", "must differ from `listen`"));
         }
@@ -210,6 +207,11 @@ mod tests {
     }
 
     #[test]
+    fn clusters_are_optional() {
+        assert!(load("database_url = 'postgres:///m'\n").unwrap().clusters.is_empty());
+    }
+
+    #[test]
     fn minimal_file_uses_defaults() {
         let config = load("database_url = 'postgres:///m'\n[[clusters]]\nname = 'alpha'\n").unwrap();
         assert_eq!(config.probe.srvr_interval_ms, 2_000);
@@ -218,7 +220,6 @@ mod tests {
 
     #[test]
     fn validation_errors_name_the_key() {
-        assert!(load_error("database_url = 'postgres:///m'\nclusters = []\n").contains("`clusters`"));
         assert!(load_error("database_url = 'x'\n[[clusters]]\nname = 'a'\n").contains("`database_url`"));
         assert!(load_error("database_url = 'postgres:///m'\n[[clusters]]\nname = 'A_b'\n").contains("`clusters[0].name`"));
         assert!(load_error("database_url = 'postgres:///m'\nlisen = 1\n[[clusters]]\nname = 'a'\n").contains("lisen"));

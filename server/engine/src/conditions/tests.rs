@@ -123,6 +123,7 @@ fn observed(status: &EnsembleStatus) -> ObservedEnsemble {
         stopped: None,
         formed: None,
         super_secret: None,
+        addresses: None,
         events: vec![],
         seen_at: NOW,
     }

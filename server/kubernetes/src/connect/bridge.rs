@@ -17,7 +17,7 @@ use tokio::{
 use tokio_rustls::TlsConnector;
 use tracing::debug;
 
-use super::{Cluster, MemberStream, PodPort};
+use super::{MemberRoute, MemberStream, PodPort};
 
 /// A session uses one connection, and a second while it reconnects.
 const MAX_CONNECTIONS: usize = 4;
@@ -30,10 +30,10 @@ pub(super) struct Bridge {
 }
 
 impl Bridge {
-    pub(super) async fn open(cluster: Arc<Cluster>, target: PodPort, tls: Option<Tls>) -> io::Result<Self> {
+    pub(super) async fn open(route: MemberRoute, target: PodPort, tls: Option<Tls>) -> io::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let address = listener.local_addr()?;
-        let task = tokio::spawn(serve(listener, cluster, target, tls));
+        let task = tokio::spawn(serve(listener, route, target, tls));
         Ok(Self { address, task })
     }
 }
@@ -44,7 +44,7 @@ impl Drop for Bridge {
     }
 }
 
-async fn serve(listener: TcpListener, cluster: Arc<Cluster>, target: PodPort, tls: Option<Tls>) {
+async fn serve(listener: TcpListener, route: MemberRoute, target: PodPort, tls: Option<Tls>) {
     let max = if tls.is_some() { MAX_TLS_CONNECTIONS } else { MAX_CONNECTIONS };
     // Dropped with this task, which ends the connections.
     let mut connections = JoinSet::new();
@@ -53,16 +53,16 @@ async fn serve(listener: TcpListener, cluster: Arc<Cluster>, target: PodPort, tl
         if connections.len() >= max {
             connections.join_next().await;
         }
-        connections.spawn(proxy(client, cluster.clone(), target.clone(), tls.clone()));
+        connections.spawn(proxy(client, route.clone(), target.clone(), tls.clone()));
     }
 }
 
 /// Proxies one connection. If the member is unreachable, the client sees the connection close, as it would without the bridge.
-async fn proxy(mut client: TcpStream, cluster: Arc<Cluster>, target: PodPort, tls: Option<Tls>) {
-    match (cluster.open_stream(&target).await, tls) {
+async fn proxy(mut client: TcpStream, route: MemberRoute, target: PodPort, tls: Option<Tls>) {
+    match (route.open_stream(&target).await, tls) {
         (Ok(member), Some(tls)) => tls.proxy(&mut client, member).await,
         (Ok(mut member), None) => drop(copy_bidirectional(&mut client, &mut member).await),
-        (Err(error), _) => debug!(cluster.name = cluster.name(), pod.name = %target.pod, error = %error, "could not bridge to a member"),
+        (Err(error), _) => debug!(namespace = %target.namespace, pod.name = %target.pod, error = %error, "could not bridge to a member"),
     }
 }
 
@@ -70,12 +70,19 @@ async fn proxy(mut client: TcpStream, cluster: Arc<Cluster>, target: PodPort, tl
 #[derive(Clone, Debug)]
 pub struct Tls {
     config: Arc<ClientConfig>,
+    /// The unspecified address for a member that is located through Kubernetes, which needs no name.
+    server_name: ServerName<'static>,
     last_error: Arc<Mutex<Option<Error>>>,
 }
 
 impl Tls {
     pub fn new(config: Arc<ClientConfig>) -> Self {
-        Self { config, last_error: Arc::default() }
+        Self { config, server_name: ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()), last_error: Arc::default() }
+    }
+
+    /// Also requires the certificate to name this host. Returns `None` if no certificate can.
+    pub fn for_host(self, host: &str) -> Option<Self> {
+        Some(Self { server_name: ServerName::try_from(host.to_owned()).ok()?, ..self })
     }
 
     /// Returns the last TLS protocol error.
@@ -84,10 +91,8 @@ impl Tls {
     }
 
     async fn proxy(&self, client: &mut TcpStream, member: Box<dyn MemberStream>) {
-        // Members are located through Kubernetes, so there is no host name.
-        let server_name = ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into());
         let transfer = async {
-            let mut member = TlsConnector::from(self.config.clone()).connect(server_name, member).await?;
+            let mut member = TlsConnector::from(self.config.clone()).connect(self.server_name.clone(), member).await?;
             copy_bidirectional(client, &mut member).await
         };
         if let Err(error) = transfer.await {

@@ -136,6 +136,7 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
         spare_volumes: Vec::new(),
         formed: None,
         super_secret: None,
+        addresses: None,
         events: Vec::new(),
         seen_at,
     })

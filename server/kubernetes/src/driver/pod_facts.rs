@@ -48,6 +48,7 @@ pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -
         revision: pod.revision.clone(),
         image: image(pod, container),
         replaced_at: expires_at(pod),
+        is_stand_in: false,
     }
 }
 

@@ -73,7 +73,8 @@ fn every_finding_offers_an_action_or_a_command() {
         ensemble(3).run_by_stackable(),
         ensemble(3).owned_by("Kafka"),
     ];
-    let is_page = |remedy: &Remedy| matches!(remedy, Remedy::Logs(_) | Remedy::Clients | Remedy::Backups | Remedy::Credentials);
+    let is_page =
+        |remedy: &Remedy| matches!(remedy, Remedy::Logs(_) | Remedy::Clients | Remedy::Backups | Remedy::Credentials | Remedy::Addresses);
     for finding in samples::findings() {
         for example in &examples {
             // The cure for these lies with the clients.

@@ -58,7 +58,7 @@ impl AccessService {
     pub fn check_form_scope(&self, cx: &RequestContext, input: &str) -> Result<()> {
         let Ok(scope) = input.parse::<Scope>() else { return Ok(()) };
         let [Some(cluster), ..] = scope.parts() else { return Ok(()) };
-        if self.clusters.find(cluster).is_some() {
+        if self.watches(cluster) {
             return Ok(());
         }
         let rights = cx.rights();

@@ -115,7 +115,7 @@ impl BackupService {
     ) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Cluster(name.cluster.clone()))?;
         self.archive()?;
-        if self.clusters.find(&name.cluster).is_some_and(|cluster| !self.is_current(&cluster)) {
+        if self.watches(&name.cluster) && !self.is_listing_current(&name.cluster) {
             return Err(blocked(BackupBlocker::ClusterUnlisted));
         }
         // A StatefulSet is briefly missing while an operation recreates it.
@@ -180,6 +180,9 @@ impl BackupService {
     }
 
     fn knows_ensembles_of(&self, name: &EnsembleName) -> bool {
+        if name.is_by_address() {
+            return self.state.is_listed(&name.cluster);
+        }
         self.clusters.find(&name.cluster).is_none_or(|cluster| !self.is_pending(&cluster))
     }
 
@@ -192,10 +195,6 @@ impl BackupService {
     pub(super) fn may_run_unseen(&self, name: &EnsembleName) -> bool {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return true };
         let is_hidden = self.status_of(name).is_err() && cluster.has_stateful_set(&name.namespace, &name.name);
-        !self.is_current(&cluster) || !cluster.watches(&name.namespace) || is_hidden
-    }
-
-    fn is_current(&self, cluster: &Cluster) -> bool {
-        self.state.is_listed(cluster.name()) && cluster.unreachable_since().is_none()
+        !self.is_listing_current(&name.cluster) || !cluster.watches(&name.namespace) || is_hidden
     }
 }

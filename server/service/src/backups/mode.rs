@@ -76,7 +76,7 @@ impl BackupService {
         }
         let config = &self.config.backup;
         let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
-        let exact = covers(&config.exact.ensembles);
+        let exact = covers(&config.exact.ensembles) && !name.is_by_address();
         let is_fixed = !covers(&config.allow_modes);
         let modes = if is_fixed { Arc::default() } else { self.backups.cache.modes.borrow().clone() };
         let scopes = if modes.policies.is_empty() { Vec::new() } else { enclosing_scopes(&Scope::Ensemble(name.clone())) };
@@ -88,11 +88,15 @@ impl BackupService {
             policy: policies.max_by_key(|(_, mode)| *mode),
             own: modes.ensembles.get(name).copied(),
             may_read_files: self.may_read_files(name),
+            is_by_address: name.is_by_address(),
             is_encrypted: config.exact.has_key(),
         }
     }
 
     pub(super) fn may_read_files(&self, name: &EnsembleName) -> Option<bool> {
+        if name.is_by_address() {
+            return Some(false);
+        }
         let cluster = self.clusters.find(&name.cluster)?;
         if cluster.has_permissions(&[EXEC], &name.namespace) {
             return Some(true);

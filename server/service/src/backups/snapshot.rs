@@ -45,14 +45,14 @@ impl BackupService {
 
     async fn fetch_snapshot(&self, cx: &RequestContext, name: &EnsembleName, target: &PodPort) -> Result<Download> {
         let unavailable = || blocked(BackupBlocker::NoSnapshots);
-        let cluster = self.clusters.find(&name.cluster).ok_or_else(unavailable)?;
+        let route = self.clusters.route(&name.cluster).ok_or_else(unavailable)?;
         // The command requires a login even if the root is open to anyone. Try a dummy first, so that no password is sent needlessly.
         let mut logins = vec![("menagerie".to_owned(), "anyone".into())];
         for (credential, password) in self.znodes().digest_logins(&cx.rights(), name).await {
             logins.push((credential.user, password));
         }
         for (user, password) in logins {
-            let stream = cluster.open_stream_within(target, CONNECT_TIMEOUT).await.map_err(|error| unavailable().with_source(error))?;
+            let stream = route.open_stream_within(target, CONNECT_TIMEOUT).await.map_err(|error| unavailable().with_source(error))?;
             return match snapshot(stream, &user, &password).await {
                 Ok(file) => Ok(Download { name: format!("snapshot.{:x}", file.zxid), bytes: file.bytes, content: file.content }),
                 Err(SnapshotError::Denied) => continue,

@@ -11,7 +11,7 @@ use std::{pin::pin, sync::Arc, time::Duration};
 
 use futures::future::try_join_all;
 use menagerie_core::error::{Error, Result};
-use menagerie_kubernetes::{Cluster, PodPort};
+use menagerie_kubernetes::{MemberRoute, PodPort};
 use menagerie_model::{EnsembleName, EnsembleStatus, Member, MyId, Zxid, ensemble::agreement::Comparison};
 use menagerie_state::agreement::{Baseline, FinishedComparison};
 use menagerie_zookeeper::{
@@ -203,12 +203,12 @@ impl EnsembleService {
 
     /// Returns `None` if an AdminServer is closed or too old, or digests are off. The trees then have to decide.
     async fn read_digests(&self, name: &EnsembleName, members: &[&Member]) -> Option<Vec<DigestLog>> {
-        let cluster = self.clusters.find(&name.cluster)?;
+        let route = self.clusters.route(&name.cluster)?;
         let port = self.state.observed(name)?.admin_port?;
         let mut reads = Vec::new();
         for member in members {
             let ip = member.facts.as_ref()?.ip.clone();
-            reads.push(read_digest_log(&cluster, PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port }));
+            reads.push(read_digest_log(&route, PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port }));
         }
         let logs = try_join_all(reads).await.inspect_err(|error| debug!(ensemble = %name, "{}", error.chain()));
         logs.ok()?.into_iter().collect()
@@ -216,9 +216,9 @@ impl EnsembleService {
 }
 
 /// Returns `None` if the member keeps no digests.
-async fn read_digest_log(cluster: &Cluster, target: PodPort) -> Result<Option<DigestLog>> {
+async fn read_digest_log(route: &MemberRoute, target: PodPort) -> Result<Option<DigestLog>> {
     let failed = || Error::internal(format!("could not read the digests of {}", target.pod));
-    let stream = cluster.open_stream_within(&target, DIGEST_TIMEOUT).await.map_err(|error| failed().with_source(error))?;
+    let stream = route.open_stream_within(&target, DIGEST_TIMEOUT).await.map_err(|error| failed().with_source(error))?;
     let log = admin_server::digests(stream, DIGEST_TIMEOUT).await.map_err(|error| failed().with_source(error))?;
     Ok(log.filter(|log| !log.is_off()))
 }

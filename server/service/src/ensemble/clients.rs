@@ -305,7 +305,10 @@ impl EnsembleService {
         let serving = members.iter().filter(|member| member.state.is_serving());
         let target = |member: &Member| {
             let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-            (PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port }, observed.admin_port)
+            (
+                PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port_of(&member.pod) },
+                observed.admin_port,
+            )
         };
         serving.map(target).collect()
     }

@@ -31,6 +31,7 @@ impl FleetService {
         let is_admin = rights.may_somewhere(Verb::Admin);
         let sections = [
             (SettingsSection::Clusters, rights.may_everywhere(Verb::Admin)),
+            (SettingsSection::Addresses, rights.may_everywhere(Verb::Admin)),
             (SettingsSection::Teams, rights.may_somewhere(Verb::View)),
             (SettingsSection::Accounts, is_admin),
             (SettingsSection::OwnAccess, !is_admin),
@@ -54,7 +55,7 @@ impl FleetService {
         let backup = &self.config.backup;
         let is_turned_on = !backup.ensembles.is_empty() || self.backups().may_have_exact_backups();
         let steps = [
-            (SetupStep::Cluster, self.clusters.iter().next().is_some()),
+            (SetupStep::Cluster, self.clusters.iter().next().is_some() || has_ensembles),
             (SetupStep::Ensemble, has_ensembles),
             (SetupStep::Backups, self.backups().is_enabled() && is_turned_on),
             (SetupStep::Receiver, !self.alerts().receivers().current().entries.is_empty()),

@@ -41,11 +41,10 @@ impl RequestService {
         let requester = self.access().context_for(stored.requester.account, stored.requester.token).await.map_err(to_cause)?;
         let requester = requester.filter(|cx| subject.missing_verb(&cx.rights()).is_none()).ok_or(Cause::RequesterLostRights)?;
         // A replica that hasn't listed the cluster yet would take the ensemble for deleted.
-        if let Some(name) = subject.ensemble() {
-            let cluster = self.cluster(&name.cluster).map_err(to_cause)?;
-            if !self.state.is_listed(&name.cluster) || cluster.unreachable_since().is_some() {
-                return Err(AppError::ClusterUnreachable { cluster: name.cluster.clone() }.into());
-            }
+        if let Some(name) = subject.ensemble()
+            && !self.is_listing_current(&name.cluster)
+        {
+            return Err(AppError::ClusterUnreachable { cluster: name.cluster.clone() }.into());
         }
         match subject {
             Subject::Operation { ensemble, intent, .. } => {

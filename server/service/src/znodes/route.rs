@@ -2,6 +2,7 @@
 //!
 //! Sessions connect to serving members, followers first to spare the leader, with the credentials that the user may use.
 
+mod addresses;
 mod secured;
 mod tls;
 
@@ -192,6 +193,11 @@ impl ZnodeService {
         Ok(session)
     }
 
+    /// Closes the pooled sessions, because the ensemble has another address now, or none.
+    pub fn close_sessions(&self, name: &EnsembleName) {
+        self.znodes.caches.sessions.close(name);
+    }
+
     /// Returns whether this replica has used the session lately.
     pub(crate) fn is_own_session(&self, name: &EnsembleName, id: i64) -> bool {
         let key = (name.clone(), id);
@@ -325,20 +331,27 @@ impl ZnodeService {
                 }
             }
         }
+        if pod.is_none() {
+            for (host, endpoint) in self.entry_hosts(name, tls_policy, &members).await {
+                hosts.push(host);
+                endpoints.push(endpoint);
+            }
+        }
         Hosts { hosts, resources: Box::new(endpoints) }
     }
 
     async fn resolve_host(&self, name: &EnsembleName, member: &Member, transport: Option<(u16, Tls)>) -> Option<(Host, MemberEndpoint)> {
-        let cluster = self.clusters.find(&name.cluster)?;
-        let port = self.state.observed(name)?.client_port;
-        let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-        let pod_port = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port };
+        let observed = self.state.observed(name)?;
         let uses_tls = transport.is_some();
-        let endpoint = match transport {
-            Some((port, tls)) => cluster.tls_endpoint(PodPort { port, ..pod_port }, tls).await,
-            None => cluster.endpoint(pod_port).await,
+        let (port, tls) = transport.map_or((observed.client_port, None), |(port, tls)| (port, Some(tls)));
+        let endpoint = match &observed.addresses {
+            Some(addresses) => addresses::open_endpoint(name, addresses.member(&member.pod)?, tls).await?,
+            None => {
+                let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
+                let target = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port };
+                self.clusters.route(&name.cluster)?.endpoint(target, tls).await.ok()?
+            }
         };
-        let endpoint = endpoint.ok()?;
         let supports_multi_read =
             member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version)).is_some_and(|number| number >= (3, 6, 0));
         Some((Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read, sasl: None }, endpoint))
@@ -346,8 +359,15 @@ impl ZnodeService {
 
     pub(crate) fn connectable_members(&self, name: &EnsembleName) -> Vec<Member> {
         let mut members = self.state.statuses.find(name).map(|row| row.status.members.clone()).unwrap_or_default();
-        members.retain(|member| member.state.is_serving() || member.state == MemberState::ReadOnly || self.is_tls_only(name, member));
-        members.sort_by_key(|member| (member.state == MemberState::ReadOnly, member.state == MemberState::Leader));
+        members.retain(|member| {
+            member.state.is_serving()
+                || member.state == MemberState::ReadOnly
+                || self.is_tls_only(name, member)
+                || self.accepts_sessions(name, member)
+        });
+        members.sort_by_key(|member| {
+            (!member.state.is_serving() && name.is_by_address(), member.state == MemberState::ReadOnly, member.state == MemberState::Leader)
+        });
         members
     }
 }

@@ -14,7 +14,10 @@ use menagerie_api::problem;
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::error::AppError;
 use menagerie_routes as routes;
-use menagerie_service::access::account::{Accounts, USER_KEY, User, Visitor};
+use menagerie_service::{
+    Services,
+    access::account::{Accounts, USER_KEY, User, Visitor},
+};
 use secrecy::SecretString;
 use serde::Deserialize;
 use tower_sessions::Session;
@@ -75,17 +78,21 @@ fn is_insecure(headers: &HeaderMap) -> bool {
 
 /// Signs in with a one-time link. Prefetching would consume the link, so it is only given to a browser that opens it.
 pub(crate) async fn sign_in_with_link(
-    State(accounts): State<Arc<Accounts>>,
+    State(services): State<Services>,
     Extension(visitor): Extension<Visitor>,
     session: Session,
     Path(secret): Path<String>,
 ) -> Redirect {
-    let result = match accounts.sign_in_with_secret(&visitor, &secret).await {
+    let start_page = match services.config.local_addresses.as_slice() {
+        [only] => routes::ensemble(&only.name),
+        _ => routes::from_path("/"),
+    };
+    let result = match services.accounts.sign_in_with_secret(&visitor, &secret).await {
         Ok(user) => start_session(&session, user).await,
         Err(error) => Err(error),
     };
     match result {
-        Ok(()) => Redirect::to(&routes::from_path("/").to_string()),
+        Ok(()) => Redirect::to(&start_page.to_string()),
         Err(error) => Redirect::to(&routes::login("").with_problem(&problem::log(error, &visitor.request_id), "")),
     }
 }

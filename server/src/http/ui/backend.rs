@@ -49,6 +49,7 @@ use menagerie_view::{
         security::{SecurityPage, form::SecurityForm},
         settings::form::ConfigureForm,
     },
+    addresses::AddressesPage,
     alerts::{
         list::AlertQuery,
         page::{AlertsPage, ReceiversPage, RulesPage},
@@ -300,6 +301,10 @@ impl Backend for UserBackend {
 
     async fn get_team(&self, query: TeamQuery) -> Result<Option<TeamPage>, AppError> {
         self.map_error(self.services.self_service().get_team(&self.cx, &query).await)
+    }
+
+    async fn get_addresses(&self) -> Result<AddressesPage, AppError> {
+        self.map_error(self.services.addresses().get_addresses(&self.cx).await)
     }
 
     async fn get_cluster_connections(&self) -> Result<ConnectionsPage, AppError> {

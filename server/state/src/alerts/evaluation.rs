@@ -45,6 +45,7 @@ pub fn evaluate_ensemble(
         _ if status.maintenance.is_some() => Evaluation::Undecided,
         Some((gauge, limit)) => with_client_finding(evaluate_gauge(gauge, limit, status, now), rule, status),
         None if status.health == Health::Unknown => match rule {
+            Rule::Unreachable if status.is_partly_visible() => Evaluation::Clear,
             Rule::Unreachable if has_cluster_alert => Evaluation::Inhibited,
             Rule::Unreachable => Evaluation::from_bool(true),
             _ => Evaluation::Undecided,

@@ -5,6 +5,7 @@
 //! - A rule names a cause only together with the evidence for it. No rule concludes anything from silence.
 //! - A member has at most one cause: that of the first rule that finds one.
 
+mod addresses;
 mod data;
 mod logged;
 mod network;
@@ -28,7 +29,8 @@ use super::MemberView;
 type Rule = fn(&Scene<'_>, &MemberView<'_>) -> Option<Cause>;
 
 /// A cause comes before those that it could produce: a server that can't start is also unreachable, and killed by its probe.
-const RULES: [Rule; 19] = [
+const RULES: [Rule; 21] = [
+    addresses::unusable,
     pods::refused,
     pods::missing_input,
     pods::unschedulable,
@@ -42,6 +44,7 @@ const RULES: [Rule; 19] = [
     slowness::slow_fsync,
     pods::awaits_ready_pod,
     data::lost,
+    addresses::commands_closed,
     network::tls_only,
     network::list_too_long,
     network::loopback,
@@ -133,6 +136,7 @@ fn merge(existing: &mut Finding, other: &Finding) -> bool {
         {
             (members, more)
         }
+        (Finding::Address { members, problem }, Finding::Address { members: more, problem: other }) if problem == other => (members, more),
         (Finding::TlsOnly { members }, Finding::TlsOnly { members: more }) => (members, more),
         _ => return false,
     };
@@ -143,7 +147,10 @@ fn merge(existing: &mut Finding, other: &Finding) -> bool {
 
 fn affected_members(cause: &Finding) -> Vec<MyId> {
     match cause {
-        Finding::ImagePullFailed { members, .. } | Finding::ObjectMissing { members, .. } | Finding::TlsOnly { members } => members.clone(),
+        Finding::ImagePullFailed { members, .. }
+        | Finding::ObjectMissing { members, .. }
+        | Finding::TlsOnly { members }
+        | Finding::Address { members, .. } => members.clone(),
         Finding::ServerListTooLong { myid, .. } => vec![*myid],
         _ => cause.faulty_members(),
     }

@@ -76,6 +76,7 @@ pub fn ensemble(name: &str) -> EnsembleFixture {
             stopped: None,
             formed: Some(true),
             super_secret: None,
+            addresses: None,
             events: vec![],
             seen_at: NOON,
         },

@@ -3,7 +3,7 @@
 //! The source is the committed configuration or the voting view, whichever is newer. The fallbacks are the voter count from a member's
 //! `mntr`, then the replica count. A voter that isn't observed is counted as not serving, never omitted.
 
-use menagerie_core::observed::{ObservedEnsemble, ProbeState, ReportedConfig, Sign};
+use menagerie_core::observed::{Mode, ObservedEnsemble, ProbeState, ReportedConfig, Sign};
 use menagerie_model::{Member, MemberState, MyId, Timestamp, Votes, ensemble::member::PeerType};
 
 use super::{MemberView, member};
@@ -18,6 +18,13 @@ pub struct Voters {
 impl Voters {
     pub fn new(observed: &ObservedEnsemble, members: &[MemberView<'_>], reported: &ReportedConfig) -> Self {
         let equal = |ids| Self { ids, weights: None };
+        if let Some(addresses) = &observed.addresses {
+            // Without a configuration, only a server's own mode tells that it has no vote.
+            let votes =
+                |view: &&MemberView<'_>| view.member.votes() && (addresses.votes.is_some() || view.probe.mode != Some(Mode::Observer));
+            let ids = members.iter().filter(votes).map(|view| view.member.myid).collect();
+            return Self { ids, weights: addresses.votes.clone().filter(|votes| !votes.is_simple_majority()) };
+        }
         let view = reported.voting_view.as_ref().filter(|(_, view)| !view.is_empty());
         match (&reported.config, view) {
             // The configuration has changed since it was read, and will be read again.

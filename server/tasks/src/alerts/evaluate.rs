@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use menagerie_model::{access::Scope, alerts::Rule, kubernetes::selector::Labels};
+use menagerie_model::{access::Scope, addresses::BY_ADDRESS, alerts::Rule, kubernetes::selector::Labels};
 use menagerie_service::Services;
 use menagerie_state::alerts::{Evaluation, Now, Tracker, evaluate_cluster, evaluate_ensemble};
 
@@ -20,29 +20,34 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         by_cluster.entry(&status.name.cluster).or_default().push(status);
     }
     let mut reachable = Vec::new();
+    let mut with_cluster_alert = Vec::new();
     for cluster in services.clusters.iter().map(|cluster| cluster.state()) {
         let ensembles = by_cluster.remove(cluster.name.as_str()).unwrap_or_default();
         let scope = Scope::Cluster(cluster.name.clone());
         let evaluations = evaluate_cluster(&cluster, &ensembles).map(|evaluation| with_settings(&scope, evaluation));
-        let is_unreachable =
-            evaluations.iter().any(|(_, settings, evaluation)| !settings.is_off && matches!(evaluation, Evaluation::Active(_)));
-        tracker.update(&scope, evaluations, now);
-        for status in ensembles {
-            let scope = Scope::Ensemble(status.name.clone());
-            let observed = services.state.observed(&status.name);
-            let evaluations = rules().map(|rule| {
-                let settings =
-                    rule.effective_settings(&thresholds, &scope, observed.as_ref().map_or(&no_labels, |observed| &observed.labels));
-                (rule, settings, evaluate_ensemble(rule, settings, status, is_unreachable, now.wall))
-            });
-            tracker.update(&scope, evaluations, now);
+        if evaluations.iter().any(|(_, settings, evaluation)| !settings.is_off && matches!(evaluation, Evaluation::Active(_))) {
+            with_cluster_alert.push(cluster.name.clone());
         }
+        tracker.update(&scope, evaluations, now);
         if cluster.ready && cluster.unreachable_since.is_none() {
             reachable.push(cluster.name);
         }
     }
+    if services.state.is_listed(BY_ADDRESS) {
+        reachable.push(BY_ADDRESS.to_owned());
+    }
+    for status in statuses.iter().filter(|status| services.watches(&status.name.cluster)) {
+        let scope = Scope::Ensemble(status.name.clone());
+        let observed = services.state.observed(&status.name);
+        let has_cluster_alert = with_cluster_alert.contains(&status.name.cluster);
+        let evaluations = rules().map(|rule| {
+            let settings = rule.effective_settings(&thresholds, &scope, observed.as_ref().map_or(&no_labels, |observed| &observed.labels));
+            (rule, settings, evaluate_ensemble(rule, settings, status, has_cluster_alert, now.wall))
+        });
+        tracker.update(&scope, evaluations, now);
+    }
     // Nothing else would ever resolve the alerts of a cluster that was removed in the console.
-    let is_removed = |scope: &Scope| scope.parts()[0].is_some_and(|cluster| services.clusters.find(cluster).is_none());
+    let is_removed = |scope: &Scope| scope.parts()[0].is_some_and(|cluster| !services.watches(cluster));
     for scope in tracker.subjects().into_iter().filter(is_removed) {
         tracker.update(&scope, Rule::ALL.map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
     }

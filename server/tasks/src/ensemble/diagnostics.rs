@@ -71,13 +71,13 @@ fn may_be_near_limit(member: &Member) -> bool {
 async fn poll_member(services: &Services, name: &EnsembleName, uid: &Uid, last_poll: Option<LastPoll>) -> Option<(Uid, LastPoll)> {
     let status = services.state.statuses.find(name)?.status;
     let member = status.members.iter().find(|member| member.facts.as_ref().is_some_and(|facts| facts.uid == *uid))?;
-    let cluster = services.clusters.find(&name.cluster)?;
+    let route = services.clusters.route(&name.cluster)?;
     let observed = services.state.observed(name)?;
     let facts = member.facts.as_deref()?;
     let meter = Meter::default();
     let open = async |port: Option<u16>| {
         let target = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip: facts.ip.clone(), port: port? };
-        Some(meter.track_new(cluster.open_stream_within(&target, REQUEST_TIMEOUT).await.ok_or_debug("could not connect to a member")?))
+        Some(meter.track_new(route.open_stream_within(&target, REQUEST_TIMEOUT).await.ok_or_debug("could not connect to a member")?))
     };
     let mut diagnostics = member.diagnostics;
     let mut certificate_at = last_poll.map_or_else(Instant::now, |last_poll| last_poll.certificate_at);
@@ -104,7 +104,7 @@ async fn poll_member(services: &Services, name: &EnsembleName, uid: &Uid, last_p
     // Skip certificates that an operator rotates itself by replacing the pods.
     let found_port = services.state.tls_port(name, &member.pod, &facts.uid);
     let port = if facts.replaced_at.is_none() {
-        found_port.or(observed.startup.secure_port).or(is_tls_only.then_some(observed.client_port))
+        found_port.or(observed.startup.secure_port).or(is_tls_only.then_some(observed.client_port_of(&member.pod)))
     } else {
         None
     };

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 73] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 77] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -77,6 +77,10 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 73] = [
     ("POST", "/access/company/nothing/nothing"),
     ("POST", "/clusters"),
     ("POST", "/clusters/remove"),
+    ("POST", "/addresses"),
+    ("POST", "/addresses/remove"),
+    ("POST", "/addresses/allow"),
+    ("POST", "/addresses/disallow"),
     ("POST", "/access/credentials"),
     ("POST", "/access/credentials/nothing/confirm"),
     ("POST", "/access/credentials/nothing/remove"),

@@ -181,6 +181,7 @@ fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
         stopped: None,
         formed: None,
         super_secret: None,
+        addresses: None,
         events: vec![],
         seen_at: Clock.now(),
     }

@@ -47,7 +47,7 @@ pub struct Member {
 impl From<menagerie_model::Member> for Member {
     fn from(member: menagerie_model::Member) -> Self {
         let srvr = member.srvr.as_ref();
-        let facts = member.facts.as_deref();
+        let facts = member.pod_facts();
         let stats = srvr.map(|sample| &sample.value);
         Self {
             myid: member.myid,

@@ -1,10 +1,10 @@
-use std::sync::Arc;
+use std::{net::Ipv4Addr, sync::Arc};
 
 use rustls::{
     DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
     client::{
         danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
-        verify_server_cert_signed_by_trust_anchor,
+        verify_server_cert_signed_by_trust_anchor, verify_server_name,
     },
     crypto::{CryptoProvider, verify_tls12_signature, verify_tls13_signature},
     pki_types::{CertificateDer, ServerName, UnixTime},
@@ -13,7 +13,8 @@ use rustls::{
 
 /// Accepts a server whose certificate is a trusted one or is signed by one.
 ///
-/// Host names aren't checked: Kubernetes supplies the member's address, and many of these certificates name no host.
+/// A signed one must name the host, unless that is the unspecified address. That stands for a member whose address Kubernetes has
+/// supplied, and many of their certificates name no host.
 #[derive(Debug)]
 pub(super) struct ServerVerifier {
     provider: Arc<CryptoProvider>,
@@ -35,19 +36,17 @@ impl ServerCertVerifier for ServerVerifier {
         &self,
         end_entity: &CertificateDer<'_>,
         intermediates: &[CertificateDer<'_>],
-        _server_name: &ServerName<'_>,
+        server_name: &ServerName<'_>,
         _ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         if !self.trusted.iter().any(|trusted| trusted == end_entity) {
             let algorithms = self.provider.signature_verification_algorithms.all;
-            verify_server_cert_signed_by_trust_anchor(
-                &ParsedCertificate::try_from(end_entity)?,
-                &self.roots,
-                intermediates,
-                now,
-                algorithms,
-            )?;
+            let certificate = ParsedCertificate::try_from(end_entity)?;
+            verify_server_cert_signed_by_trust_anchor(&certificate, &self.roots, intermediates, now, algorithms)?;
+            if *server_name != ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()) {
+                verify_server_name(&certificate, server_name)?;
+            }
         }
         Ok(ServerCertVerified::assertion())
     }

@@ -37,6 +37,7 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
             "让所有成员使用同一份服务器列表，再重启使用旧列表的成员。"
         ),
         Finding::ForeignServerList { .. } => text!("correct the server list of these members.", "修正这些成员的服务器列表。"),
+        Finding::Address { problem, .. } => super::address_problem::advice(*problem),
         Finding::TlsOnly { .. } => {
             text!(
                 "add a TLS credential with a client certificate and allow srvr, or open the AdminServer's port to Menagerie.",
@@ -50,6 +51,9 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
         Finding::MemberDown { cause: DownCause::ConnectionRefused, .. } => {
             text!("check the pod's log; don't restart other voters.", "查看该 Pod 的日志；不要动其他投票成员。")
         }
+        Finding::MemberDown { cause: DownCause::AddressRefuses, .. } => {
+            text!("check the server's process and its log; don't restart other voters.", "检查该服务器的进程和日志；不要动其他投票成员。")
+        }
         Finding::MemberDown { .. } => text!(
             "keep its volume. If the pod doesn't come back, read the events of the StatefulSet.",
             "保留它的卷。若 Pod 没有恢复，请查看 StatefulSet 的事件。"
@@ -61,7 +65,7 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
             text!("read its log and the leader's; don't restart other voters.", "查看它和 Leader 的日志；不要动其他投票成员。")
         }
         Finding::MemberUnreachable { .. } => text!(
-            "check whether its process hangs, then the network between Menagerie and the pod.",
+            "check whether its process hangs, then the network between it and Menagerie.",
             "先检查其进程是否卡住，再检查 Menagerie 与该 Pod 之间的网络。"
         ),
         Finding::MemberLags { .. } => text!(

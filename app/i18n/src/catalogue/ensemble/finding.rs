@@ -113,6 +113,7 @@ fn kind(key: &str) -> &'static str {
         "separate_servers" => text!("Standalone servers instead of an ensemble", "各自为政的单机服务器"),
         "member_slow" => text!("Member slow", "成员缓慢"),
         "server_list_too_long" => text!("Server list doesn't match the replicas", "服务器列表与副本数不符"),
+        "members_not_visible" => text!("Members not visible", "部分成员不可见"),
         "tls_only" => text!("TLS-only client port", "客户端端口仅支持 TLS"),
         "members_elsewhere" => text!("Members outside the namespace", "成员在命名空间之外"),
         "server_lists_differ" => text!("Different server lists", "服务器列表不一致"),
@@ -214,6 +215,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
                 "成员 {myid} 在运行并寻找其他投票成员：它的配置中的服务器多于 {object} 的副本数。"
             )
         }
+        Finding::Address { members, problem } => super::address_problem::fact(&member_list(members), *problem),
         Finding::TlsOnly { members } => {
             plural!(
                 members.len(),
@@ -473,6 +475,7 @@ pub fn down_cause(cause: &DownCause, pod: &str) -> String {
             message,
         ),
         DownCause::Terminating => message!("{pod} is being deleted", "{pod} 正在被删除"),
+        DownCause::AddressRefuses => message!("{pod} refuses connections", "{pod} 拒绝连接"),
         DownCause::ConnectionRefused => message!("{pod} is running, but its client port is closed", "{pod} 在运行，但客户端端口没有监听"),
         DownCause::PodFailed { reason, message } => {
             with_message(message!("{pod} stopped{}", "{pod} 已退出{}", in_brackets(reason)), message)

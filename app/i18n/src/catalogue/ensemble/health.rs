@@ -44,6 +44,7 @@ pub const HEALTH: HealthMessages = HealthMessages {
         DriverKind::Pravega => text!("pravega ZookeeperCluster", "pravega 的 ZookeeperCluster"),
         DriverKind::Stackable => text!("Stackable ZookeeperCluster", "Stackable 的 ZookeeperCluster"),
         DriverKind::StatefulSet => text!("StatefulSet", "StatefulSet"),
+        DriverKind::Address => text!("Outside Kubernetes", "Kubernetes 之外"),
         DriverKind::Foreign => text!("Other controller", "其他控制器"),
     },
 };

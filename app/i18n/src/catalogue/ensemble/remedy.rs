@@ -19,6 +19,7 @@ pub fn label(remedy: &Remedy) -> String {
         Remedy::Znode(_) => message!("Open the znode", "打开该 znode"),
         Remedy::CleanUp(_) => message!("Clean up its children", "清理其子节点"),
         Remedy::Backups => message!("Back up the data", "备份数据"),
+        Remedy::Addresses => message!("Open the addresses", "打开地址设置"),
         Remedy::Credentials => message!("Add a credential", "添加凭据"),
         Remedy::Action(action) => (OVERVIEW.excerpts.action_title)(*action).into(),
         Remedy::Command(purpose, _) => command_label(*purpose).into(),

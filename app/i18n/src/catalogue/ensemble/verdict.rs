@@ -35,6 +35,9 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
         Headline::ReadOnly => {
             message!("No quorum since {since}; only read-only clients are served", "自 {since} 起失去法定人数；仅为只读客户端服务")
         }
+        Headline::Unknown if status.is_partly_visible() => {
+            message!("Serves clients; its health is unknown", "正在服务客户端；健康状态未知")
+        }
         Headline::LeaderUnreachable => message!("Has a quorum; its leader can't be reached", "法定人数仍在；无法联系 Leader"),
         Headline::Unknown => message!("Unknown since {since}; members unreachable", "自 {since} 起状态未知；无法联系成员"),
         Headline::Stopped { since, by } => stop::headline(since, by, now),
@@ -61,10 +64,15 @@ fn detail(status: &EnsembleStatus) -> String {
     let quorum = status.quorum;
     match Detail::choose(status) {
         Detail::Split => message!("A write reaches only the server that accepted it.", "写入只会到达接受它的那个服务器。"),
-        Detail::LeaderUnreachable => {
+        Detail::Unknown if status.name.is_by_address() && !status.is_partly_visible() => {
+            message!("It may still serve its clients.", "它可能仍在服务客户端。")
+        }
+        Detail::Unknown if !status.name.is_by_address() => {
+            message!("Ready pods do not prove a quorum.", "Pod 就绪不代表成员健康，因此状态显示为未知。")
+        }
+        Detail::LeaderUnreachable | Detail::Unknown => {
             message!("How many more voters it can lose is unknown.", "成员正在跟随一个 Leader，说明法定人数仍在；还能失去几个成员未知。")
         }
-        Detail::Unknown => message!("Ready pods do not prove a quorum.", "Pod 就绪不代表成员健康，因此状态显示为未知。"),
         Detail::Stopped => message!("No members are running.", "没有成员在运行。"),
         Detail::SingleMember => message!("Losing it stops reads and writes.", "失去它就无法读写。"),
         Detail::Weighted => {
@@ -92,7 +100,7 @@ fn advice(status: &EnsembleStatus, now: Timestamp) -> String {
         Advice::AwaitMaintenance => message!("wait for it to finish.", "等待；它会自行完成。"),
         Advice::Start => message!("start it when you need it.", "启动它，或保持现状；数据不会丢失。"),
         Advice::CheckNetwork => message!(
-            "find out why the members don't respond: check their processes, and the network to the pods.",
+            "find out why the members don't respond: check their processes, and the network to them.",
             "查明成员为何没有应答：检查其进程，以及通往 Pod 的网络。"
         ),
         Advice::AwaitElection => message!("wait a few seconds for the election to finish.", "等待；选举通常在几秒内结束。"),

@@ -4,6 +4,7 @@ use crate::fleet::installation::InstallationMessages;
 
 pub const INSTALLATION: InstallationMessages = InstallationMessages {
     section: |section| match section {
+        SettingsSection::Addresses => text!("Ensembles on virtual machines or in a cloud service", "虚拟机或云服务上的集群"),
         SettingsSection::Clusters => text!("The Kubernetes clusters that Menagerie watches", "Menagerie 监视的 Kubernetes 集群"),
         SettingsSection::Teams => text!("Policies, ceilings and what each team uses", "策略、上限和各团队的用量"),
         SettingsSection::Accounts => text!("Accounts, roles, API tokens and credentials", "账号、角色、API 令牌和凭据"),

@@ -190,6 +190,13 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::NoOperation { id } => {
             (message!("Operation {id} not found.", "没有操作 {id}。"), message!("Check the address.", "地址输入有误。"))
         }
+        AppError::NotInKubernetes => (
+            message!("This needs Kubernetes.", "此功能需要 Kubernetes。"),
+            message!(
+                "Menagerie knows this ensemble only by its address. Do this where its servers run.",
+                "Menagerie 仅通过地址接入此集群。请在其服务器所在处执行此操作。"
+            ),
+        ),
         AppError::NoCluster { cluster } => (
             message!("Cluster {cluster} not found.", "这里没有 Kubernetes 集群 {cluster}。"),
             message!("Check the address.", "地址输入有误。"),

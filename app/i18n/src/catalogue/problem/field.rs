@@ -38,6 +38,7 @@ pub(super) fn field_error(field: Field, error: &FieldError) -> String {
             message!("You have {limit} already, which is the limit. Remove one first.", "已达到 {limit} 个的上限。请先删除一个。")
         }
         FieldError::Znode(cause) => change::describe_error(cause),
+        FieldError::Address(cause) => super::super::addresses::error(cause),
         FieldError::Connection(cause) => (CLUSTERS.error)(cause),
         FieldError::Policy(cause) => (POLICY.error)(cause),
         FieldError::Bulk(BulkError::SelectionSize) => {

@@ -83,11 +83,29 @@ enum Host {
 pub struct HostPatternError;
 
 impl HostPattern {
+    pub fn port(&self) -> Option<u16> {
+        self.port.map(NonZeroU16::get)
+    }
+
+    /// Returns the IP address, if the pattern is one.
+    pub const fn address(&self) -> Option<IpAddr> {
+        if let Host::Address(address) = self.host { Some(address) } else { None }
+    }
+
+    /// Returns whether it matches a DNS name in lower case, on whatever port.
+    pub fn matches_name(&self, name: &str) -> bool {
+        match &self.host {
+            Host::Name(own) => own == name,
+            Host::Subdomains(domain) => name.strip_suffix(domain.as_str()).is_some_and(|rest| rest.ends_with('.')),
+            Host::Address(_) => false,
+        }
+    }
+
     fn matches(&self, target: &Self, default_port: u16) -> bool {
-        let is_same_host = match (&self.host, &target.host) {
-            (_, Host::Subdomains(_)) => false,
-            (Host::Subdomains(domain), Host::Name(name)) => name.strip_suffix(domain.as_str()).is_some_and(|rest| rest.ends_with('.')),
-            (host, target) => host == target,
+        let is_same_host = match &target.host {
+            Host::Subdomains(_) => false,
+            Host::Name(name) => self.matches_name(name),
+            Host::Address(address) => self.address() == Some(*address),
         };
         let port = |pattern: &Self| pattern.port.map_or(default_port, NonZeroU16::get);
         is_same_host && port(self) == port(target)

@@ -16,6 +16,7 @@ impl Finding {
             Finding::MembersIsolated { .. } => "members_isolated",
             Finding::ServerListTooLong { .. } => "server_list_too_long",
             Finding::TlsOnly { .. } => "tls_only",
+            Finding::Address { .. } => "members_not_visible",
             Finding::ExternalMembers { .. } => "members_elsewhere",
             Finding::ListsDiffer { .. } => "server_lists_differ",
             Finding::ForeignServerList { .. } => "foreign_server_list",
@@ -88,6 +89,7 @@ impl Finding {
                 | Finding::ClockDiffers { .. }
                 | Finding::AclsSkipped { .. }
                 | Finding::SnapshotsOpen { .. }
+                | Finding::Address { .. }
                 | Finding::ExternalMembers { in_sync: true, .. }
         )
     }

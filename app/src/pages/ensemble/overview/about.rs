@@ -18,6 +18,7 @@ pub fn About(state: PageState) -> impl IntoView {
     let facts = reactive(move || {
         state.with(|page| {
             let status = &page.status;
+            let has_objects = !status.name.is_by_address();
             let hide = routes::object(&status.name, ObjectAction::Hide).to_string();
             let hide = page.can_hide.then(|| view! { <br/> <a href=hide>{messages().objects.hide_link}</a> });
             let replaced = status.members.iter().filter_map(|member| member.facts.as_ref()?.replaced_at).min();
@@ -34,23 +35,23 @@ pub fn About(state: PageState) -> impl IntoView {
             let image = status.image.clone().map(|image| view! { <dt>{text.image}</dt><dd class="mono">{image}</dd> });
             view! {
                 <dl class="kv">
-                    <dt>{text.managed_by}</dt>
-                    <dd>{(text.managed_by_text)(status)}</dd>
+                    {has_objects.then(|| view! { <dt>{text.managed_by}</dt><dd>{(text.managed_by_text)(status)}</dd> })}
                     <dt>{text.data}</dt>
                     <dd>{(text.data_text)(status.znodes, status.data_size)}</dd>
                     {backups}
                     {image}
                     {replaced}
-                    <dt>{text.configuration}</dt>
-                    <dd>{(text.configuration_text)(status)}</dd>
-                    <dt>{text.scaling}</dt>
-                    <dd>{(text.scaling_text)(status.scaling)}</dd>
-                    <dt>{text.recognised_by}</dt>
-                    <dd>{(text.recognised_by_text)(&status.evidence)}{hide}</dd>
+                    {has_objects.then(|| view! {
+                        <dt>{text.configuration}</dt>
+                        <dd>{(text.configuration_text)(status)}</dd>
+                        <dt>{text.scaling}</dt>
+                        <dd>{(text.scaling_text)(status.scaling)}</dd>
+                        <dt>{text.recognised_by}</dt>
+                        <dd>{(text.recognised_by_text)(&status.evidence)}{hide}</dd>
+                    })}
                     {links}
                     {polling}
-                    <dt>{text.observed_at}</dt>
-                    <dd><Ago at=status.seen_at now=page.now/></dd>
+                    {has_objects.then(|| view! { <dt>{text.observed_at}</dt><dd><Ago at=status.seen_at now=page.now/></dd> })}
                 </dl>
             }
         })

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, addresses::BY_ADDRESS};
 use menagerie_routes as routes;
 use menagerie_view::ensemble::{
     connect::{Authentication, ClientAccess, ConnectQuery, Snippet},
@@ -61,7 +61,12 @@ fn port_forward(page: &EnsemblePage) -> Option<String> {
 fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> AnyView {
     let text = &messages().connect;
     let recommended = access.connect_string();
-    let hint = if recommended.is_some() { (text.inside)(cluster) } else { text.no_address.to_owned() };
+    let is_by_address = cluster == BY_ADDRESS;
+    let hint = match recommended {
+        Some(_) if is_by_address => String::new(),
+        Some(_) => (text.inside)(cluster),
+        None => text.no_address.to_owned(),
+    };
     let address = copyable(text.connect_string, recommended.map(str::to_owned), hint);
     let members = access.members.clone().filter(|members| Some(members.as_str()) != recommended);
     let members = members.map(|members| copyable(text.members, Some(members), text.members_hint.to_owned()));
@@ -70,7 +75,7 @@ fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> A
         (_, true) => text.forward_tls_hint,
         (_, false) => text.forward_hint,
     };
-    let forward = copyable(text.forward, command, hint.to_owned());
+    let forward = (!is_by_address).then(|| copyable(text.forward, command, hint.to_owned()));
     let tls = match &access.own_tls {
         Some(own) => Some((text.own_tls)(own.allows_plaintext).to_owned()),
         None if access.requires_tls => Some(text.tls_required.to_owned()),

@@ -51,7 +51,7 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
                             <Badge shape=Shape::for_health(status.health, status.maintenance) label=messages().health.status_label(status.health, status.maintenance)/>
                             <QuorumBarView bar=status.quorum_bar.clone()/>
                         </span>
-                        <span class="tag">{name.cluster.clone()}</span>
+                        {(!name.is_by_address()).then(|| view! { <span class="tag">{name.cluster.clone()}</span> })}
                         <span class="tag">{driver}</span>
                         {status.version.clone().map(|version| view! { <span class="tag mono">{version}</span> })}
                         {running.map(|operation| view! { <OperationChip operation/> })}

@@ -20,14 +20,15 @@ use crate::{
 pub fn Members(state: PageState) -> impl IntoView {
     let text = &messages().ensemble;
     let name = state.with_untracked(|page| format!("{}/{}", page.status.name.namespace, page.status.name.name));
+    let has_pods = state.with_untracked(|page| !page.status.name.is_by_address());
     let menus = memo(move || state.with(|page| page.status.members.iter().map(|member| MemberMenu::new(page, member)).collect::<Vec<_>>()));
-    let rows = reactive(move || menus().iter().enumerate().map(|(index, menu)| row(state, index, menu)).collect::<Vec<_>>());
+    let rows = reactive(move || menus().iter().enumerate().map(|(index, menu)| row(state, index, menu, has_pods)).collect::<Vec<_>>());
     view! {
-        <Panel id="members" title=text.members note=text.members_note>
+        <Panel id="members" title=text.members note=if has_pods { text.members_note } else { "" }>
             <div class="scroll" tabindex="0" role="group" aria-labelledby="members">
                 <table class="tbl">
                     <caption class="vh">{(text.members_caption)(&name)}</caption>
-                    <Columns/>
+                    <Columns has_pods/>
                     <tbody>{rows}</tbody>
                 </table>
             </div>
@@ -36,7 +37,7 @@ pub fn Members(state: PageState) -> impl IntoView {
 }
 
 #[component]
-fn Columns() -> impl IntoView {
+fn Columns(has_pods: bool) -> impl IntoView {
     let text = &messages().ensemble;
     let columns = &messages().ensemble.column;
     view! {
@@ -44,22 +45,24 @@ fn Columns() -> impl IntoView {
             <tr>
                 <th scope="col">{columns.member}</th>
                 <th scope="col">{columns.role}</th>
-                <th scope="col">{columns.pod}</th>
+                <th scope="col">{if has_pods { columns.pod } else { columns.address }}</th>
                 <th scope="col">{columns.zxid}</th>
                 <th scope="col" class="n">{columns.behind}</th>
                 <th scope="col" class="n"><abbr title=text.latency_hint>{columns.latency}</abbr></th>
                 <th scope="col" class="n">{columns.waiting}</th>
                 <th scope="col" class="n">{columns.clients}</th>
-                <th scope="col">{columns.node}</th>
-                <th scope="col">{columns.volume}</th>
-                <th scope="col" class="n">{columns.restarts}</th>
+                {has_pods.then(|| view! {
+                    <th scope="col">{columns.node}</th>
+                    <th scope="col">{columns.volume}</th>
+                    <th scope="col" class="n">{columns.restarts}</th>
+                })}
                 <th scope="col" class="n">{columns.polled}</th>
             </tr>
         </thead>
     }
 }
 
-fn row(state: PageState, index: usize, menu: &MemberMenu) -> AnyView {
+fn row(state: PageState, index: usize, menu: &MemberMenu, has_pods: bool) -> AnyView {
     let tone = move || match state.try_with(|page| page.status.members.get(index).map(|member| member.voter_state)).flatten() {
         Some(VoterState::Down) => Some("down"),
         Some(VoterState::Lagging) => Some("risk"),
@@ -67,7 +70,7 @@ fn row(state: PageState, index: usize, menu: &MemberMenu) -> AnyView {
     };
     let cells = reactive(move || state.try_with(|page| page.status.members.get(index).map(|member| cells(page, member))).flatten());
     let myid = menu.myid;
-    let menu = member_menu(menu);
+    let menu = has_pods.then(|| member_menu(menu));
     erased(view! {
         <tr data-s=tone>
             <th scope="row"><div class="row rolec"><MemberName myid/>{menu}</div></th>
@@ -85,12 +88,14 @@ fn cells(page: &EnsemblePage, member: &Member) -> impl IntoView + use<> {
     // An unreachable member's last response is used only for its age, because its figures are stale.
     let behind = if member.state.is_serving() { member.behind.map(u64::from) } else { None };
     let srvr = if member.state.is_serving() { sample.map(|sample| &sample.value) } else { None };
+    let has_pods = !page.status.name.is_by_address();
     let facts = member.facts.as_deref();
     let age = sample.map(|sample| view! { <span title=(text.source_note)(sample.from, sample.at)><Age at=sample.at now/></span> });
     let is_out = !member.state.is_serving();
     let since = if is_out { member.since.map(|at| view! { <span class="why">{text.since} " " <TimeOfDay at now/></span> }) } else { None };
-    let phase =
-        is_out.then(|| facts.map_or_else(|| text.no_pod.to_owned(), text.phase)).map(|phase| view! { <span class="why">{phase}</span> });
+    let phase = (is_out && has_pods)
+        .then(|| facts.map_or_else(|| text.no_pod.to_owned(), text.phase))
+        .map(|phase| view! { <span class="why">{phase}</span> });
     view! {
         <td><Role member=member.clone()/>{since}</td>
         <td><span class="mono" title=member.pod.clone()>{member.pod.clone()}</span>{phase}</td>
@@ -99,9 +104,11 @@ fn cells(page: &EnsemblePage, member: &Member) -> impl IntoView + use<> {
         <td class="n">{srvr.map(|s| latency(s.latency_avg_ms)).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
         <td class="n"><Number value=srvr.map(|s| s.outstanding)/></td>
         <td class="n"><Number value=member.clients().map(u64::from)/></td>
-        <td class="soft">{facts.and_then(|f| f.node.clone()).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-        <td class="soft">{(text.storage_text)(member).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-        <td class="n"><Number value=facts.map(|f| u64::from(f.restarts))/></td>
+        {has_pods.then(|| view! {
+            <td class="soft">{facts.and_then(|f| f.node.clone()).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
+            <td class="soft">{(text.storage_text)(member).map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
+            <td class="n"><Number value=facts.map(|f| u64::from(f.restarts))/></td>
+        })}
         <td class="n dim">{age.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
     }
 }

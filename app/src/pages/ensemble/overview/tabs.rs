@@ -25,7 +25,9 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
     });
     let offer = Memo::new(move |_| state.map_or(Offer::WITHOUT_ENSEMBLE, |state| state.with(Offer::new)));
     let ensemble = name.clone();
-    let tabs = reactive(move || tabs(&ensemble, offer.get(), &path.get(), &time.get()));
+    let chroot = state.and_then(|state| state.with_untracked(|page| page.status.chroot().map(str::to_owned)));
+    let explorer = ZnodeQuery { path: chroot.unwrap_or_default(), ..ZnodeQuery::default() };
+    let tabs = reactive(move || tabs(&ensemble, offer.get(), &path.get(), &time.get(), &explorer));
     let pages = reactive(move || pages(&name, offer.get(), &path.get(), &time.get()));
     let nav = NodeRef::<leptos::html::Nav>::new();
     Effect::new(move |_| {
@@ -72,7 +74,7 @@ impl Offer {
     }
 }
 
-fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery) -> Vec<AnyView> {
+fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery, explorer: &ZnodeQuery) -> Vec<AnyView> {
     let current = EnsembleTab::of(path);
     let tab = |tab: EnsembleTab, label: &'static str, href: Href, is_offered: bool| {
         let count = match tab {
@@ -87,12 +89,12 @@ fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery) -> Vec<
     };
     let tabs = [
         tab(EnsembleTab::Overview, messages().ensemble.overview, routes::ensemble(name), true),
-        tab(EnsembleTab::Znodes, messages().shell.znodes, routes::znodes(name, &ZnodeQuery::default()), offer.can_read_znodes),
+        tab(EnsembleTab::Znodes, messages().shell.znodes, routes::znodes(name, explorer), offer.can_read_znodes),
         tab(EnsembleTab::Clients, messages().excerpts.clients, routes::clients(name), offer.can_read_znodes),
         tab(EnsembleTab::Monitoring, messages().ensemble.monitoring, routes::timeline_in(name, time), true),
         tab(EnsembleTab::Backups, messages().excerpts.backups, routes::backups(name), true),
         tab(EnsembleTab::Changes, messages().shell.changes, routes::changes(Some(name), &Default::default()), true),
-        tab(EnsembleTab::Settings, messages().shell.settings, routes::ensemble_settings(name), offer.exists),
+        tab(EnsembleTab::Settings, messages().shell.settings, routes::ensemble_settings(name), offer.exists && !name.is_by_address()),
     ];
     tabs.into_iter().flatten().collect()
 }

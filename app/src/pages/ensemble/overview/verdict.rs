@@ -90,7 +90,8 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
         BlockerKind::NotGranted(_) => (messages().ensemble.not_granted)(&actions),
         BlockerKind::Temporary => (messages().ensemble.blocked)(&actions, language().select(&blocker.reasons).as_str()),
     });
-    let blocked = punctuation().join(&blocked.collect::<Vec<String>>());
+    let by_address = page.status.name.is_by_address().then(|| messages().ensemble.by_address.to_owned());
+    let blocked = punctuation().join(&blocked.chain(by_address).collect::<Vec<String>>());
     let explain_link = page.missing_verbs().next().map(|verb| {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
         view! { {punctuation().space} <a href=href>{messages().excerpts.explain_access}</a> }

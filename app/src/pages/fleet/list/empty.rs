@@ -22,7 +22,7 @@ pub fn EmptyFleet(page: FleetPage, query: FleetQuery) -> impl IntoView {
         let request_link = (routes::own_roles().to_string(), text.request_role.to_owned());
         return empty(IconName::Lock, text.no_role, text.no_role_detail.into(), Some(links([request_link])));
     }
-    if page.clusters.is_empty() {
+    if page.clusters.is_empty() && page.tally.all == 0 {
         let settings_link = (routes::settings().to_string(), messages().shell.settings.to_owned());
         return empty(IconName::Fleet, text.no_clusters, text.no_clusters_detail.into(), Some(links([settings_link])));
     }

@@ -36,6 +36,7 @@ pub fn findings() -> Vec<Finding> {
         Finding::MembersIsolated { members: vec![3], since: None },
         Finding::ServerListTooLong { myid: 3, object: text() },
         Finding::TlsOnly { members: vec![3] },
+        Finding::Address { members: vec![3], problem: menagerie_model::addresses::AddressProblem::NotAllowed },
         Finding::ExternalMembers { members: vec![3], hosts: vec![], in_sync: false },
         Finding::ListsDiffer { counts: vec![] },
         Finding::ForeignServerList { ensemble: text() },

@@ -1,9 +1,9 @@
 //! Asks a member about its clients: through the AdminServer, or else with four-letter words. `None` means that neither answered.
 
-use std::{sync::Arc, time::Duration};
+use std::time::Duration;
 
 use menagerie_core::error::LogError;
-use menagerie_kubernetes::{Cluster, MemberStream, PodPort};
+use menagerie_kubernetes::{MemberRoute, MemberStream, PodPort};
 use menagerie_model::{EnsembleName, MemberState, ensemble::member::Mntr};
 use menagerie_zookeeper::{
     admin_server,
@@ -20,7 +20,7 @@ pub const LIST_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub struct MemberSource {
     is_leader: bool,
-    cluster: Arc<Cluster>,
+    route: MemberRoute,
     client_port: PodPort,
     admin_port: Option<u16>,
 }
@@ -28,12 +28,12 @@ pub struct MemberSource {
 impl EnsembleService {
     /// Returns the serving members, with the leader last.
     pub(super) fn client_sources(&self, name: &EnsembleName) -> Vec<MemberSource> {
-        let (Some(cluster), Some(row)) = (self.clusters.find(&name.cluster), self.state.statuses.find(name)) else { return Vec::new() };
+        let (Some(route), Some(row)) = (self.clusters.route(&name.cluster), self.state.statuses.find(name)) else { return Vec::new() };
         let serving = row.status.members.iter().filter(|member| member.state.is_serving());
         let mut sources: Vec<MemberSource> = (serving.zip(self.member_ports(name, &row.status.members)))
             .map(|(member, (client_port, admin_port))| MemberSource {
                 is_leader: matches!(member.state, MemberState::Leader | MemberState::Standalone),
-                cluster: cluster.clone(),
+                route: route.clone(),
                 client_port,
                 admin_port,
             })
@@ -111,6 +111,6 @@ impl MemberSource {
     }
 
     async fn open(&self, target: &PodPort) -> Option<Box<dyn MemberStream>> {
-        self.cluster.open_stream_within(target, QUERY_TIMEOUT).await.ok_or_debug("could not connect to a member")
+        self.route.open_stream_within(target, QUERY_TIMEOUT).await.ok_or_debug("could not connect to a member")
     }
 }

@@ -120,7 +120,7 @@ impl RequestService {
     pub(super) async fn review_item(&self, requester: &RequestContext, item: &BulkItem) -> ItemPlan {
         let cluster = &item.ensemble.cluster;
         // A replica that hasn't listed the cluster yet would take the ensemble for deleted.
-        let is_current = self.state.is_listed(cluster) && self.cluster(cluster).is_ok_and(|cluster| cluster.unreachable_since().is_none());
+        let is_current = self.is_listing_current(cluster);
         if !is_current {
             return ItemPlan::Unavailable(AppError::ClusterUnreachable { cluster: cluster.clone() }.into());
         }

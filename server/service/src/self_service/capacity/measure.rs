@@ -19,7 +19,8 @@ use crate::self_service::PolicyService;
 impl PolicyService {
     /// Returns the sizes of the ensembles in a scope, and of the volumes that deleted ones have left.
     pub(super) fn observed_allocations(&self, scope: &Scope) -> Allocations {
-        let ensembles = self.state.all_observed().into_iter().filter(|observed| scope.covers(&observed.name));
+        let ensembles =
+            self.state.all_observed().into_iter().filter(|observed| scope.covers(&observed.name) && !observed.name.is_by_address());
         let ensembles = ensembles.map(|observed| (observed.name.clone(), self.current_allocation(&observed)));
         let clusters = self.clusters.iter().filter(|cluster| includes_cluster(scope, cluster.name()));
         let kept = clusters.flat_map(|cluster| cluster.retained_volumes()).filter(|kept| scope.covers(&kept.ensemble));

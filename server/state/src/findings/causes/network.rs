@@ -19,8 +19,10 @@ const ELECTION_MS: i64 = 25_000;
 /// A server opens its election port only when it has loaded its data.
 const LISTEN_MS: i64 = 20_000;
 
-pub fn tls_only(_: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    let is_tls_only = view.member.state == MemberState::Unknown && view.probe.tls_only == Some(true);
+pub fn tls_only(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
+    let is_declared = scene.observed.addresses.as_ref().is_some_and(|addresses| addresses.uses_tls);
+    let has_failed = view.probe.tls_failure.as_ref().is_some_and(|(at, _)| scene.is_recent(*at));
+    let is_tls_only = view.member.state == MemberState::Unknown && (view.probe.tls_only == Some(true) || (is_declared && has_failed));
     let myid = view.member.myid;
     let failure = view.probe.tls_failure.iter().map(|(at, cause)| Clue { myid, at: *at, source: ClueSource::Poll, text: cause.clone() });
     is_tls_only.then(|| Cause { finding: Finding::TlsOnly { members: vec![myid] }, clues: failure.collect() })

@@ -18,7 +18,7 @@ pub fn search(scene: &Scene<'_>, finding: &Finding) -> Option<UnknownCause> {
     let is_affected = |view: &&MemberView<'_>| match finding {
         // Otherwise the findings of the missing voters are the ones to follow.
         Finding::NoLeader => view.member.votes() && view.member.state.responds() && scene.is_quorum(|voter| voter.member.state.responds()),
-        Finding::MemberDown { cause: DownCause::Crashing { .. } | DownCause::ConnectionRefused, .. }
+        Finding::MemberDown { cause: DownCause::Crashing { .. } | DownCause::ConnectionRefused | DownCause::AddressRefuses, .. }
         | Finding::MemberCannotJoin { .. }
         | Finding::MemberUnreachable { .. } => symptom_of(finding) == Some(view.member.myid),
         _ => false,
@@ -26,6 +26,10 @@ pub fn search(scene: &Scene<'_>, finding: &Finding) -> Option<UnknownCause> {
     let views: Vec<&MemberView<'_>> = scene.views.iter().filter(is_affected).collect();
     if !views.iter().any(|view| view.member.is_out_for(SEARCH_MS, scene.now)) {
         return None;
+    }
+    // Outside Kubernetes, there is nothing more to read.
+    if scene.observed.addresses.is_some() {
+        return Some(UnknownCause::default());
     }
     let all_show = |predicate: &dyn Fn(&MemberView<'_>, &Sign) -> bool| {
         views.iter().all(|view| view.sightings().any(|sighting| scene.is_recent(sighting.at) && predicate(view, &sighting.sign)))

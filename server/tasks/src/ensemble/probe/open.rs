@@ -19,10 +19,10 @@ pub type Certificates = Arc<dyn Fn(&EnsembleName) -> Option<Arc<ClientConfig>> +
 /// Returns a connector that uses each cluster's own transport.
 pub fn via_clusters(clusters: Clusters) -> Connector {
     Arc::new(move |cluster, target| {
-        let found = clusters.find(&cluster);
+        let found = clusters.route(&cluster);
         async move {
             match found {
-                Some(cluster) => cluster.open_stream(&target).await,
+                Some(route) => route.open_stream(&target).await,
                 None => Err(ConnectError::NoRoute(format!("there is no cluster `{cluster}`"))),
             }
         }

@@ -125,6 +125,10 @@ impl MemberSchedule {
             if report.mode.is_some() && report.mode != self.mode {
                 self.mntr_at = now;
             }
+            // Outside Kubernetes, nothing else shows that the server may have restarted with other settings.
+            if has_just_stopped && self.observed.addresses.is_some() {
+                self.conf_attempts_left = MAX_CONF_ATTEMPTS;
+            }
             self.mode = report.mode;
             self.slack = if allows_slack { slack } else { Slack::default() };
         }
@@ -163,7 +167,7 @@ impl MemberSchedule {
                 namespace: self.observed.name.namespace.clone(),
                 pod: member.pod.clone(),
                 ip: facts.ip.clone(),
-                port: self.observed.client_port,
+                port: self.observed.client_port_of(&member.pod),
             },
             admin_port: self.observed.admin_port,
             logs_commands: self.observed.scaling != ScalingMethod::Menagerie,

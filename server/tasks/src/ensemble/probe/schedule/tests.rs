@@ -68,6 +68,7 @@ fn ensemble(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         stopped: None,
         formed: None,
         super_secret: None,
+        addresses: None,
         events: vec![],
         seen_at: Timestamp::from_ms(0),
     })

@@ -1,0 +1,235 @@
+//! Ensembles outside Kubernetes, which global administrators add by their address. `menagerie_tasks::addresses` finds their members.
+//!
+//! Only they may change an address or the allowed list, because an ensemble's stored credentials go wherever its address leads.
+
+mod allowed;
+
+use std::{net::IpAddr, num::NonZeroU16, sync::Arc, time::Duration};
+
+use futures::future::join_all;
+use menagerie_core::{
+    addresses::{AllowList, ConnectString, EnsembleAddress, HostPort},
+    context::RequestContext,
+    error::{Error, LogError, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    access::{CredentialId, Scope},
+    addresses::{AddressError, MAX_ENSEMBLES},
+    audit::AuditAction,
+    error::AppError,
+    form_field::{Field, FieldError},
+    name::{MAX_LABEL_LEN, check_label},
+};
+use menagerie_store::{AddressChange, AuditIntent, StoredAddress};
+use menagerie_view::addresses::{AddressForm, AddressRow, AddressesPage};
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+use tokio::{
+    net::lookup_host,
+    sync::Notify,
+    time::{sleep, timeout},
+};
+use uuid::Uuid;
+
+use crate::operations::invalid;
+
+const RESOLVE_TIMEOUT: Duration = Duration::from_secs(3);
+/// The most addresses that are taken from one name.
+const MAX_IPS: usize = 32;
+/// How long a change waits until this replica shows it. The first look at servers that don't respond takes most of that.
+const SHOW_TIMEOUT: Duration = Duration::from_secs(15);
+const SHOW_POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+subject! {
+    /// The use cases of the ensembles outside Kubernetes.
+    AddressService, addresses
+}
+
+/// The state that only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    changed: Notify,
+}
+
+impl AddressService {
+    pub async fn get_addresses(&self, cx: &RequestContext) -> Result<AddressesPage> {
+        authorize(cx)?;
+        let (stored, allowed) = tokio::try_join!(self.store.ensemble_addresses(), self.store.allowed_addresses())?;
+        let local = self.config.local_addresses.iter().map(|address| self.to_row(address, true));
+        Ok(AddressesPage {
+            rows: local.chain(stored.iter().map(|stored| self.to_row(&stored.address, false))).collect(),
+            allowed: allowed.iter().map(ToString::to_string).collect(),
+            now: self.clock.now(),
+        })
+    }
+
+    /// Returns what [`Self::save_address`] would store.
+    pub async fn plan_address(&self, cx: &RequestContext, form: &AddressForm) -> Result<AddressRow> {
+        authorize(cx)?;
+        Ok(self.to_row(&self.check_address(form).await?, false))
+    }
+
+    /// Adds an ensemble, or changes its address if `form.edit` allows that. Its servers needn't respond.
+    pub async fn save_address(&self, cx: &RequestContext, form: &AddressForm) -> Result<AddressRow> {
+        authorize(cx)?;
+        let address = self.check_address(form).await?;
+        let all = self.store.ensemble_addresses().await?;
+        let before = all.iter().find(|stored| stored.address.name == address.name);
+        let now = self.clock.now();
+        let intent = AuditIntent::new(cx, AuditAction::SetAddress, now)
+            .with_ensemble(&address.name)
+            .with_change(before.map(|before| audit_json(&before.address)), Some(audit_json(&address)));
+        match before {
+            Some(_) if !form.edit => return Err(refusal(Field::Name, AddressError::Exists)),
+            Some(before) if before.address == address => {}
+            Some(before) => {
+                self.change(AddressChange::Replace(&StoredAddress { address: address.clone(), ..before.clone() }), &intent).await?
+            }
+            None if all.len() >= MAX_ENSEMBLES.into() => return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_ENSEMBLES })),
+            None => {
+                let stored = StoredAddress { address: address.clone(), uid: Uuid::now_v7().to_string().into(), created_at: now };
+                self.change(AddressChange::Add(&stored), &intent).await?;
+            }
+        }
+        // A credential that is added next is only for the ensembles that are known by then.
+        self.wait_until_shown(&address.name, Some(address.connect_string.to_string())).await;
+        Ok(self.to_row(&address, false))
+    }
+
+    /// Forgets an ensemble. Its servers aren't touched, and its backups and history stay.
+    pub async fn remove_address(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
+        authorize(cx)?;
+        let stored = self.store.ensemble_addresses().await?.into_iter().find(|stored| stored.address.name == *name);
+        let stored = stored.ok_or_else(|| Error::new(AppError::NoEnsemble { name: name.clone() }, "could not find a stored address"))?;
+        let intent = AuditIntent::new(cx, AuditAction::RemoveAddress, self.clock.now())
+            .with_ensemble(name)
+            .with_change(Some(audit_json(&stored.address)), None);
+        self.change(AddressChange::Remove(&stored.uid), &intent).await?;
+        self.wait_until_shown(name, None).await;
+        Ok(())
+    }
+
+    /// Returns each ensemble that this replica should follow, with the addresses that it may use for it.
+    pub async fn addresses_to_follow(&self) -> Result<Vec<(StoredAddress, Arc<AllowList>)>> {
+        let mut stored = self.store.ensemble_addresses().await?;
+        stored.retain(|stored| !self.is_local(&stored.address.name));
+        let allowed = Arc::new(AllowList::Only(if stored.is_empty() { Vec::new() } else { self.store.allowed_addresses().await? }));
+        let local = self.config.local_addresses.iter().map(|address| {
+            // The same address is the same ensemble at the next start, and has the same credentials.
+            let uid = hex::encode(&Sha256::digest(address.connect_string.to_string())[..16]).into();
+            (StoredAddress { address: address.clone(), uid, created_at: self.started_at }, Arc::new(AllowList::Anywhere))
+        });
+        Ok(local.chain(stored.into_iter().map(|stored| (stored, allowed.clone()))).collect())
+    }
+
+    /// Completes when this replica has changed an address or the allowed list.
+    pub async fn changed(&self) {
+        self.addresses.changed.notified().await;
+    }
+
+    pub fn credential_ids(&self, name: &EnsembleName) -> Vec<CredentialId> {
+        self.access().usable_credentials(name).into_iter().map(|encrypted| encrypted.credential.id).collect()
+    }
+
+    async fn check_address(&self, form: &AddressForm) -> Result<EnsembleAddress> {
+        let address = parse_form(form)?;
+        if self.is_local(&address.name) {
+            return Err(refusal(Field::Name, AddressError::Exists));
+        }
+        let allowed = AllowList::Only(self.store.allowed_addresses().await?);
+        let hosts = &address.connect_string.hosts;
+        let resolved = join_all(hosts.iter().map(|entry| resolve(&entry.host))).await;
+        // One name that doesn't resolve may be that of a lost server.
+        if let Some(first) = hosts.first().filter(|_| resolved.iter().all(Vec::is_empty)) {
+            return Err(refusal(Field::ConnectString, AddressError::Unresolved(first.host.clone())));
+        }
+        for (entry, ips) in hosts.iter().zip(resolved) {
+            let ports = [(Field::ConnectString, Some(entry.port)), (Field::AdminPort, address.admin_port)];
+            for (field, port) in ports.into_iter().filter_map(|(field, port)| Some((field, port?))) {
+                if let Some(ip) = ips.iter().find(|ip| !allowed.admits(&entry.host, **ip, port)) {
+                    // A name can't allow loopback, so the error names what has to be listed.
+                    let host = if ip.is_loopback() { ip.to_string() } else { entry.host.clone() };
+                    return Err(refusal(field, AddressError::NotAllowed(HostPort { host, port }.to_string())));
+                }
+            }
+        }
+        Ok(address)
+    }
+
+    async fn change(&self, change: AddressChange<'_>, intent: &AuditIntent) -> Result<()> {
+        if !self.store.change_addresses(change, intent).await? {
+            return Err(Error::new(AppError::Changed, "could not change an address: it has changed in the meantime"));
+        }
+        self.addresses.changed.notify_one();
+        Ok(())
+    }
+
+    async fn wait_until_shown(&self, name: &EnsembleName, connect_string: Option<String>) {
+        let wait = async {
+            while self.state.observed(name).and_then(|observed| observed.client_endpoint.clone()) != connect_string {
+                sleep(SHOW_POLL_INTERVAL).await;
+            }
+        };
+        timeout(SHOW_TIMEOUT, wait).await.ok_or_debug("could not show a changed address in time");
+    }
+
+    fn is_local(&self, name: &EnsembleName) -> bool {
+        self.config.local_addresses.iter().any(|address| address.name == *name)
+    }
+
+    fn to_row(&self, address: &EnsembleAddress, is_from_flag: bool) -> AddressRow {
+        AddressRow {
+            name: address.name.clone(),
+            connect_string: address.connect_string.to_string(),
+            uses_tls: address.uses_tls,
+            admin_port: address.admin_port,
+            is_from_flag,
+            health: self.state.statuses.find(&address.name).map(|row| row.status.health),
+        }
+    }
+}
+
+/// Returns the addresses of a host in order, or none if it doesn't resolve.
+///
+/// Like Java's client, it prefers IPv4. A server with both kinds would otherwise count twice.
+pub async fn resolve(host: &str) -> Vec<IpAddr> {
+    let found = timeout(RESOLVE_TIMEOUT, lookup_host((host, 0))).await.unwrap_or_else(|elapsed| Err(elapsed.into()));
+    let mut ips: Vec<IpAddr> =
+        found.ok_or_debug("could not resolve a host").into_iter().flatten().map(|address| address.ip().to_canonical()).collect();
+    if ips.iter().any(IpAddr::is_ipv4) {
+        ips.retain(IpAddr::is_ipv4);
+    }
+    ips.sort_unstable();
+    ips.dedup();
+    ips.truncate(MAX_IPS);
+    ips
+}
+
+fn parse_form(form: &AddressForm) -> Result<EnsembleAddress> {
+    let label = |field, text: &str| match check_label(text.trim(), MAX_LABEL_LEN) {
+        Ok(()) => Ok(text.trim().to_owned()),
+        Err(error) => Err(invalid(field, FieldError::Label(error))),
+    };
+    let name = EnsembleName::by_address(label(Field::AddressGroup, &form.group)?, label(Field::Name, &form.name)?);
+    let connect_string: ConnectString = form.connect_string.parse().map_err(|error| refusal(Field::ConnectString, error))?;
+    let admin_port = match form.admin_port.trim() {
+        "" => None,
+        text => Some(
+            text.parse::<NonZeroU16>().map_err(|_| invalid(Field::AdminPort, FieldError::OutOfBounds { min: 1, max: u16::MAX }))?.get(),
+        ),
+    };
+    Ok(EnsembleAddress { name, connect_string, uses_tls: form.tls, admin_port })
+}
+
+fn authorize(cx: &RequestContext) -> Result<()> {
+    cx.authorize_within(Verb::Admin, &Scope::Everything)
+}
+
+fn refusal(field: Field, error: AddressError) -> Error {
+    invalid(field, FieldError::Address(error))
+}
+
+fn audit_json(address: &EnsembleAddress) -> Value {
+    json!({ "connect_string": address.connect_string.to_string(), "tls": address.uses_tls, "admin_port": address.admin_port })
+}

@@ -1,0 +1,93 @@
+//! Follows the ensembles outside Kubernetes, with one [`discovery`] for each. While Postgres is unavailable, they stay as they are.
+
+mod discovery;
+mod layout;
+
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::Duration,
+};
+
+use menagerie_core::{addresses::AllowList, error::Result};
+use menagerie_model::{EnsembleName, addresses::BY_ADDRESS};
+use menagerie_service::Services;
+use menagerie_store::StoredAddress;
+use tokio::{
+    sync::{Semaphore, watch},
+    time::timeout,
+};
+use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
+use tracing::debug;
+
+use self::discovery::Discovery;
+
+const REFRESH_INTERVAL: Duration = Duration::from_secs(2);
+/// How many ensembles are looked for at once. Each takes a few lookups and sessions.
+const MAX_DISCOVERIES: usize = 32;
+
+struct Followed {
+    stored: StoredAddress,
+    allowed: watch::Sender<Arc<AllowList>>,
+    task: AbortOnDropHandle<()>,
+}
+
+/// Follows the stored addresses until cancelled.
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
+    let mut followed = HashMap::new();
+    let slots = Arc::new(Semaphore::new(MAX_DISCOVERIES));
+    stop.run_until_cancelled(async {
+        loop {
+            if let Err(error) = refresh(&services, &mut followed, &slots).await {
+                debug!("{}", error.chain());
+            }
+            drop(timeout(REFRESH_INTERVAL, services.addresses().changed()).await);
+        }
+    })
+    .await;
+}
+
+async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Followed>, slots: &Arc<Semaphore>) -> Result<()> {
+    let wanted = services.addresses().addresses_to_follow().await?;
+    let mut previous = std::mem::take(followed);
+    for (stored, allowed) in wanted {
+        let name = stored.address.name.clone();
+        let entry = match previous.remove(&name) {
+            Some(entry) if entry.stored == stored => entry,
+            other => {
+                if let Some(entry) = other {
+                    entry.end(services).await;
+                }
+                Followed::start(services, stored, &allowed, slots)
+            }
+        };
+        if *entry.allowed.borrow() != allowed {
+            entry.allowed.send_replace(allowed);
+        }
+        followed.insert(name, entry);
+    }
+    for (name, entry) in previous {
+        entry.end(services).await;
+        services.state.remove(&name, services.clock.now());
+    }
+    // Until each has been looked for, a missing one doesn't count as removed.
+    if !services.state.is_listed(BY_ADDRESS) && followed.keys().all(|name| services.state.observed(name).is_some()) {
+        services.state.retain(BY_ADDRESS, &followed.keys().cloned().collect::<HashSet<_>>(), services.clock.now());
+    }
+    Ok(())
+}
+
+impl Followed {
+    fn start(services: &Services, stored: StoredAddress, allowed: &Arc<AllowList>, slots: &Arc<Semaphore>) -> Self {
+        let allowed = watch::Sender::new(allowed.clone());
+        let discovery = Discovery::new(services.clone(), stored.clone(), allowed.subscribe());
+        Self { stored, allowed, task: AbortOnDropHandle::new(tokio::spawn(discovery.run(slots.clone()))) }
+    }
+
+    /// Waits for the task's end, so that it can't bring the ensemble back.
+    async fn end(self, services: &Services) {
+        self.task.abort();
+        drop(self.task.await);
+        services.znodes().close_sessions(&self.stored.address.name);
+    }
+}

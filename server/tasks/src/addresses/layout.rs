@@ -1,0 +1,372 @@
+//! Decides where each member of an ensemble outside Kubernetes is polled. Performs no I/O.
+//!
+//! The configuration says which members there are. The connect string often reaches them by other names or ports, as with Docker
+//! Compose, a port-forward or a load balancer.
+
+use std::{collections::HashMap, net::IpAddr, sync::Arc};
+
+use menagerie_core::{
+    addresses::{AllowList, DEFAULT_PORT, HostPort},
+    observed::{Addresses, Endpoint, ObservedEnsemble, ObservedMember},
+};
+use menagerie_model::{
+    MyId, Timestamp,
+    addresses::AddressProblem,
+    ensemble::{
+        driver::{DriverKind, ScalingMethod},
+        member::{PeerType, PodFacts},
+    },
+    kubernetes::update_strategy::UpdateStrategy,
+};
+use menagerie_store::StoredAddress;
+use menagerie_zookeeper::config::{ConfigServer, EnsembleConfig};
+
+/// Which server has opened the sessions at an address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Identity {
+    Server(MyId),
+    Several,
+}
+
+/// All that the layout depends on.
+pub struct Survey<'a> {
+    pub hosts: &'a [HostPort],
+    pub uses_tls: bool,
+    pub allowed: &'a AllowList,
+    /// The addresses of the hosts in the connect string and in the configuration.
+    pub resolved: &'a HashMap<String, Vec<IpAddr>>,
+    pub config: Option<&'a EnsembleConfig>,
+    /// By the label of an entry point or a guess.
+    pub identities: &'a HashMap<String, Identity>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct PlacedMember {
+    pub myid: MyId,
+    pub peer_type: PeerType,
+    pub endpoint: Endpoint,
+}
+
+impl Survey<'_> {
+    /// Returns an endpoint for each address in the connect string. A name may have several.
+    pub fn entry_points(&self) -> Vec<Endpoint> {
+        let mut endpoints: Vec<Endpoint> = Vec::new();
+        for HostPort { host, port } in self.hosts {
+            let ips = self.ips(host);
+            let found = match ips {
+                [] | [_] => vec![self.endpoint(host, ips.first().copied(), *port)],
+                _ => {
+                    let label = |ip: &IpAddr| HostPort { host: ip.to_string(), port: *port }.to_string();
+                    ips.iter().map(|ip| Endpoint { label: label(ip), ..self.endpoint(host, Some(*ip), *port) }).collect()
+                }
+            };
+            for endpoint in found {
+                let is_alias =
+                    |other: &Endpoint| other.label == endpoint.label || (other.ip.is_ok() && other.address() == endpoint.address());
+                if !endpoints.iter().any(is_alias) && endpoints.len() < MyId::MAX.into() {
+                    endpoints.push(endpoint);
+                }
+            }
+        }
+        endpoints
+    }
+
+    /// Returns whether the configuration shows which server is at this entry point.
+    pub fn is_listed(&self, entry: &Endpoint) -> bool {
+        self.servers().iter().any(|server| self.is_at(server, entry))
+    }
+
+    pub fn members(&self) -> Vec<PlacedMember> {
+        let entries = self.entry_points();
+        if self.servers().is_empty() {
+            return self.number(entries);
+        }
+        let mut members: Vec<PlacedMember> = Vec::new();
+        for server in self.servers() {
+            let mut endpoint = self.place(server, &entries);
+            // One server must not be counted twice.
+            if members.iter().any(|other| other.endpoint.label == endpoint.label) {
+                endpoint = self.unusable(server, AddressProblem::PortUnknown);
+            }
+            members.push(PlacedMember { myid: server.myid, peer_type: server.peer_type, endpoint });
+        }
+        members
+    }
+
+    fn place(&self, server: &ConfigServer, entries: &[Endpoint]) -> Endpoint {
+        if let Some(entry) = entries.iter().find(|entry| self.is_at(server, entry)) {
+            return entry.clone();
+        }
+        let own = self.own_endpoint(server);
+        let leads_there =
+            |entry: &&Endpoint| self.identities.get(&entry.label) == Some(&Identity::Server(server.myid)) && !self.is_listed(entry);
+        match entries.iter().find(leads_there) {
+            // A single address may be a load balancer that keeps a client on one server.
+            Some(entry) if entries.len() > 1 || own.ip.is_err() => entry.clone(),
+            _ => own,
+        }
+    }
+
+    /// Returns the addresses that may be those of members that the connect string doesn't name. A session must confirm them.
+    pub fn guesses(&self) -> Vec<Endpoint> {
+        let entries = self.entry_points();
+        let unnamed =
+            self.servers().iter().filter(|server| !self.is_certain(server) && !entries.iter().any(|entry| self.is_at(server, entry)));
+        unnamed.flat_map(|server| self.candidates(server)).filter(|guess| !entries.contains(guess)).collect()
+    }
+
+    /// A wrong guess would refuse connections, and the member would pass for down.
+    fn own_endpoint(&self, server: &ConfigServer) -> Endpoint {
+        let candidates = self.candidates(server);
+        let is_confirmed = |candidate: &&Endpoint| {
+            self.is_certain(server) || self.identities.get(&candidate.label) == Some(&Identity::Server(server.myid))
+        };
+        if let Some(confirmed) = candidates.iter().find(is_confirmed) {
+            return confirmed.clone();
+        }
+        let problem = candidates.iter().try_fold(AddressProblem::PortUnknown, |_, candidate| candidate.ip.err());
+        self.unusable(server, problem.unwrap_or(AddressProblem::PortUnknown))
+    }
+
+    /// Returns whether the configuration gives a whole address. One on loopback may be on another machine than this one.
+    fn is_certain(&self, server: &ConfigServer) -> bool {
+        let (host, port) = self.client_address(server);
+        port.is_some() && !self.ips(host).iter().any(IpAddr::is_loopback)
+    }
+
+    /// Without a port in the configuration, tries the first of the connect string and the default.
+    fn candidates(&self, server: &ConfigServer) -> Vec<Endpoint> {
+        let (host, port) = self.client_address(server);
+        let mut ports =
+            port.map_or_else(|| self.hosts.iter().take(1).map(|first| first.port).chain([DEFAULT_PORT]).collect(), |port| vec![port]);
+        ports.dedup();
+        ports.into_iter().map(|port| self.endpoint(host, self.ips(host).first().copied(), port)).collect()
+    }
+
+    fn unusable(&self, server: &ConfigServer, problem: AddressProblem) -> Endpoint {
+        let host = server.client_address().0;
+        Endpoint { label: format!("{host} ({})", server.myid), host: host.to_owned(), port: DEFAULT_PORT, ip: Err(problem) }
+    }
+
+    fn is_at(&self, server: &ConfigServer, entry: &Endpoint) -> bool {
+        let (host, port) = self.client_address(server);
+        let is_same_host = entry.ip.map_or(entry.host == host, |ip| self.ips(host).contains(&ip));
+        is_same_host && port.map_or_else(|| !self.shares_host(server), |port| port == entry.port)
+    }
+
+    /// The configuration names only the plaintext port.
+    fn client_address<'s>(&self, server: &'s ConfigServer) -> (&'s str, Option<u16>) {
+        let (host, port) = server.client_address();
+        (host, if self.uses_tls { None } else { port })
+    }
+
+    fn shares_host(&self, server: &ConfigServer) -> bool {
+        let ips = self.ips(server.client_address().0);
+        let mut others = self.servers().iter().filter(|other| other.myid != server.myid);
+        others.any(|other| self.ips(other.client_address().0).iter().any(|ip| ips.contains(ip)))
+    }
+
+    /// Takes the entry points for the members. Those whose ID is unknown or taken get the lowest free ones.
+    fn number(&self, entries: Vec<Endpoint>) -> Vec<PlacedMember> {
+        let mut ids: Vec<Option<MyId>> = Vec::new();
+        for entry in &entries {
+            ids.push(match self.identities.get(&entry.label) {
+                Some(Identity::Server(myid @ 1..)) if !ids.contains(&Some(*myid)) => Some(*myid),
+                _ => None,
+            });
+        }
+        let mut free = (1..=MyId::MAX).filter(|myid| !ids.contains(&Some(*myid)));
+        let mut members = Vec::new();
+        for (mut endpoint, myid) in entries.into_iter().zip(&ids) {
+            if self.identities.get(&endpoint.label) == Some(&Identity::Several) {
+                endpoint.ip = Err(AddressProblem::LoadBalancer);
+            }
+            members.extend(myid.or_else(|| free.next()).map(|myid| PlacedMember { myid, peer_type: PeerType::Participant, endpoint }));
+        }
+        members
+    }
+
+    fn endpoint(&self, host: &str, ip: Option<IpAddr>, port: u16) -> Endpoint {
+        let ip = match ip {
+            Some(ip) if self.allowed.admits(&host.to_ascii_lowercase(), ip, port) => Ok(ip),
+            Some(_) => Err(AddressProblem::NotAllowed),
+            None => Err(AddressProblem::Unresolved),
+        };
+        Endpoint { label: HostPort { host: host.to_owned(), port }.to_string(), host: host.to_owned(), port, ip }
+    }
+
+    fn ips(&self, host: &str) -> &[IpAddr] {
+        self.resolved.get(host).map_or(&[], Vec::as_slice)
+    }
+
+    fn servers(&self) -> &[ConfigServer] {
+        self.config.map_or(&[], |config| &config.servers)
+    }
+}
+
+/// Describes the ensemble in the terms of the fleet state.
+pub fn to_observed(
+    stored: &StoredAddress,
+    survey: &Survey<'_>,
+    accepted_at: HashMap<String, Timestamp>,
+    now: Timestamp,
+) -> ObservedEnsemble {
+    let members = survey.members();
+    let is_allowed_everywhere = |port: &u16| {
+        let mut endpoints = members.iter().map(|member| &member.endpoint);
+        endpoints.all(|endpoint| endpoint.ip.iter().all(|ip| survey.allowed.admits(&endpoint.host.to_ascii_lowercase(), *ip, *port)))
+    };
+    ObservedEnsemble {
+        name: stored.address.name.clone(),
+        uid: stored.uid.clone(),
+        resource_version: String::new(),
+        created_at: Some(stored.created_at),
+        labels: Default::default(),
+        driver: DriverKind::Address,
+        scaling: ScalingMethod::Other,
+        chain: Vec::new(),
+        stateful_set: None,
+        colocated: Vec::new(),
+        requirements: Default::default(),
+        size: None,
+        is_reconciled: true,
+        operator_problems: Vec::new(),
+        default_password_works: None,
+        evidence: Vec::new(),
+        deployer: None,
+        replicas: members.len() as u16,
+        volumes_deleted_by: None,
+        volumes_deleted_on_scale_by: None,
+        stale_finalizer: None,
+        stopped: None,
+        updated_replicas: 0,
+        rolling_out: false,
+        outdated: 0,
+        settings_written: None,
+        last_known_good: Default::default(),
+        update_strategy: UpdateStrategy::Other(String::new()),
+        rollout_blocker: None,
+        membership: Default::default(),
+        image: None,
+        client_port: survey.hosts.first().map_or(0, |first| first.port),
+        admin_port: stored.address.admin_port.filter(is_allowed_everywhere),
+        startup: Default::default(),
+        client_endpoint: Some(stored.address.connect_string.to_string()),
+        shared_services: Vec::new(),
+        members: (0..).zip(&members).map(|(ordinal, member)| to_member(stored, ordinal, member)).collect(),
+        spare_volumes: Vec::new(),
+        formed: None,
+        super_secret: None,
+        addresses: Some(Arc::new(Addresses {
+            uses_tls: survey.uses_tls,
+            votes: survey.config.map(|config| config.votes.clone()),
+            members: members.into_iter().map(|member| member.endpoint).collect(),
+            entry_points: survey.entry_points(),
+            accepted_at,
+        })),
+        events: Vec::new(),
+        seen_at: now,
+    }
+}
+
+fn to_member(stored: &StoredAddress, ordinal: u16, member: &PlacedMember) -> ObservedMember {
+    let Endpoint { label, ip, .. } = &member.endpoint;
+    let facts = PodFacts {
+        uid: format!("{}/{}", stored.uid, member.myid).into(),
+        phase: "Running".into(),
+        // Otherwise its last response would stay valid for a minute.
+        ready: ip.is_ok(),
+        ip: ip.ok().map(|ip| ip.to_string()),
+        is_stand_in: true,
+        ..PodFacts::default()
+    };
+    ObservedMember {
+        myid: member.myid,
+        ordinal,
+        pod: label.clone(),
+        is_desired: true,
+        peer_type: member.peer_type,
+        facts: Some(Arc::new(facts)),
+        volume: None,
+        mounts: Default::default(),
+        names: Default::default(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use menagerie_core::addresses::ConnectString;
+    use menagerie_zookeeper::config;
+
+    use super::*;
+
+    /// Returns each member as `ID label`, followed by its problem if it has one.
+    fn members(connect: &str, servers: &[&str], identities: &[(&str, Identity)]) -> Vec<String> {
+        let ip = |last: u8| IpAddr::from([10, 0, 0, last]);
+        let names = [
+            ("a", vec![ip(1)]),
+            ("b", vec![ip(2)]),
+            ("c", vec![ip(3)]),
+            ("all", vec![ip(1), ip(2), ip(3)]),
+            ("lb", vec![ip(9)]),
+            ("far", vec![ip(200)]),
+        ];
+        let lines: String = (1..).zip(servers).map(|(myid, line)| format!("server.{myid}={line}\n")).collect();
+        let config = if servers.is_empty() { None } else { config::parse(&format!("{lines}version=0")) };
+        let survey = Survey {
+            hosts: &connect.parse::<ConnectString>().unwrap().hosts,
+            uses_tls: false,
+            allowed: &AllowList::Only(vec!["10.0.0.0/25".parse().unwrap()]),
+            resolved: &names.into_iter().map(|(name, ips)| (name.to_owned(), ips)).collect(),
+            config: config.as_ref(),
+            identities: &identities.iter().map(|(label, identity)| ((*label).to_owned(), *identity)).collect(),
+        };
+        let describe = |PlacedMember { myid, endpoint, .. }| {
+            format!("{myid} {}{}", endpoint.label, endpoint.ip.err().map_or_else(String::new, |problem| format!(" {problem:?}")))
+        };
+        survey.members().into_iter().map(describe).collect()
+    }
+
+    const THREE: [&str; 3] = ["a:2888:3888:participant", "b:2888:3888:participant", "c:2888:3888:participant;0.0.0.0:2190"];
+
+    #[test]
+    fn configuration_supplies_the_other_members() {
+        assert_eq!(members("b:2182", &THREE, &[("a:2182", Identity::Server(1))]), ["1 a:2182", "2 b:2182", "3 c:2190"]);
+    }
+
+    #[test]
+    fn guessed_port_counts_only_if_that_server_answers_there() {
+        for identities in [&[][..], &[("a:2182", Identity::Server(7))]] {
+            assert_eq!(members("b:2182", &THREE, identities), ["1 a (1) PortUnknown", "2 b:2182", "3 c:2190"]);
+        }
+    }
+
+    #[test]
+    fn load_balancer_is_no_member() {
+        for identity in [Identity::Several, Identity::Server(2)] {
+            let identities = [("lb:1", identity), ("a:2181", Identity::Server(1)), ("b:2181", Identity::Server(2))];
+            assert_eq!(members("lb:1", &THREE, &identities), ["1 a:2181", "2 b:2181", "3 c:2190"]);
+        }
+        assert_eq!(members("lb", &[], &[("lb:2181", Identity::Several)]), ["1 lb:2181 LoadBalancer"]);
+    }
+
+    #[test]
+    fn mapped_ports_are_matched_by_the_server_that_answers() {
+        let inside = ["zoo1:2888:3888;2181", "zoo2:2888:3888;2181", "far:2888:3888;2181"];
+        let identities = [("lb:1", Identity::Server(2)), ("lb:2", Identity::Server(1))];
+        assert_eq!(members("lb:1,lb:2", &inside, &identities), ["1 lb:2", "2 lb:1", "3 far:2181 NotAllowed"]);
+        assert_eq!(members("lb:1", &inside, &identities), ["1 zoo1:2181 Unresolved", "2 lb:1", "3 far:2181 NotAllowed"]);
+    }
+
+    #[test]
+    fn shared_host_is_matched_by_the_server_that_answers() {
+        let shared = ["a:2888:3888", "a:2889:3889"];
+        assert_eq!(members("a:2182", &shared, &[("a:2182", Identity::Server(2))]), ["1 a (1) PortUnknown", "2 a:2182"]);
+    }
+
+    #[test]
+    fn name_with_several_addresses_gives_a_member_each_and_aliases_none() {
+        let identities = [("10.0.0.3:2181", Identity::Server(1))];
+        assert_eq!(members("all,a", &[], &identities), ["2 10.0.0.1:2181", "3 10.0.0.2:2181", "1 10.0.0.3:2181"]);
+    }
+}
