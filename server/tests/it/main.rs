@@ -7,6 +7,7 @@ mod support;
 
 mod access;
 mod actions;
+mod addresses;
 mod alerts;
 mod audit;
 mod backups;

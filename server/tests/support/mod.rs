@@ -21,6 +21,7 @@ pub mod kube;
 pub mod kube_audit;
 pub mod kubelet;
 pub mod loopback;
+pub mod machines;
 pub mod member_proxy;
 pub mod members;
 pub mod node;

@@ -60,8 +60,12 @@ impl Drop for Server {
 
 /// Starts the server and returns its process and sign-in URL.
 fn start(home: &Path) -> (Server, String) {
+    spawn(&mut local_command(home))
+}
+
+fn spawn(command: &mut Command) -> (Server, String) {
     // Discard stderr, because an unread pipe would block the process once it is full.
-    let mut child = local_command(home).stderr(Stdio::null()).spawn().unwrap();
+    let mut child = command.stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
     let sign_in_url = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
     (Server(child), sign_in_url.expect("a sign-in URL"))
@@ -92,4 +96,18 @@ async fn local_mode_runs_postgres_and_persists_data() {
     let audit = browser.get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
     assert_eq!(audit.matches("'action':'sign_in'").count(), 2, "{audit}");
     assert_stops_cleanly(third);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn local_mode_opens_an_ensemble_by_its_address_without_a_kubeconfig() {
+    let machines = crate::support::machines::Machines::start("3.9.7", 1).await;
+    let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
+    let (server, sign_in_url) =
+        spawn(local_command(home.path()).env_remove("KUBECONFIG").args(["--zookeeper", &machines.connect_string()]));
+    let browser = Client::builder().cookie_store(true).build().unwrap();
+    let url = browser.get(&sign_in_url).send().await.unwrap().url().clone();
+    assert!(url.path().starts_with("/ensembles/by_address/local/127-"), "{url}");
+    let explorer = browser.get(format!("{url}/znodes?path=/zookeeper")).send().await.unwrap().text().await.unwrap();
+    assert!(explorer.contains("/zookeeper/quota"), "{explorer}");
+    assert_stops_cleanly(server);
 }

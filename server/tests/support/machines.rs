@@ -1,0 +1,93 @@
+//! An ensemble as on virtual machines: servers on loopback that list each other by IP address, without Kubernetes.
+
+use std::{net::SocketAddr, time::Duration};
+
+use serde_json::{Value, json};
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    net::TcpStream,
+    time::timeout,
+};
+
+use super::{
+    loopback::{LoopbackEnsemble, Server, ServerConfig, log_tails},
+    operations::wait_until,
+    users::{ApiClient, status_and_json},
+};
+
+pub struct Machines {
+    name: String,
+    addresses: LoopbackEnsemble,
+    servers: Vec<Option<Server>>,
+}
+
+impl Machines {
+    /// Starts the servers, and waits until all serve. A single one is standalone.
+    pub async fn start(version: &str, count: u8) -> Self {
+        let machines = Self::spawn(count, |_| ServerConfig { version: version.into(), files: Default::default(), jvm_flags: Vec::new() });
+        for ordinal in 0..count {
+            wait_until("the server serves", 120, async || machines.mode(ordinal).await.is_some()).await;
+        }
+        machines
+    }
+
+    /// Starts servers whose `zoo.cfg` gets the addresses in addition to what `configure` gives it.
+    pub fn spawn(count: u8, configure: impl Fn(SocketAddr) -> ServerConfig) -> Self {
+        let name = format!("machines-{}", uuid::Uuid::now_v7());
+        let addresses = LoopbackEnsemble::new(&name);
+        let list: String =
+            (0..count).filter(|_| count > 1).map(|i| format!("server.{}={}:2888:3888\n", i + 1, addresses.address(i))).collect();
+        let start = |ordinal| {
+            let ip = addresses.address(ordinal);
+            let mut config = configure((ip, 2181).into());
+            let own = format!("tickTime=2000\ninitLimit=20\nsyncLimit=10\ndataDir=/data\nclientPort=2181\nclientPortAddress={ip}\n{list}");
+            config.files.entry("zoo.cfg".into()).or_default().push_str(&own);
+            Some(addresses.start(ordinal, &config))
+        };
+        Self { servers: (0..count).map(start).collect(), name, addresses }
+    }
+
+    pub fn address(&self, ordinal: u8) -> SocketAddr {
+        (self.addresses.address(ordinal), 2181).into()
+    }
+
+    /// Returns the subnet that has all the servers, and no others.
+    pub fn subnet(&self) -> String {
+        format!("{}/29", self.addresses.address(0))
+    }
+
+    pub fn connect_string(&self) -> String {
+        (0..self.servers.len() as u8).map(|ordinal| self.address(ordinal).to_string()).collect::<Vec<_>>().join(",")
+    }
+
+    /// Returns `leader`, `follower` or `standalone` if the server says that it serves.
+    pub async fn mode(&self, ordinal: u8) -> Option<String> {
+        let mut stream = TcpStream::connect(self.address(ordinal)).await.ok()?;
+        stream.write_all(b"srvr").await.ok()?;
+        let mut response = String::new();
+        timeout(Duration::from_secs(5), stream.read_to_string(&mut response)).await.ok()?.ok()?;
+        response.lines().find_map(|line| line.strip_prefix("Mode: ")).map(str::to_owned)
+    }
+
+    pub fn kill(&mut self, ordinal: u8) {
+        self.servers[usize::from(ordinal)] = None;
+    }
+}
+
+impl Drop for Machines {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            eprintln!("{}", log_tails(&self.name));
+        }
+    }
+}
+
+pub async fn allow(admin: &ApiClient, pattern: &str) {
+    let (status, body) = admin.post("/allowed-addresses", &json!({"pattern": pattern})).await;
+    assert_eq!(status, 200, "{body}");
+}
+
+/// Saves the address of `by_address/vm/NAME`.
+pub async fn save_address(admin: &ApiClient, name: &str, body: &Value) -> (u16, Value) {
+    status_and_json(admin.request("PUT", &format!("/addresses/vm/{name}")).json(body).send().await.unwrap()).await
+}
