@@ -12,6 +12,7 @@ mod ensemble;
 mod fleet;
 mod help;
 mod lazy;
+mod moves;
 mod not_found;
 mod opensaola;
 mod operations;

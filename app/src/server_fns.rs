@@ -60,6 +60,7 @@ use menagerie_view::{
         search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
+    moves::{MoveForm, MovePage},
     opensaola::{
         PackageQuery, PackagesPage, PublishPage,
         operator::{OperatorPage, OperatorQuery, check::OperatorForm},
@@ -268,6 +269,7 @@ reads! {
     "compare_znodes" => fn compare_znodes(name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError>;
     /// Returns the sizes of the subtrees under a znode.
     "get_znode_usage" => fn get_znode_usage(name: EnsembleName, path: String) -> Result<UsagePage, AppError>;
+    "get_move" => fn get_move(name: EnsembleName, #[server(default)] form: MoveForm) -> Result<MovePage, AppError>;
     /// Lists an ensemble's backups and restores.
     "get_backups" => fn get_backups(name: EnsembleName) -> Result<BackupsPage, AppError>;
     /// Reads a znode and its history from an exact backup.

@@ -5,8 +5,8 @@
 //! - Every route has a defined outcome for every role, inside and outside its scope.
 
 pub mod access;
-pub mod addresses;
-mod alerts;
+mod addresses;
+pub mod alerts;
 pub mod assets;
 mod backups;
 mod base;
@@ -19,6 +19,7 @@ pub mod health;
 mod help;
 pub mod language;
 pub mod metrics;
+mod moves;
 mod multipart;
 pub mod opensaola;
 mod self_service;
@@ -66,6 +67,8 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/assign", post(backups::stored::assign_earlier))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier", post(backups::stored::delete_earlier))
         .route("/objects/scan", post(backups::stored::scan))
+        .route("/ensembles/{cluster}/{namespace}/{name}/move", post(moves::begin))
+        .route("/ensembles/{cluster}/{namespace}/{name}/move/{control}", post(moves::control))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(backups::rehearse))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule", post(backups::save_rehearsal_schedule))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(backups::restore_backup))

@@ -12,6 +12,7 @@ use menagerie_model::{
 
 pub struct BackupMessages {
     pub title: &'static str,
+    pub move_title: &'static str,
     /// Takes the interval in hours and the number of backups retained.
     pub schedule: fn(u16, u16) -> String,
     pub schedule_title: &'static str,

@@ -23,6 +23,7 @@ pub mod ensemble;
 pub mod fleet;
 mod languages;
 pub mod lists;
+pub mod moves;
 pub mod number;
 mod opensaola;
 pub mod operations;
@@ -101,6 +102,7 @@ pub struct Excerpts {
 pub struct PageMessages {
     pub team: self_service::team::TeamMessages,
     pub addresses: addresses::AddressMessages,
+    pub moves: moves::MoveMessages,
     pub clusters: clusters::ClusterMessages,
     pub access: access::AccessMessages,
     pub destinations: fleet::destinations::DestinationMessages,

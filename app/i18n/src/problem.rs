@@ -91,6 +91,7 @@ impl Rejection {
             "operator_blocked" | "no_operator" => return Some(Self::OperatorChanged),
             "package_blocked" | "package_faults" | "no_package" | "no_cluster" => return Some(Self::PackageChanged),
             "too_large" => AppError::TooLarge,
+            "move_blocked" => form.move_blocker().map_or(AppError::BadRequest, |blocker| AppError::MoveBlocked { blocker }),
             "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
             "znode_blocked" => match form.znode_blocker() {
                 Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },

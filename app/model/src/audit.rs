@@ -66,6 +66,10 @@ pub enum AuditAction {
     /// Adds a Kubernetes cluster, or changes its connection.
     SetCluster,
     RemoveCluster,
+    /// Begins to copy an ensemble's znodes into another.
+    MoveEnsemble,
+    /// Rehearses, copies, finishes or cancels such a move.
+    ControlMove,
     /// Adds an ensemble by its address, or changes that.
     SetAddress,
     RemoveAddress,

@@ -8,6 +8,7 @@ use crate::{
     access::{TlsError, Verb},
     backups::BackupBlocker,
     form_field::{Field, FieldError},
+    move_blocker::MoveBlocker,
     opensaola::{PackageBlocker, PackageError, operator::OperatorBlocker},
     plan::GuardFact,
     self_service::{
@@ -140,6 +141,11 @@ pub enum AppError {
     BackupBlocked {
         #[serde(rename = "obstacle")]
         blocker: BackupBlocker,
+    },
+    /// A move can't begin or go on.
+    MoveBlocked {
+        #[serde(rename = "obstacle")]
+        blocker: MoveBlocker,
     },
     /// A form field is invalid.
     Invalid {
@@ -284,7 +290,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 62] = [
+    pub const KINDS: [&'static str; 63] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -312,6 +318,7 @@ impl AppError {
         "znode_denied",
         "znode_blocked",
         "backup_blocked",
+        "move_blocked",
         "invalid",
         "plan_outdated",
         "busy",
@@ -382,6 +389,7 @@ impl AppError {
             | AppError::OperatorBlocked { .. }
             | AppError::ZnodeBlocked { .. }
             | AppError::BackupBlocked { .. }
+            | AppError::MoveBlocked { .. }
             | AppError::PlatformRefused { .. }
             | AppError::InvalidState
             | AppError::NotInKubernetes

@@ -19,6 +19,8 @@ pub mod error;
 pub mod form_field;
 pub mod kubernetes;
 pub mod language;
+mod move_blocker;
+pub mod moves;
 pub mod name;
 pub mod opensaola;
 pub mod operations;

@@ -4,6 +4,7 @@ use menagerie_model::{
     OperationId,
     backups::BackupBlocker,
     form_field::{Field, FieldError},
+    moves::MoveBlocker,
     znodes::{ZnodePath, change::ZnodeBlocker},
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -62,6 +63,7 @@ impl FormError {
             | "operator_blocked"
             | "znode_blocked"
             | "backup_blocked"
+            | "move_blocked"
             | "platform_refused"
             | "nobody_yet" => Some(409),
             "invalid" | "wrong_password" | "package_faults" => Some(422),
@@ -96,6 +98,10 @@ impl FormError {
 
     /// Returns the reason why a backup, restore or snapshot was refused.
     pub fn backup_blocker(&self) -> Option<BackupBlocker> {
+        serde_json::from_str(&self.details).ok()
+    }
+
+    pub fn move_blocker(&self) -> Option<MoveBlocker> {
         serde_json::from_str(&self.details).ok()
     }
 

@@ -16,6 +16,7 @@ mod ensemble_tabs;
 mod form_error;
 pub mod help;
 mod list;
+pub mod moves;
 pub mod opensaola;
 pub mod page_kind;
 mod places;
@@ -118,6 +119,7 @@ impl Href {
             AppError::NoZnode { path } => pairs.push(("fault", to_json(path))),
             AppError::ZnodeDenied { path, permission } => pairs.push(("fault", to_json(&(path, permission)))),
             AppError::BackupBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
+            AppError::MoveBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
             AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", to_json(&(path, blocker)))),
             AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {
                 pairs.push(("said", message.chars().take(MAX_MESSAGE_CHARS).collect()))

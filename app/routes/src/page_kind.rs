@@ -21,7 +21,13 @@ pub fn page_kind(path: &str) -> PageKind {
         ["" | "changes" | "operations" | "audit" | "access"] | ["ensembles", _, _, _, "changes" | "operations" | "audit"] => PageKind::List,
         ["ensembles", _, _, _] => PageKind::Ensemble,
         ["ensembles", _, _, _, "znodes"] => PageKind::Znodes,
-        ["ensembles", _, _, _, "manifest" | "settings" | "clients" | "backups" | "timeline" | "logs" | "alerts" | "status-links"]
+        [
+            "ensembles",
+            _,
+            _,
+            _,
+            "manifest" | "settings" | "clients" | "backups" | "move" | "timeline" | "logs" | "alerts" | "status-links",
+        ]
         | ["ensembles", _, _, _, "znodes", "find" | "compare" | "usage"] => PageKind::Other,
         ["ensembles", ..] => PageKind::Plan,
         ["operations", _] => PageKind::Operation,

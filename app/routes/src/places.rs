@@ -59,7 +59,7 @@ impl EnsembleTab {
             ["znodes", _] | ["backups", "znode"] => Self::Znodes,
             ["clients", _] => Self::Clients,
             ["timeline" | "logs" | "alerts", _] => Self::Monitoring,
-            ["backups" | "restore", _] => Self::Backups,
+            ["backups" | "restore" | "move", _] => Self::Backups,
             ["changes" | "operations" | "audit", _] => Self::Changes,
             ["settings" | "configure" | "pod-template" | "expand-volumes" | "security" | "manifest" | "status-links", _] => Self::Settings,
             _ => return None,
@@ -69,7 +69,7 @@ impl EnsembleTab {
 
 /// Returns whether an ensemble's page follows its event stream. The others show what was read when they opened.
 pub fn follows_ensemble(path: &str) -> bool {
-    !matches!(ensemble_page(path), "clients" | "logs" | "timeline" | "alerts" | "backups" | "changes" | "audit" | "settings")
+    !matches!(ensemble_page(path), "clients" | "logs" | "timeline" | "alerts" | "backups" | "move" | "changes" | "audit" | "settings")
 }
 
 /// Returns the segment after an ensemble's name, which is empty on its overview.

@@ -75,6 +75,7 @@ fn subpage(name: &EnsembleName, page: Subpage) -> Href {
         Subpage::Clients => crate::clients(name),
         Subpage::Writes => crate::writes(name, &Default::default()),
         Subpage::Backups => crate::backups(name),
+        Subpage::Move => crate::moves::page(name, &Default::default()),
         Subpage::Changes => crate::changes(Some(name), &Default::default()),
         Subpage::Operations => crate::ensemble_operations(name, &Default::default()),
         Subpage::Audit => crate::ensemble_audit(name, &Default::default()),

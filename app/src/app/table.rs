@@ -42,6 +42,7 @@ const IN_FRAME: &[(&str, Page)] = &[
     ("/timeline", Page::Timeline),
     ("/backups", Page::Backups),
     ("/backups/znode", Page::PastZnode),
+    ("/move", Page::MoveGuide),
     ("/status-links", Page::StatusLinks),
     ("/znodes", Page::Znodes),
     ("/znodes/compare", Page::ZnodeCompare),

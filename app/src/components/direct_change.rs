@@ -37,6 +37,10 @@ pub fn DirectChangePreview(preview: DirectPreview) -> impl IntoView {
             ];
             (backups.restore_hint, fact_list(facts))
         }
+        Effect::Move { source, .. } => {
+            let moves = &messages().moves;
+            (moves.requested, fact_list(vec![(moves.source, source.to_string()), (moves.target, preview.change.ensemble.to_string())]))
+        }
         Effect::RemoveVolumes { claims } => {
             ((messages().objects.action_detail)(ObjectAction::Remove), name_list(claims.into_iter().map(|claim| claim.name).collect()))
         }

@@ -155,6 +155,7 @@ fn page_name(page: &str) -> &'static str {
         "logs" => messages().logs.title,
         "timeline" => messages().timeline.title,
         "backups" => messages().backups.title,
+        "move" => messages().backups.move_title,
         "status-links" => messages().status.title,
         "manifest" => messages().manifest.open,
         "package" => messages().publish.update.breadcrumb,

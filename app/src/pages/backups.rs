@@ -107,6 +107,9 @@ fn Body(
     let snapshot = (page.can_manage && page.has_snapshots).then(|| {
         view! { <form method="post" action=routes::take_snapshot(&page.ensemble).to_string() data-download=""><button class="btn">{text.snapshot}</button></form> }
     });
+    let move_link = page.can_manage.then(|| {
+        view! { <a class="btn" href=routes::moves::page(&page.ensemble, &Default::default()).to_string()>{text.move_title}</a> }
+    });
     let refresh =
         is_busy.then(|| view! { <a class="btn" rel="external" href=routes::backups(&page.ensemble).to_string()>{text.refresh}</a> });
     let schedule = page
@@ -155,7 +158,7 @@ fn Body(
         {summary}
         {choice}
         {restore_form}
-        <div class="row">{refresh}{snapshot}{schedule}{locked}</div>
+        <div class="row">{refresh}{snapshot}{move_link}{schedule}{locked}</div>
         <div class="both">
             <div class="stack"><Restores page=page.clone()/>{exact}{rehearsals}<BackupList page/></div>
             {forms}

@@ -72,6 +72,7 @@ lazy_pages! {
         ensemble::clients => Clients,
         ensemble::logs => Logs,
         ensemble::manifest => Manifest,
+        moves => MoveGuide,
         ensemble::writes => Writes,
         timeline => Timeline,
         znodes::usage => ZnodeUsage,

@@ -16,6 +16,7 @@ pub mod clusters;
 pub mod ensemble;
 pub mod fleet;
 pub mod live;
+pub mod moves;
 pub mod opensaola;
 pub mod operations;
 pub mod requests;

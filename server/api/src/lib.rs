@@ -23,6 +23,7 @@ mod extract;
 mod fleet;
 pub mod handler;
 mod idempotency;
+mod moves;
 mod opensaola;
 mod operations;
 pub mod problem;
@@ -181,6 +182,13 @@ fn endpoints() -> Vec<Endpoint> {
         route!(access::group_rules::enforce),
         route!(access::group_rules::suspend),
         route!(access::group_rules::remove),
+        route!(moves::list),
+        route!(moves::check),
+        route!(moves::begin),
+        route!(moves::rehearse),
+        route!(moves::copy),
+        route!(moves::finish),
+        route!(moves::cancel),
         route!(addresses::list),
         route!(addresses::save),
         route!(addresses::remove),

@@ -1,4 +1,4 @@
-//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, backups and their schedules in YAML files.
+//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, backups, their schedules and moves in YAML files.
 //!
 //! # Invariants
 //!
@@ -15,6 +15,7 @@ mod entry;
 mod export;
 mod file;
 mod forecast;
+mod moves;
 mod outline;
 mod receiver;
 mod schedule;

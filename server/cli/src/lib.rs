@@ -13,6 +13,7 @@ mod clusters;
 mod declared;
 mod exit;
 mod fleet;
+mod moves;
 mod opensaola;
 mod progress;
 mod requests;
@@ -39,6 +40,7 @@ pub use clusters::Clusters;
 pub use declared::{Apply, Diff, Get};
 pub use exit::Failure;
 pub use fleet::Objects;
+pub use moves::Moves;
 pub use opensaola::{Operator, Package};
 pub use requests::bulk::Bulk;
 pub use requests::{Requests, Schedule};
@@ -136,6 +138,9 @@ pub enum ClientCommand {
     /// Manage ensembles outside Kubernetes, which are known by their address.
     #[command(subcommand)]
     Addresses(Addresses),
+    /// Move an ensemble's znodes into one of Menagerie's own.
+    #[command(subcommand)]
+    Move(Moves),
     /// List, show, change or delete policies.
     #[command(subcommand)]
     Policies(Policies),

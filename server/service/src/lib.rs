@@ -40,6 +40,7 @@ pub mod ensemble;
 pub mod fleet;
 pub mod idempotency;
 mod lookup;
+pub mod moves;
 pub mod opensaola;
 pub mod operations;
 pub mod requests;

@@ -23,6 +23,7 @@ mod import;
 mod indent;
 mod levels;
 mod login;
+pub(crate) mod mirror;
 mod queue;
 mod reason;
 mod restore;

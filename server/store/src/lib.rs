@@ -14,6 +14,7 @@ mod error;
 mod fleet;
 mod idempotency;
 mod migrate;
+mod moves;
 mod opensaola;
 mod operations;
 mod requests;
@@ -47,6 +48,7 @@ pub use fleet::StoredView;
 pub use idempotency::{KeyState, StoredResponse};
 use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
 use menagerie_model::Uid;
+pub use moves::StoredMove;
 pub use operations::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome, Progress};
 pub use requests::{
     Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest,

@@ -13,6 +13,7 @@ pub mod backups;
 mod clusters;
 pub mod ensemble;
 pub mod fleet;
+mod moves;
 pub mod opensaola;
 pub mod operations;
 pub mod prepare;
@@ -81,6 +82,7 @@ async fn run_database_tasks(services: Services, stop: CancellationToken) {
         fleet::run(services.clone(), stop.clone()),
         timeline::run(services.clone(), stop.clone()),
         ensemble::certificates::run(services.clone(), stop.clone()),
+        moves::run(services.clone(), stop.clone()),
         znodes::run(services.clone(), stop.clone()),
         backups::run(services.clone(), stop.clone())
     );

@@ -50,7 +50,7 @@ struct Fixture {
     database: TestDatabase,
 }
 
-fn with_backups(config: Config, folder: &Path) -> Config {
+pub fn with_backups(config: Config, folder: &Path) -> Config {
     let all = vec![Scope::Everything];
     let exact = ExactBackupConfig {
         ensembles: all.clone(),

@@ -14,6 +14,7 @@ mod drivers;
 mod ensemble;
 mod getting_started;
 mod installed;
+mod moves;
 mod opensaola;
 mod operations;
 mod requests;

@@ -15,6 +15,7 @@ pub mod events;
 pub mod identity;
 pub mod installed;
 pub mod interruptions;
+pub mod java;
 pub mod kazoo;
 pub mod keycloak;
 pub mod kube;

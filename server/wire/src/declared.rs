@@ -29,6 +29,8 @@ pub struct Declarations {
     pub backups: Vec<Backups>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub schedules: Vec<Schedule>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub moves: Vec<DeclaredMove>,
 }
 
 /// A permanent role of either an existing account or an OIDC group.
@@ -86,6 +88,19 @@ pub struct SecretSource {
     /// A path, relative to the file that names it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
+}
+
+/// A move to begin, unless the source has one into this target that wasn't cancelled. It rehearses, and then waits for a person.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct DeclaredMove {
+    /// The source, as `cluster/namespace/name`.
+    pub ensemble: String,
+    /// An empty ensemble that Menagerie created or adopted.
+    pub into: String,
+    /// Whether to copy as a client even if the source's files can be read.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub with_counters: bool,
 }
 
 /// An ensemble outside Kubernetes.

@@ -22,6 +22,7 @@ pub mod declared;
 mod ensemble;
 mod fleet;
 pub mod language;
+mod moves;
 mod opensaola;
 mod operations;
 mod page;
@@ -68,6 +69,7 @@ pub use ensemble::writes::{WriteCount, Writes};
 pub use ensemble::{Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume};
 pub use fleet::finding::{FindingKind, FoundIn};
 pub use fleet::object::{ObjectChange, OtherObject};
+pub use moves::{ConnectedClients, Move, MoveCheck, MovePlan, NewMove, TimedCopy};
 pub use opensaola::{
     ChangePackage, ConfirmPackage, FieldOverride, NewOperator, OperatorChange, Package, PackageChange, PackageCheck, PackageError,
     PackageUpdate, PackageUser, PackageWrite, PlatformAction, PlatformOperator, ReplacedPackage,

@@ -9,6 +9,7 @@ use crate::backups::{BackupMessages, RestoreOutcome, format_period};
 
 pub const BACKUPS: BackupMessages = BackupMessages {
     title: text!("Backups", "备份"),
+    move_title: text!("Move to another ensemble", "迁移到另一个集群"),
     schedule: |hours, retained| {
         message!("Backed up every {hours} h, keeping {}.", "每 {hours} 小时备份一次，保留 {}。", count::backups(retained))
     },

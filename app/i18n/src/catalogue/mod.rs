@@ -13,6 +13,7 @@ mod count;
 mod ensemble;
 mod fleet;
 mod lists;
+mod moves;
 mod opensaola;
 mod operations;
 mod problem;
@@ -68,6 +69,7 @@ pub static OVERVIEW: OverviewMessages = OverviewMessages {
 pub static PAGES: PageMessages = PageMessages {
     team: self_service::team::TEAM,
     addresses: addresses::ADDRESSES,
+    moves: moves::MOVES,
     clusters: clusters::CLUSTERS,
     access: access::ACCESS,
     destinations: fleet::destinations::DESTINATIONS,

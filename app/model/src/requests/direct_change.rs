@@ -24,7 +24,7 @@ pub const MAX_BYTES: usize = 2 << 20;
 /// A change that waits for an approval or a time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DirectChange {
-    /// The ensemble that changes: the target of a restore, or the deleted ensemble that left volumes.
+    /// The ensemble that changes: the target of a restore or a move, or the deleted ensemble that left volumes.
     pub ensemble: EnsembleName,
     /// `None` if the ensemble no longer existed when the change was requested.
     pub ensemble_uid: Option<Uid>,
@@ -39,6 +39,8 @@ pub enum Effect {
     Znodes(ZnodeEffect),
     /// Restores a backup of `source`.
     Restore { source: EnsembleName, backup_at: Timestamp },
+    /// Begins a move from `source`, which copies with counters if that was asked for.
+    Move { source: EnsembleName, source_uid: Uid, with_counters: bool },
     /// Deletes retained volumes with their data.
     RemoveVolumes { claims: Vec<Claim> },
     /// Stops listing StatefulSets as an ensemble.
@@ -74,6 +76,7 @@ impl DirectChange {
         match &self.effect {
             Effect::Znodes(znodes) => znodes.action,
             Effect::Restore { .. } => AuditAction::RestoreBackup,
+            Effect::Move { .. } => AuditAction::MoveEnsemble,
             Effect::RemoveVolumes { .. } => AuditAction::RemoveVolumes,
             Effect::Hide { .. } => AuditAction::HideEnsemble,
             Effect::UpdatePackage { .. } => AuditAction::UpdatePackage,
@@ -85,7 +88,7 @@ impl DirectChange {
         match &self.effect {
             Effect::Znodes(znodes) if znodes.verbs.iter().any(|(verb, _)| *verb == Verb::ZnodeDelete) => Verb::ZnodeDelete,
             Effect::Znodes(_) => Verb::ZnodeWrite,
-            Effect::Restore { .. } => Verb::Admin,
+            Effect::Restore { .. } | Effect::Move { .. } => Verb::Admin,
             Effect::RemoveVolumes { .. } => Verb::Delete,
             Effect::Hide { .. } => Verb::Configure,
             Effect::UpdatePackage { .. } => Verb::Upgrade,
@@ -99,7 +102,7 @@ impl DirectChange {
                 rights.may_at(Verb::ZnodeRead, &self.ensemble, &znodes.path)
                     && znodes.verbs.iter().all(|(verb, path)| rights.may_at(*verb, &self.ensemble, path))
             }
-            Effect::Restore { source, .. } => rights.may(Verb::Admin, source),
+            Effect::Restore { source, .. } | Effect::Move { source, .. } => rights.may(Verb::Admin, source),
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => true,
         };
         has_other_verbs && rights.may(self.verb(), &self.ensemble)
@@ -136,7 +139,7 @@ impl<'a> ProposedChange<'a> {
             Effect::Znodes(znodes) => {
                 znodes.verbs.iter().map(|(verb, _)| *verb).filter(|verb| *verb != Verb::ZnodeRead).map(action).collect()
             }
-            Effect::Restore { .. } => vec![PolicyAction::Restore],
+            Effect::Restore { .. } | Effect::Move { .. } => vec![PolicyAction::Restore],
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } => vec![PolicyAction::Delete],
             Effect::UpdatePackage { .. } => vec![PolicyAction::Upgrade],
         };

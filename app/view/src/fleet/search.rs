@@ -97,6 +97,8 @@ impl SearchHit {
     /// Returns whether a user who can see the result's ensemble may also open the result.
     pub fn is_permitted(&self, rights: &Rights) -> bool {
         match self {
+            Self::Action { ensemble, .. } if ensemble.is_by_address() => false,
+            Self::Subpage { ensemble, page } if ensemble.is_by_address() && page.needs_kubernetes() => false,
             Self::Action { ensemble, action } => rights.may(action.descriptor().verb, ensemble),
             Self::Page { page, cluster } => page.is_permitted(rights, cluster),
             Self::Subpage { ensemble, page } => rights.may(page.verb(), ensemble),
@@ -175,6 +177,7 @@ pub enum Subpage {
     Clients,
     Writes,
     Backups,
+    Move,
     Changes,
     Operations,
     Audit,
@@ -190,6 +193,10 @@ pub enum Subpage {
 
 impl Subpage {
     pub const ALL: &[Self] = Self::VARIANTS;
+
+    const fn needs_kubernetes(self) -> bool {
+        matches!(self, Self::Logs | Self::Writes | Self::Operations | Self::Settings | Self::Manifest | Self::Package)
+    }
 
     const fn verb(self) -> Verb {
         match self {
@@ -207,6 +214,7 @@ impl Subpage {
             Self::Import => Verb::ZnodeWrite,
             Self::StatusLinks => Verb::Configure,
             Self::Package => Verb::Upgrade,
+            Self::Move => Verb::Admin,
         }
     }
 }

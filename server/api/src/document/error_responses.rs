@@ -6,6 +6,7 @@ use menagerie_model::{
     backups::BackupBlocker,
     error::AppError,
     form_field::{Field, FieldError},
+    moves::MoveBlocker,
     opensaola::{PackageBlocker, PackageError, PackageErrorKind, operator::OperatorBlocker},
     plan::GuardFact,
     requests::MAX_OPEN_PER_ACCOUNT,
@@ -44,6 +45,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_operator = path.contains("/clusters/{cluster}/operators");
     let is_backup =
         ["/backup", "/backups", "/backup-mode", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix))
+            || path.contains("/moves")
             || path.contains("/exact-backup")
             || path.contains("/earlier-backups/")
             || path.ends_with("/backup-store/scans")
@@ -213,9 +215,10 @@ pub(super) fn all() -> Vec<ErrorResponse> {
         response(
             "BackupConflict",
             409,
-            "The backup, restore or snapshot is not currently possible.",
+            "The backup, restore, snapshot or move is not currently possible.",
             with_policy(vec![
                 AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty },
+                AppError::MoveBlocked { blocker: MoveBlocker::TargetNotEmpty },
                 AppError::Blocked { fact: Box::new(GuardFact::StateUnknown) },
             ]),
         ),

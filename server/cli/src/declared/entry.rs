@@ -5,11 +5,11 @@ use std::fmt;
 use menagerie_model::access::Scope;
 use menagerie_wire::{
     Policy, PolicyPreview, SavePolicy, StoredPolicy,
-    declared::{Backups, Binding, Ensemble, EnsembleAddress, Receiver, Schedule},
+    declared::{Backups, Binding, DeclaredMove, Ensemble, EnsembleAddress, Receiver, Schedule},
 };
 use serde::Serialize;
 
-use super::{File, address, backups, binding, ensemble, receiver, schedule};
+use super::{File, address, backups, binding, ensemble, moves, receiver, schedule};
 use crate::{Failure, Output, client::ApiClient};
 
 /// The input and the options of one run.
@@ -49,6 +49,7 @@ enum Item<'a> {
     Address(&'a EnsembleAddress),
     Backups(&'a Backups),
     Schedule(&'a Schedule),
+    Move(&'a DeclaredMove),
 }
 
 impl<'a> Entry<'a> {
@@ -71,6 +72,7 @@ impl<'a> Entry<'a> {
         add("addresses", |file| file.content.addresses.iter().map(Item::Address).collect());
         add("backups", |file| file.content.backups.iter().map(Item::Backups).collect());
         add("schedules", |file| file.content.schedules.iter().map(Item::Schedule).collect());
+        add("moves", |file| file.content.moves.iter().map(Item::Move).collect());
         entries
     }
 
@@ -93,6 +95,7 @@ impl<'a> Entry<'a> {
             Item::Address(address) => address::plan(cx.client, self.file, address).await,
             Item::Backups(backups) => backups::plan(cx, backups).await,
             Item::Schedule(schedule) => schedule::plan(cx, schedule).await,
+            Item::Move(declared) => moves::plan(cx, declared).await,
         }
     }
 
@@ -106,6 +109,7 @@ impl<'a> Entry<'a> {
             Item::Address(address) if differs => address::apply(cx.client, self.file, address).await,
             Item::Backups(backups) if differs => backups::apply(cx, backups).await,
             Item::Schedule(schedule) if differs => schedule::apply(cx, schedule).await,
+            Item::Move(declared) if differs => moves::apply(cx, declared).await,
             _ => Ok(Outcome::Unchanged),
         }
     }
@@ -126,6 +130,7 @@ impl fmt::Display for Entry<'_> {
             Item::Ensemble(ensemble) => write!(f, "ensemble {}", ensemble.name),
             Item::Address(address) => write!(f, "address {}", address.name),
             Item::Backups(backups) => write!(f, "backups {}", backups.ensemble),
+            Item::Move(declared) => write!(f, "move {}", declared.ensemble),
             Item::Schedule(schedule) => write!(f, "schedule {}", schedule.ensemble),
         }
     }

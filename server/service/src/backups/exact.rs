@@ -11,6 +11,7 @@ mod blocking;
 mod compare;
 mod create;
 mod member;
+mod moving;
 mod past;
 mod point;
 mod rehearsal;

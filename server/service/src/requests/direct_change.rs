@@ -90,7 +90,7 @@ impl RequestService {
                 let verbs: Vec<Verb> = znodes.verbs.iter().map(|(verb, _)| *verb).collect();
                 self.znode_decision(name, &verbs).await
             }
-            Effect::Restore { .. } => self.restore_decision(name).await,
+            Effect::Restore { .. } | Effect::Move { .. } => self.restore_decision(name).await,
             Effect::RemoveVolumes { .. } => self.object_decision(name, ObjectAction::Remove).await,
             Effect::Hide { .. } => self.object_decision(name, ObjectAction::Hide).await,
             Effect::UpdatePackage { .. } => self.package_decision(name).await,
@@ -172,7 +172,7 @@ impl RequestService {
             Effect::Restore { source, backup_at } => {
                 self.backups().preview_restore(cx, source, *backup_at, self.load_payload(id).await?, preview).await
             }
-            Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => Ok(preview),
+            Effect::Move { .. } | Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => Ok(preview),
         }
     }
 
@@ -183,6 +183,7 @@ impl RequestService {
         match &change.effect {
             Effect::Znodes(znodes) => self.znodes().check_writes(cx, name, znodes, &self.load_payload(id).await?).await,
             Effect::Restore { source, backup_at } => self.backups().check_requested_restore(cx, source, *backup_at, name).await.map(drop),
+            Effect::Move { source, with_counters, .. } => self.moves().check_move(cx, source, name, *with_counters).await.map(drop),
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => match self.running_operation(name) {
                 Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not change `{name}`"))),
                 None if matches!(change.effect, Effect::UpdatePackage { .. }) => ensure_voters_serve(&*self.status_of(name)?),
@@ -193,7 +194,7 @@ impl RequestService {
 
     /// Makes a requested change as its requester. The caller has checked the policies and marked the request as started.
     ///
-    /// A restore continues in the background.
+    /// A restore or a move continues in the background.
     pub(crate) async fn run_direct_change(&self, cx: &RequestContext, id: Uuid, change: &DirectChange, reason: &str) -> Result<()> {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
@@ -202,6 +203,10 @@ impl RequestService {
             Effect::Restore { source, backup_at } => {
                 let restore = self.backups().check_requested_restore(cx, source, *backup_at, name).await?;
                 self.backups().start_restore(cx, source, restore, self.take_payload(id).await?, reason).await.map(drop)
+            }
+            Effect::Move { source, with_counters, .. } => {
+                let checked = self.moves().check_move(cx, source, name, *with_counters).await?;
+                self.moves().record_move(cx, checked, reason).await.map(drop)
             }
             Effect::RemoveVolumes { claims } => self.fleet().remove_volumes(cx, name, claims.clone(), reason).await.map(drop),
             Effect::Hide { stateful_sets } => {
@@ -252,6 +257,7 @@ impl RequestService {
         }
         let is_unchanged = match &change.effect {
             Effect::Znodes(_) | Effect::Restore { .. } => true,
+            Effect::Move { source, source_uid, .. } => self.status_of(source)?.uid == *source_uid,
             Effect::RemoveVolumes { claims } => {
                 *claims == self.fleet().identify_claims(name, self.fleet().affected_objects(name, ObjectAction::Remove)).await?
             }

@@ -82,7 +82,13 @@ impl ZnodeService {
         behind
     }
 
-    async fn advance(&self, name: &EnsembleName, session: &Session, counter: &Counter, steps: u32) -> Result<bool, ZnodeAccessError> {
+    pub(super) async fn advance(
+        &self,
+        name: &EnsembleName,
+        session: &Session,
+        counter: &Counter,
+        steps: u32,
+    ) -> Result<bool, ZnodeAccessError> {
         if steps > 1_000 {
             self.learn_limit(name, session, TRANSACTION_BYTES).await?;
         }

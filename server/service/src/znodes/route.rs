@@ -95,6 +95,11 @@ impl ZnodeService {
 
     /// Opens a session of its own with one member. It reads as much as Menagerie can, so what it reads must reach no user unchecked.
     pub(crate) async fn member_session(&self, name: &EnsembleName, pod: &str) -> Result<Session, SessionError> {
+        self.privileged_session(name, Some(pod)).await
+    }
+
+    /// Like [`Self::member_session`], but with any member if there is no `pod`.
+    pub(super) async fn privileged_session(&self, name: &EnsembleName, pod: Option<&str>) -> Result<Session, SessionError> {
         let usable = self.access().usable_credentials(name);
         let stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
         let super_user = self.super_password(name).await.map(|password| {
@@ -107,13 +112,13 @@ impl ZnodeService {
         let key = (name.clone(), stored.iter().map(|encrypted| encrypted.credential.id.clone()).collect());
         let refused = &self.znodes.refused_credentials.0;
         if !refused.contains_key(&key) {
-            match self.session_with(&Sessions::default(), name, stored, super_user.as_ref(), Some(pod)).await {
+            match self.session_with(&Sessions::default(), name, stored, super_user.as_ref(), pod).await {
                 // The stored credentials may be meant for other ensembles of their scope.
                 Err(error) if error.is_auth_failure() => {}
                 result => return result,
             }
         }
-        let session = Box::pin(self.session_with(&Sessions::default(), name, Vec::new(), super_user.as_ref(), Some(pod))).await?;
+        let session = Box::pin(self.session_with(&Sessions::default(), name, Vec::new(), super_user.as_ref(), pod)).await?;
         refused.get_with(key, async {}).await;
         Ok(session)
     }

@@ -78,6 +78,7 @@ use menagerie_view::{
         search::{NameKind, SearchHit, SearchOrigin},
         what_if::{WhatIfPage, WhatIfQuery},
     },
+    moves::{MoveForm, MovePage},
     opensaola::{
         CheckedUpload, PackageQuery, PackagesPage, PublishPage,
         operator::{OperatorPage, OperatorQuery, check::OperatorForm},
@@ -301,6 +302,10 @@ impl Backend for UserBackend {
 
     async fn get_team(&self, query: TeamQuery) -> Result<Option<TeamPage>, AppError> {
         self.map_error(self.services.self_service().get_team(&self.cx, &query).await)
+    }
+
+    async fn get_move(&self, name: EnsembleName, form: MoveForm) -> Result<MovePage, AppError> {
+        self.map_error(Box::pin(self.services.moves().get_move_page(&self.cx, &name, &form)).await)
     }
 
     async fn get_addresses(&self) -> Result<AddressesPage, AppError> {

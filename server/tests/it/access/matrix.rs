@@ -10,7 +10,7 @@ mod policies;
 mod requests;
 mod walk;
 
-use Dependency::{Independent, Policy, RequestState};
+use Dependency::{Independent, Policy, PolicyOfTarget, RequestState};
 use Requirement::{Anywhere, Global, OnCluster, OnEnsemble, SignedIn};
 use menagerie_model::{access::Verb, self_service::policy::PolicyAction as Action};
 
@@ -35,6 +35,8 @@ enum Dependency {
     Independent,
     /// The route plans or submits a change under the rule for this action. If the input selects the action, this is one of them.
     Policy(Action),
+    /// The route begins a move, under the rules of a second ensemble. That must run on real pods, so `cluster::moves` tests them.
+    PolicyOfTarget,
     /// The route lists, shows or decides requests.
     RequestState,
 }
@@ -66,6 +68,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ensembles/{e}/alerts", OnEnsemble(Verb::View), Independent),
     ("GET", "/ensembles/{e}/timeline", OnEnsemble(Verb::View), Independent),
     ("GET", "/ensembles/{e}/backups", OnEnsemble(Verb::View), Independent),
+    ("GET", "/ensembles/{e}/move", OnEnsemble(Verb::Admin), Independent),
     ("GET", "/ensembles/{e}/znodes/write", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite)),
     ("GET", "/ensembles/{e}/znodes/import", OnEnsemble(Verb::ZnodeWrite), Independent),
     ("GET", "/ensembles/{e}/restart", OnEnsemble(Verb::Restart), Policy(Action::Restart)),
@@ -160,6 +163,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ui/get_overview_series?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/get_timeline?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/get_backups?{n}", OnEnsemble(Verb::View), Independent),
+    ("GET", "/ui/get_move?{n}", OnEnsemble(Verb::Admin), Independent),
     ("GET", "/ui/compare_znodes?{n}&query%5Bother%5D=%2Fzookeeper", OnEnsemble(Verb::ZnodeRead), Policy(Action::ZnodeWrite)),
     ("GET", "/ui/find_znodes?{n}&query%5Btext%5D=x", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ui/get_znode_change?{n}&deed=write&form%5Bpath%5D=%2F", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite)),
@@ -261,6 +265,8 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("POST", "/ensembles/{e}/backups/delete-earlier", OnCluster(Verb::Admin), Independent),
     ("POST", "/objects/scan", Global, Independent),
     ("POST", "/ensembles/{e}/backups/rehearse", OnEnsemble(Verb::Admin), Independent),
+    ("POST", "/ensembles/{e}/move", OnEnsemble(Verb::Admin), PolicyOfTarget),
+    ("POST", "/ensembles/{e}/move/finish", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/backups/rehearsal-schedule", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/security", OnEnsemble(Verb::Admin), Policy(Action::Configure)),
     ("POST", "/ensembles/{e}/stop", OnEnsemble(Verb::Stop), Policy(Action::Stop)),
@@ -430,6 +436,13 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("getBackupSchedule", OnEnsemble(Verb::View), Independent, ""),
     ("setBackupSchedule", OnEnsemble(Verb::Admin), Independent, r#"{"everyHours":6,"keep":28}"#),
     ("resetBackupSchedule", OnEnsemble(Verb::Admin), Independent, ""),
+    ("listMoves", OnEnsemble(Verb::Admin), Independent, ""),
+    ("checkMove", OnEnsemble(Verb::Admin), Independent, r#"{"into":""}"#),
+    ("beginMove", OnEnsemble(Verb::Admin), PolicyOfTarget, r#"{"into":""}"#),
+    ("rehearseMove", OnEnsemble(Verb::Admin), Independent, ""),
+    ("copyMove", OnEnsemble(Verb::Admin), Independent, ""),
+    ("finishMove", OnEnsemble(Verb::Admin), Independent, ""),
+    ("cancelMove", OnEnsemble(Verb::Admin), Independent, ""),
     ("listRestores", OnEnsemble(Verb::View), Independent, ""),
     ("restoreBackup", OnEnsemble(Verb::Admin), Policy(Action::Restore), r#"{"into":"test/{ns}/zk","reason":"x"}"#),
     ("takeSnapshot", OnEnsemble(Verb::Admin), Independent, ""),

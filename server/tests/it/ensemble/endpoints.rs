@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 77] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 79] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -22,6 +22,8 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 77] = [
     ("POST", "/ensembles/nothing/nothing/nothing/backups/mode"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/preview"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearse"),
+    ("POST", "/ensembles/nothing/nothing/nothing/move"),
+    ("POST", "/ensembles/nothing/nothing/nothing/move/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearsal-schedule"),
     ("POST", "/ensembles/nothing/nothing/nothing/package"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/nothing"),

@@ -13,6 +13,7 @@ use menagerie_model::{
     alerts::{Alert, Delivery, Mute, Threshold, notice::Notice, receiver::ReceiverSettings},
     audit::{AuditAction, AuditResult},
     backups::BackupState,
+    moves::Move,
     operations::{ControlRequest, FailureReason, OperationState, StepRecord},
     plan::Plan,
     requests::{Cause, Decision, StartTime, Subject, bulk::BulkChange},
@@ -41,13 +42,14 @@ fn round_trip<T: Serialize + DeserializeOwned>(stored: &Value) -> serde_json::Re
 }
 
 /// Every type that is stored as JSON, with the name of its file.
-const FORMATS: [(&str, RoundTrip); 21] = [
+const FORMATS: [(&str, RoundTrip); 22] = [
     ("alert", round_trip::<Alert>),
     ("alert-delivery", round_trip::<Delivery>),
     ("alert-mute", round_trip::<Mute>),
     ("alert-threshold", round_trip::<Threshold>),
     ("bulk-change", round_trip::<BulkChange>),
     ("ensemble-configuration", round_trip::<CommittedConfig>),
+    ("ensemble-move", round_trip::<Move>),
     ("notice", round_trip::<Notice>),
     ("operation-failure", round_trip::<FailureReason>),
     ("operation-plan", round_trip::<Plan>),

@@ -23,7 +23,7 @@ pub struct DirectChange {
     pub action: String,
     /// The selected znode, which is the source of a copy or a move.
     pub path: Option<String>,
-    /// The volume claims to delete, or the StatefulSets to hide.
+    /// The volume claims to delete, the StatefulSets to hide, or the source of a move.
     pub objects: Vec<String>,
     /// The time of the backup to restore.
     pub backup_at: Option<String>,
@@ -37,6 +37,7 @@ impl From<direct_change::DirectChange> for DirectChange {
         match change.effect {
             Effect::Znodes(znodes) => Self { path: Some(znodes.path.into()), ..base },
             Effect::Restore { backup_at, .. } => Self { backup_at: Some(backup_at.rfc3339()), ..base },
+            Effect::Move { source, .. } => Self { objects: vec![source.to_string()], ..base },
             Effect::RemoveVolumes { claims } => Self { objects: claims.into_iter().map(|claim| claim.name).collect(), ..base },
             Effect::Hide { stateful_sets } => Self { objects: stateful_sets, ..base },
             Effect::UpdatePackage { to, .. } => Self { package: Some(to), ..base },
@@ -50,7 +51,7 @@ impl From<direct_change::DirectChange> for DirectChange {
 #[schema(example = json!({"objects": ["data-zk-0"], "writes": [], "omitted": 0, "counters": 0, "noUndo": null, "backupOf": null,
     "backupZnodes": null, "substituteAcl": []}))]
 pub struct DirectPreview {
-    /// The volume claims to delete, or the StatefulSets to hide.
+    /// The volume claims to delete, the StatefulSets to hide, or the source of a move.
     pub objects: Vec<String>,
     /// The writes to znodes, in order. Includes all that set data.
     pub writes: Vec<RequestedWrite>,

@@ -140,6 +140,13 @@ pub struct WriteError {
     pub cause: Error,
 }
 
+impl WriteError {
+    /// Returns whether the server has answered, so that the write certainly wasn't applied.
+    pub fn is_refusal(&self) -> bool {
+        !matches!(map_error(self.cause.clone()), ReadError::NoResponse(_))
+    }
+}
+
 impl Session {
     /// Applies writes in order, and appends each new znode to `created`.
     ///

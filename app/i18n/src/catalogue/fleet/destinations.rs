@@ -51,6 +51,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Clients => [text!("Clients", "客户端"), text!("sessions connections", "会话")],
         Subpage::Writes => [text!("Writes", "写入"), text!("who wrote transactions", "事务")],
         Subpage::Backups => [text!("Backups", "备份"), text!("restore snapshot schedule up", "恢复 快照")],
+        Subpage::Move => [text!("Move to another ensemble", "迁移到另一个集群"), text!("migrate migration", "搬迁")],
         Subpage::Changes => [text!("Changes", "变更"), ""],
         Subpage::Operations => [text!("Operations", "操作"), ""],
         Subpage::Audit => [text!("Audit", "审计"), ""],

@@ -11,7 +11,7 @@ use super::{
     super::{
         SPACE,
         actions::guard::GUARDS,
-        backups,
+        backups, moves,
         opensaola::{operator, package_error, publish},
         self_service::policy::POLICY,
         time::TIME,
@@ -218,6 +218,7 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 .join(SPACE),
         ),
         AppError::ZnodeBlocked { path, blocker } => change::blocker(path, *blocker),
+        AppError::MoveBlocked { blocker } => moves::blocker(blocker),
         AppError::BackupBlocked { blocker } => backups::blocker(*blocker),
         AppError::PackageBlocked { blocker } => {
             (message!("This can't be done to the package now.", "没有写入：现在不能对该软件包这样做。"), publish::blocker(blocker))

@@ -173,7 +173,7 @@ impl BackupService {
         Ok(self.store.begin_exact_backup(name, &backup, unless_since).await?.then_some(backup))
     }
 
-    async fn copy_serving_member(&self, name: &EnsembleName, backup: ExactBackup) -> Result<()> {
+    pub(super) async fn copy_serving_member(&self, name: &EnsembleName, backup: ExactBackup) -> Result<()> {
         // A replica that has just started hasn't asked the members for their directories yet.
         let deadline = Instant::now() + MEMBER_WAIT;
         while self.serving_files(name).is_err() && Instant::now() < deadline {

@@ -1,0 +1,41 @@
+//! Messages of the page that moves an ensemble's znodes into another.
+
+use menagerie_model::moves::{MoveControl, MoveFact, MoveMethod, MoveStage};
+
+pub struct MoveMessages {
+    pub intro: &'static str,
+    pub requested: &'static str,
+    pub source: &'static str,
+    pub target: &'static str,
+    pub target_hint: &'static str,
+    pub no_target: &'static str,
+    pub with_counters: &'static str,
+    pub check: &'static str,
+    pub begin: &'static str,
+    /// The titles of the four steps.
+    pub steps: [&'static str; 4],
+    pub method: fn(MoveMethod) -> [String; 2],
+    pub fact: fn(&MoveFact) -> [String; 2],
+    /// Takes the target.
+    pub stage: fn(MoveStage, &str) -> [String; 2],
+    pub control: fn(MoveControl) -> &'static str,
+    pub copy_again: &'static str,
+    pub copy_again_hint: &'static str,
+    pub cancel_hint: &'static str,
+    pub progress: fn(u64) -> String,
+    pub restore: &'static str,
+    /// Each takes a number of znodes and a duration.
+    pub rehearsed: fn(u64, &str) -> String,
+    pub copied: fn(u64, &str) -> String,
+    pub stop_hint: &'static str,
+    pub copy_hint: &'static str,
+    pub switch_hint: &'static str,
+    pub connect_string: &'static str,
+    pub connect_string_hint: &'static str,
+    pub must_restart: &'static str,
+    pub connected: &'static str,
+    pub none_connected: &'static str,
+    pub incomplete: &'static str,
+    /// Takes the numbers of sessions and of ephemeral znodes.
+    pub sessions: fn(u64, Option<u64>) -> String,
+}

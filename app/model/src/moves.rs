@@ -1,0 +1,113 @@
+//! Moves, which copy the znodes of any ensemble into one of Menagerie's own. The source is only read.
+
+mod check;
+
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
+
+pub use self::check::{InexactReason, MoveCheck, MoveFact, MoveMethod, check_target};
+pub use crate::move_blocker::MoveBlocker;
+use crate::{EnsembleName, OperationId, Timestamp, requests::Cause};
+
+/// The most clients that a move remembers or lists.
+pub const MAX_CLIENTS: usize = 100;
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Move {
+    pub source: EnsembleName,
+    pub target: EnsembleName,
+    pub began_at: Timestamp,
+    pub requested_by: String,
+    pub reason: String,
+    pub method: MoveMethod,
+    pub stage: MoveStage,
+    /// The last rehearsal that succeeded. Its duration is that of the stop to expect.
+    pub rehearsal: Option<TimedCopy>,
+    /// The copy after which both trees were equal.
+    pub copy: Option<TimedCopy>,
+    /// The newest restore of an exact move.
+    pub operation: Option<OperationId>,
+    /// Why the last rehearsal or copy failed.
+    pub failure: Option<Cause>,
+    /// The workloads and addresses that had a session on the source when a rehearsal or the copy began, sorted.
+    pub clients: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TimedCopy {
+    pub ended_at: Timestamp,
+    pub duration_ms: u64,
+    /// The source's persistent znodes, without those of ZooKeeper and its operator.
+    pub znodes: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum MoveStage {
+    /// Copies while the clients still write.
+    Rehearsing,
+    /// Waits for the user to stop the writers.
+    Waiting,
+    Copying,
+    /// Waits for the user to point the clients to the target.
+    Switching,
+    Done,
+    Cancelled,
+}
+
+impl MoveStage {
+    /// Returns the key used in responses and the database.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+
+    /// Returns whether a replica is copying, or will.
+    pub const fn is_working(self) -> bool {
+        matches!(self, Self::Rehearsing | Self::Copying)
+    }
+
+    pub const fn has_ended(self) -> bool {
+        matches!(self, Self::Done | Self::Cancelled)
+    }
+}
+
+/// A user's decision about an open move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum MoveControl {
+    Rehearse,
+    Copy,
+    Finish,
+    Cancel,
+}
+
+impl MoveControl {
+    /// Returns the key used in URLs and the audit.
+    pub const fn key(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+impl Move {
+    /// Returns the stage that a control leads to, or `None` if it isn't possible now.
+    pub const fn stage_after(&self, control: MoveControl) -> Option<MoveStage> {
+        match (self.stage, control) {
+            (MoveStage::Waiting, MoveControl::Rehearse) => Some(MoveStage::Rehearsing),
+            (MoveStage::Waiting, MoveControl::Copy) if self.rehearsal.is_some() => Some(MoveStage::Copying),
+            // A forgotten writer may have changed the source since.
+            (MoveStage::Switching, MoveControl::Copy) => Some(MoveStage::Copying),
+            (MoveStage::Switching, MoveControl::Finish) => Some(MoveStage::Done),
+            (stage, MoveControl::Cancel) if !stage.has_ended() => Some(MoveStage::Cancelled),
+            _ => None,
+        }
+    }
+
+    pub fn remember_clients(&mut self, names: impl IntoIterator<Item = String>) {
+        self.clients.extend(names);
+        self.clients.sort();
+        self.clients.dedup();
+        self.clients.truncate(MAX_CLIENTS);
+    }
+}

@@ -1,0 +1,175 @@
+//! Compares a move's target with its source.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    EnsembleStatus,
+    ensemble::{diagnostics::REPORTED_SETTINGS, heap, release::parse_version},
+    kubernetes::quantity::Quantity,
+    plan::GuardOutcome,
+};
+
+const MIB: u64 = 1 << 20;
+/// What a snapshot holds for a znode beside its path and data: its stat, the ID of its ACL, and two lengths.
+const SNAPSHOT_BYTES_PER_ZNODE: u64 = 76;
+/// ZooKeeper keeps three snapshots, and writes a fourth before it purges one.
+const SNAPSHOTS_ON_VOLUME: u64 = 4;
+
+/// How a move copies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MoveMethod {
+    /// Restores an exact backup of the source's files.
+    Exact,
+    /// Writes each znode as a client, and advances its sequence counter.
+    Counters(InexactReason),
+}
+
+impl MoveMethod {
+    pub const fn key(self) -> &'static str {
+        match self {
+            Self::Exact => "exact",
+            Self::Counters(_) => "counters",
+        }
+    }
+}
+
+/// Why a move isn't exact.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum InexactReason {
+    Chosen,
+    /// Menagerie can't run commands in the pods of one of the ensembles, or doesn't know where the source's files are.
+    NoFiles,
+    /// No folder or bucket may hold an exact backup of the source.
+    NoStorage,
+    /// Each restore into the target would wait for an approval, during the stop.
+    NeedsApproval,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MoveCheck {
+    pub outcome: GuardOutcome,
+    pub fact: MoveFact,
+}
+
+/// A finding about a target. Where it has two values, `None` is unknown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MoveFact {
+    Heap {
+        tree_mb: Option<u64>,
+        heap_mb: Option<u32>,
+    },
+    Volume {
+        needed_mb: Option<u64>,
+        volume_mb: Option<u64>,
+    },
+    FewerVoters {
+        source: u64,
+        target: u64,
+    },
+    OlderVersion {
+        source: String,
+        target: String,
+    },
+    SettingDiffers {
+        key: String,
+        source: u32,
+        target: u32,
+    },
+    /// The number of settings that both report and that are equal.
+    EqualSettings {
+        count: u64,
+    },
+}
+
+/// Returns the checks, the worst first.
+pub fn check_target(source: &EnsembleStatus, target: &EnsembleStatus) -> Vec<MoveCheck> {
+    let size = source.data_size.zip(source.znodes);
+    let heap_mb = target.members.iter().filter_map(|member| member.diagnostics.heap_mb).min();
+    let volume_sizes = target.members.iter().filter_map(|member| Quantity::parse(member.volume.as_ref()?.size.as_deref()?));
+    let mut checks = vec![check_heap(size, heap_mb), check_volume(size, volume_sizes.map(Quantity::mib).min())];
+    let [source_voters, target_voters] =
+        [source, target].map(|status| status.members.iter().filter(|member| member.votes()).count() as u64);
+    if target_voters < source_voters {
+        checks.push(warning(MoveFact::FewerVoters { source: source_voters, target: target_voters }));
+    }
+    if let (Some(source), Some(target)) = (source.version.clone(), target.version.clone())
+        && parse_version(&source).zip(parse_version(&target)).is_some_and(|(source, target)| target < source)
+    {
+        checks.push(warning(MoveFact::OlderVersion { source, target }));
+    }
+    checks.extend(check_settings(source, target));
+    checks.sort_by_key(|check| check.outcome);
+    checks
+}
+
+/// `size` has the bytes of the paths and data, and the number of znodes.
+fn check_heap(size: Option<(u64, u64)>, heap_mb: Option<u32>) -> MoveCheck {
+    let tree_bytes = size.map(|(bytes, znodes)| heap::tree_size(bytes, znodes));
+    let outcome = match tree_bytes.zip(heap_mb).map(|(bytes, heap_mb)| (heap::pressure(bytes, heap_mb), heap_mb)) {
+        Some((Some(tree_mb), heap_mb)) if heap::is_half_full(tree_mb, heap_mb) => GuardOutcome::Blocks,
+        Some((None, _)) => GuardOutcome::Passes,
+        _ => GuardOutcome::Warns,
+    };
+    MoveCheck { outcome, fact: MoveFact::Heap { tree_mb: tree_bytes.map(|bytes| bytes.div_ceil(MIB)), heap_mb } }
+}
+
+fn check_volume(size: Option<(u64, u64)>, volume_mb: Option<u64>) -> MoveCheck {
+    let snapshot_bytes = size.map(|(bytes, znodes)| bytes.saturating_add(znodes.saturating_mul(SNAPSHOT_BYTES_PER_ZNODE)));
+    let needed_mb = snapshot_bytes.map(|bytes| bytes.saturating_mul(SNAPSHOTS_ON_VOLUME).div_ceil(MIB));
+    let outcome = match needed_mb.zip(volume_mb) {
+        Some((needed_mb, volume_mb)) if needed_mb > volume_mb => GuardOutcome::Blocks,
+        Some(_) => GuardOutcome::Passes,
+        None => GuardOutcome::Warns,
+    };
+    MoveCheck { outcome, fact: MoveFact::Volume { needed_mb, volume_mb } }
+}
+
+fn check_settings(source: &EnsembleStatus, target: &EnsembleStatus) -> Vec<MoveCheck> {
+    let mut checks = Vec::new();
+    let mut count = 0;
+    for (index, key) in REPORTED_SETTINGS.into_iter().enumerate() {
+        match [source, target].map(|status| status.members.iter().find_map(|member| member.diagnostics.settings[index])) {
+            [Some(source), Some(target)] if source == target => count += 1,
+            [Some(source), Some(target)] => checks.push(warning(MoveFact::SettingDiffers { key: key.into(), source, target })),
+            _ => {}
+        }
+    }
+    if count > 0 || checks.is_empty() {
+        let outcome = if count > 0 { GuardOutcome::Passes } else { GuardOutcome::Warns };
+        checks.push(MoveCheck { outcome, fact: MoveFact::EqualSettings { count } });
+    }
+    checks
+}
+
+const fn warning(fact: MoveFact) -> MoveCheck {
+    MoveCheck { outcome: GuardOutcome::Warns, fact }
+}
+
+#[cfg(test)]
+mod tests {
+    use GuardOutcome::{Blocks, Passes, Warns};
+
+    use super::*;
+
+    #[test]
+    fn heap_counts_each_znode_and_never_passes_when_unknown() {
+        for (size, heap_mb, outcome) in [
+            (Some((MIB, 1_000)), Some(96), Passes),
+            (Some((40 * MIB, 1_000)), Some(96), Warns),
+            (Some((MIB, 200_000)), Some(96), Blocks),
+            (None, Some(96), Warns),
+            (Some((MIB, 1_000)), None, Warns),
+        ] {
+            assert_eq!(check_heap(size, heap_mb).outcome, outcome, "{size:?} in {heap_mb:?}");
+        }
+    }
+
+    #[test]
+    fn volume_must_hold_four_snapshots() {
+        for (volume_mb, outcome) in [(Some(100), Passes), (Some(79), Blocks), (None, Warns)] {
+            assert_eq!(check_volume(Some((20 * MIB, 0)), volume_mb).outcome, outcome, "{volume_mb:?}");
+        }
+    }
+}

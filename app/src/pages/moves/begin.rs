@@ -1,0 +1,71 @@
+//! The choice of a move's target, its checks, and the form that begins the move.
+
+use leptos::prelude::*;
+use menagerie_model::{moves::MoveMethod, plan::GuardOutcome};
+use menagerie_routes as routes;
+use menagerie_view::moves::{MoveForm, MovePage, MovePlan};
+
+use crate::{
+    adaptations::erased,
+    components::{ReasonField, SubmitFields},
+    i18n::{messages, punctuation},
+    ui::{Mark, Note, Panel, Shape},
+};
+
+pub fn render_choice(page: &MovePage, form: &MoveForm) -> AnyView {
+    let text = &messages().moves;
+    let create = view! { <a class="btn" href=routes::create(&Default::default()).to_string()>{messages().backups.create}</a> };
+    let choice = if page.targets.is_empty() {
+        erased(view! { <div class="body stack tight"><p>{text.no_target}</p><div class="row">{create}</div></div> })
+    } else {
+        let options = page.targets.iter().map(|name| view! { <option selected=*name == form.into>{name.clone()}</option> });
+        let options: Vec<_> = options.collect();
+        erased(view! {
+            <form class="body stack tight" method="get" action=routes::moves::page(&page.source, &MoveForm::default()).to_string()>
+                <div class="field">
+                    <label for="into">{text.target}</label>
+                    <select class="in" id="into" name="into" required="" aria-describedby="into-note"><option value="">"–"</option>{options}</select>
+                    <p class="hint" id="into-note">{text.target_hint}</p>
+                </div>
+                <label class="check"><input type="checkbox" name="counters" value="true" checked=form.counters/>{text.with_counters}</label>
+                <div class="row"><button class="btn" class:primary=page.plan.is_none()>{text.check}</button>{create}</div>
+            </form>
+        })
+    };
+    let plan = page.plan.as_ref().map(|plan| match plan {
+        Ok(plan) => render_plan(page, plan, form),
+        Err(cause) => erased(view! { <Note shape=Shape::Warn title=(messages().request.cause)(cause) detail=""/> }),
+    });
+    erased(view! { <Panel id="move-target" title=text.steps[0]>{choice}</Panel>{plan} })
+}
+
+fn render_plan(page: &MovePage, plan: &MovePlan, form: &MoveForm) -> AnyView {
+    let text = &messages().moves;
+    let method =
+        render_check(if plan.method == MoveMethod::Exact { GuardOutcome::Passes } else { GuardOutcome::Warns }, (text.method)(plan.method));
+    let checks: Vec<_> = plan.checks.iter().map(|check| render_check(check.outcome, (text.fact)(&check.fact))).collect();
+    let decision = plan.policy.clone();
+    let action = routes::moves::page(&page.source, form).to_string();
+    let begin = (!plan.is_blocked()).then(|| {
+        view! {
+            <form class="body stack tight" method="post" action=action>
+                <ReasonField/>
+                <SubmitFields decision/>
+                <div class="row"><button class="btn primary">{text.begin}</button></div>
+            </form>
+        }
+    });
+    let title = plan.target.to_string();
+    erased(view! { <Panel id="move-checks" title><ul class="guards">{method}{checks}</ul>{begin}</Panel> })
+}
+
+fn render_check(outcome: GuardOutcome, [headline, detail]: [String; 2]) -> AnyView {
+    let shape = match outcome {
+        GuardOutcome::Blocks => Shape::Down,
+        GuardOutcome::Warns => Shape::Warn,
+        GuardOutcome::Passes => Shape::Ok,
+    };
+    erased(view! {
+        <li><span data-s=shape.key()><Mark shape/></span><p><b>{headline}</b>{punctuation().space}<span class="soft">{detail}</span></p></li>
+    })
+}

@@ -1,0 +1,113 @@
+//! Decides whether an ensemble can be a move's target, and how the move would copy.
+
+use std::sync::Arc;
+
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Uid, Verb, Zxid,
+    access::Scope,
+    moves::{InexactReason, MoveBlocker, MoveMethod, check_target},
+    name::is_temporary,
+    self_service::policy::PolicyDecision,
+};
+use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
+use menagerie_store::StoredMove;
+use menagerie_view::moves::{MoveForm, MovePlan};
+
+use super::{MoveService, blocked};
+
+const MAX_OFFERED_TARGETS: usize = 200;
+
+/// A move whose target is empty, and whose caller administers both ensembles.
+pub(crate) struct CheckedMove {
+    pub(super) source: Arc<EnsembleStatus>,
+    pub(super) target: Arc<EnsembleStatus>,
+    pub(super) plan: MovePlan,
+    /// The newest write to the empty target.
+    pub(super) target_zxid: Zxid,
+    /// The sources of the open moves that are in the way, but have lost one of their ensembles.
+    pub(super) abandoned: Vec<Uid>,
+}
+
+impl MoveService {
+    pub async fn plan_move(&self, cx: &RequestContext, source: &EnsembleName, form: &MoveForm) -> Result<MovePlan> {
+        cx.authorize(Verb::Admin, source)?;
+        Ok(self.inspect_move(cx, source, &parse_target(form)?, form.counters).await?.plan)
+    }
+
+    /// Fails unless the caller could begin this move now, as far as the two ensembles are concerned.
+    pub(crate) async fn check_move(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        target: &EnsembleName,
+        with_counters: bool,
+    ) -> Result<CheckedMove> {
+        let checked = self.inspect_move(cx, source, target, with_counters).await?;
+        if checked.plan.is_blocked() { Err(blocked(MoveBlocker::TargetTooSmall)) } else { Ok(checked) }
+    }
+
+    async fn inspect_move(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        target: &EnsembleName,
+        with_counters: bool,
+    ) -> Result<CheckedMove> {
+        cx.authorize(Verb::Admin, source)?;
+        cx.authorize(Verb::Admin, target)?;
+        let (source, target) = (self.status_of(source)?, self.status_of(target)?);
+        // No role may read the znodes of a rehearsal's ensemble.
+        if !is_suitable(&target, &source.name) || is_temporary(&source.name) {
+            return Err(blocked(MoveBlocker::UnsuitableTarget));
+        }
+        let open = self.store.open_moves([&source.uid, &target.uid]).await?;
+        if !open.iter().all(|open| self.is_abandoned(open)) {
+            return Err(blocked(MoveBlocker::AlreadyMoving));
+        }
+        // The mark of a large tree would take long.
+        if target.znodes.is_some_and(|znodes| znodes > MAX_ZNODES_WHEN_EMPTY) && !self.znodes().is_empty(cx, &target.name).await? {
+            return Err(blocked(MoveBlocker::TargetNotEmpty));
+        }
+        let mark = self.znodes().open_tree(&target.name).await?.mark().await?;
+        if mark.znodes > 0 {
+            return Err(blocked(MoveBlocker::TargetNotEmpty));
+        }
+        let policy = self.requests().restore_decision(&target.name).await?;
+        let obstacle = with_counters
+            .then_some(InexactReason::Chosen)
+            .or_else(|| self.backups().exact_move_obstacle(&source.name, &target.name))
+            .or_else(|| policy.as_ref().is_some_and(PolicyDecision::needs_approval).then_some(InexactReason::NeedsApproval));
+        let method = obstacle.map_or(MoveMethod::Exact, MoveMethod::Counters);
+        let plan = MovePlan { target: target.name.clone(), method, checks: check_target(&source, &target), policy };
+        let abandoned = open.into_iter().map(|open| open.source_uid).collect();
+        Ok(CheckedMove { source, target, plan, target_zxid: mark.newest_write.0, abandoned })
+    }
+
+    fn is_abandoned(&self, stored: &StoredMove) -> bool {
+        [(&stored.state.source, &stored.source_uid), (&stored.state.target, &stored.target_uid)].into_iter().any(|(name, uid)| {
+            self.is_listing_current(&name.cluster) && self.state.statuses.find(name).is_none_or(|row| row.status.uid != *uid)
+        })
+    }
+
+    /// Lists the caller's ensembles that look empty.
+    pub(super) fn likely_targets(&self, cx: &RequestContext, source: &EnsembleName) -> Vec<String> {
+        let rights = cx.rights();
+        let mut statuses = self.state.statuses.statuses();
+        statuses.retain(|status| is_suitable(status, source) && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
+        statuses.retain(|status| rights.may(Verb::Admin, &status.name));
+        statuses.sort_by_cached_key(|status| (status.name.namespace != source.namespace, status.name.clone()));
+        statuses.iter().take(MAX_OFFERED_TARGETS).map(|status| status.name.to_string()).collect()
+    }
+}
+
+pub(super) fn parse_target(form: &MoveForm) -> Result<EnsembleName> {
+    match form.into.trim().parse() {
+        Ok(Scope::Ensemble(target)) => Ok(target),
+        _ => Err(blocked(MoveBlocker::UnsuitableTarget)),
+    }
+}
+
+fn is_suitable(target: &EnsembleStatus, source: &EnsembleName) -> bool {
+    target.is_native() && target.name != *source && !is_temporary(&target.name)
+}

@@ -1,0 +1,244 @@
+//! Rehearses or copies a move that this replica has claimed.
+//!
+//! Both can be repeated from their start, so another replica takes over once the claim of a dead one has expired.
+
+use std::{
+    sync::atomic::{AtomicU64, Ordering},
+    time::Duration,
+};
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, LogError, Result},
+};
+use menagerie_model::{
+    OperationId, Verb,
+    actions::intent::Intent,
+    addresses::BY_ADDRESS,
+    backups::BackupBlocker,
+    error::AppError,
+    moves::{MoveBlocker, MoveMethod, MoveStage, TimedCopy},
+    operations::OperationState,
+    requests::Cause,
+};
+use menagerie_store::StoredMove;
+use menagerie_view::requests::page::Submitted;
+use tokio::time::{Instant, sleep, timeout_at};
+use tracing::{info, warn};
+use uuid::Uuid;
+
+use super::{MoveService, blocked};
+use crate::{requests::to_cause, znodes::mirror::Tree};
+
+const CLAIM_MS: i64 = 30_000;
+/// A replica that can't renew its claim for this long stops, well before another takes over.
+const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// A move that this replica works on.
+struct Run<'a> {
+    moves: &'a MoveService,
+    cx: RequestContext,
+    stored: &'a mut StoredMove,
+    progress: &'a AtomicU64,
+    /// Whether this run has claimed the target, and hasn't noted its writes yet.
+    is_writing: bool,
+}
+
+impl MoveService {
+    /// Claims a move that has a rehearsal or a copy to do, between clusters that this replica knows.
+    pub async fn claim_move(&self) -> Result<Option<StoredMove>> {
+        let clusters = self.clusters.iter().map(|cluster| cluster.name().to_owned()).chain([BY_ADDRESS.to_owned()]);
+        let clusters: Vec<String> = clusters.filter(|name| self.state.is_listed(name)).collect();
+        let now = self.clock.now();
+        Ok(self.store.claim_move(now, now.plus_ms(CLAIM_MS), &clusters).await?)
+    }
+
+    /// Does the work of a claimed move, and records its result. Returns early if the move is cancelled or the claim is lost.
+    pub async fn run_move(&self, mut stored: StoredMove) -> Result<()> {
+        let progress = AtomicU64::new(0);
+        let revision = stored.revision;
+        let result = tokio::select! {
+            result = Box::pin(self.run_stage(&mut stored, &progress)) => result,
+            () = self.renew_claim(revision, &progress) => return Ok(()),
+        };
+        let state = &mut stored.state;
+        let was_rehearsal = state.stage == MoveStage::Rehearsing;
+        state.stage = MoveStage::Waiting;
+        match result {
+            Ok(rehearsal) if was_rehearsal => state.rehearsal = Some(rehearsal),
+            Ok(copy) => {
+                info!(ensemble = %state.source, into = %state.target, copy.znodes, copy.duration_ms, "copied the znodes of a move");
+                state.copy = Some(copy);
+                state.stage = MoveStage::Switching;
+            }
+            Err(cause) => {
+                // Clients have switched already, and the earlier copy is untouched.
+                let is_in_use = cause == Cause::from(AppError::MoveBlocked { blocker: MoveBlocker::TargetChanged });
+                if is_in_use && state.copy.is_some() {
+                    state.stage = MoveStage::Switching;
+                } else {
+                    state.copy = None;
+                }
+                state.failure = Some(cause);
+            }
+        }
+        self.store.save_move(&stored).await?;
+        Ok(())
+    }
+
+    async fn run_stage(&self, stored: &mut StoredMove, progress: &AtomicU64) -> Result<TimedCopy, Cause> {
+        let cx = self.access().context_for(stored.account, stored.token).await.map_err(to_cause)?;
+        let may_move =
+            |cx: &RequestContext| [&stored.state.source, &stored.state.target].iter().all(|name| cx.rights().may(Verb::Admin, name));
+        let cx = cx.filter(may_move).ok_or(Cause::RequesterLostRights)?;
+        let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
+        let result = run.copy().await;
+        if run.is_writing {
+            run.note_own_writes().await.ok_or_warn("could not read what a failed copy has written");
+        }
+        result
+            .inspect_err(|error| warn!(ensemble = %run.stored.state.source, error = error.chain(), "could not copy a move"))
+            .map_err(to_cause)
+    }
+
+    /// Returns once the claim has ended.
+    async fn renew_claim(&self, revision: Uuid, progress: &AtomicU64) {
+        let mut deadline = Instant::now() + RENEWAL_TIMEOUT;
+        loop {
+            sleep(POLL_INTERVAL).await;
+            let asked_at = Instant::now();
+            let renewal = self.store.renew_move(revision, self.clock.now().plus_ms(CLAIM_MS), progress.load(Ordering::Relaxed));
+            match timeout_at(deadline, renewal).await.map(|renewed| renewed.ok_or_warn("could not renew the claim of a move")) {
+                Ok(Some(true)) => deadline = asked_at + RENEWAL_TIMEOUT,
+                Ok(None) if Instant::now() < deadline => {}
+                _ => return,
+            }
+        }
+    }
+}
+
+impl Run<'_> {
+    /// Copies and compares. A rehearsal takes the same steps, but tolerates a source that changes.
+    async fn copy(&mut self) -> Result<TimedCopy> {
+        let is_rehearsal = self.stored.state.stage == MoveStage::Rehearsing;
+        self.wait_for_operation().await;
+        let clients = self.moves.connected_clients(&self.cx, &self.stored.state.source).await.clients;
+        self.stored.state.remember_clients(clients.into_iter().map(|client| client.name));
+        // The copy during the stop then has little left to write.
+        if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
+            let (source, target) = self.open_trees().await?;
+            self.claim_target(&target).await?;
+            self.moves.znodes().mirror(&source, &target, self.progress).await?;
+            self.note_own_writes().await?;
+        }
+
+        let started_at = Instant::now();
+        let (source, target) = self.open_trees().await?;
+        let (before, ()) = tokio::try_join!(source.mark(), self.claim_target(&target))?;
+        let must_compare = match self.stored.state.method {
+            MoveMethod::Exact => self.restore().await.map(|()| true)?,
+            MoveMethod::Counters(_) => self.moves.znodes().mirror(&source, &target, self.progress).await?,
+        };
+        // A restore has ended the target's sessions.
+        let (source, target) = self.open_trees().await?;
+        let difference = if must_compare { source.find_difference(&target, self.progress).await? } else { None };
+        let (after, ()) = tokio::try_join!(source.mark(), self.note_own_writes())?;
+        if !is_rehearsal {
+            if after != before {
+                let (zxid, path) = after.newest_write;
+                return Err(blocked(MoveBlocker::SourceChanged { path: (zxid > before.newest_write.0).then_some(path) }));
+            }
+            if let Some(path) = difference {
+                return Err(blocked(MoveBlocker::TreesDiffer { path }));
+            }
+        }
+        let duration_ms = u64::try_from(started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
+        Ok(TimedCopy { ended_at: self.moves.clock.now(), duration_ms, znodes: after.znodes })
+    }
+
+    /// Fails if one of the ensembles is no longer the one that the move began with.
+    async fn open_trees(&self) -> Result<(Tree, Tree)> {
+        let StoredMove { state, source_uid, target_uid, .. } = &*self.stored;
+        for (name, uid) in [(&state.source, source_uid), (&state.target, target_uid)] {
+            if self.moves.status_of(name)?.uid != *uid {
+                return Err(Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find `{name}` as it was")));
+            }
+        }
+        let znodes = self.moves.znodes();
+        tokio::try_join!(Box::pin(znodes.open_tree(&state.source)), Box::pin(znodes.open_tree(&state.target)))
+    }
+
+    /// Checks that the target holds only the move's own writes, and records that more will follow.
+    async fn claim_target(&mut self, target: &Tree) -> Result<()> {
+        match self.stored.target_zxid {
+            Some(own) if target.mark().await?.newest_write.0 > own => return Err(blocked(MoveBlocker::TargetChanged)),
+            Some(_) => {}
+            None => {
+                let connected = self.moves.connected_clients(&self.cx, &self.stored.state.target).await;
+                if !connected.is_complete || !connected.clients.is_empty() {
+                    return Err(blocked(MoveBlocker::TargetInUse));
+                }
+            }
+        }
+        self.stored.target_zxid = None;
+        self.is_writing = true;
+        self.save().await
+    }
+
+    async fn note_own_writes(&mut self) -> Result<()> {
+        let target = self.moves.znodes().open_tree(&self.stored.state.target).await?;
+        self.stored.target_zxid = Some(target.mark().await?.newest_write.0);
+        self.is_writing = false;
+        self.save().await
+    }
+
+    /// Backs up the source's files, and restores them on the target.
+    async fn restore(&mut self) -> Result<()> {
+        let source = self.stored.state.source.clone();
+        let at = loop {
+            match Box::pin(self.moves.backups().back_up_for_move(&source)).await {
+                Ok(at) => break at,
+                Err(error) if error.kind == (AppError::BackupBlocked { blocker: BackupBlocker::Running }) => sleep(POLL_INTERVAL).await,
+                Err(error) => return Err(blocked(MoveBlocker::BackupFailed).with_source(error)),
+            }
+        };
+        let state = &self.stored.state;
+        let request =
+            self.moves.operations().request(&self.cx, &state.target, Intent::Restore { source, at, zxid: None }, &state.reason, None);
+        let Submitted::Started(id) = Box::pin(request).await? else {
+            return Err(Error::new(AppError::ApprovalRequired, "could not start the restore of a move"));
+        };
+        self.stored.state.operation = Some(id.clone());
+        self.save().await?;
+        match self.wait_for_end(&id).await {
+            Some(OperationState::Succeeded) => Ok(()),
+            _ => Err(blocked(MoveBlocker::RestoreFailed)),
+        }
+    }
+
+    /// Waits for the restore that an interrupted run has started, and for any other operation on the target.
+    async fn wait_for_operation(&self) {
+        let state = &self.stored.state;
+        for id in state.operation.iter().chain(&self.moves.running_operation(&state.target)) {
+            self.wait_for_end(id).await;
+        }
+    }
+
+    /// Returns `None` if there is no such operation.
+    async fn wait_for_end(&self, id: &OperationId) -> Option<OperationState> {
+        loop {
+            if let Some(found) = self.moves.store.find_operation(id).await.ok_or_debug("could not read the operation of a move") {
+                let row = found?.row;
+                if row.ended_at.is_some() {
+                    return Some(row.state);
+                }
+            }
+            sleep(POLL_INTERVAL / 2).await;
+        }
+    }
+
+    async fn save(&self) -> Result<()> {
+        if self.moves.store.save_move(self.stored).await? { Ok(()) } else { Err(blocked(MoveBlocker::WrongStage)) }
+    }
+}
