@@ -92,7 +92,11 @@ async fn follow_release(version: &str) {
     let editor = api_client(&fixture.server, "editor", "*").await;
     let (status, created) = editor.post(&format!("{ENSEMBLE}/znode/create"), &json!({"path": "/ours", "reason": "a test"})).await;
     assert!(status < 300, "{created}");
-    assert_eq!(kazoo(&machines.connect_string(), "/ours", &["result = bool(zk.exists(root))"]).await, true);
+    let (status, copied) =
+        editor.post(&format!("{ENSEMBLE}/znode/move"), &json!({"path": "/app", "to": "/ours/app", "reason": "a test"})).await;
+    assert!(status < 300, "{copied}");
+    let read = ["result = [zk.get(root)[0].decode(), zk.exists('/app')]"];
+    assert_eq!(kazoo(&machines.connect_string(), "/ours/app", &read).await, json!(["theirs", null]));
 
     machines.kill(followers[0]);
     let ensemble = fixture.wait_for_finding(&format!("{} refuses connections", machines.address(followers[0]))).await;

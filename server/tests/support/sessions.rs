@@ -11,8 +11,14 @@ use tokio::time::{Instant, sleep};
 
 /// Returns the options to connect to these members, in this order.
 pub fn hosts(addresses: &[SocketAddr]) -> SessionParams {
-    let host =
-        |address: &SocketAddr| Host { pod: address.to_string(), address: *address, uses_tls: false, sasl: None, supports_multi_read: true };
+    let host = |address: &SocketAddr| Host {
+        pod: address.to_string(),
+        address: *address,
+        uses_tls: false,
+        sasl: None,
+        supports_multi_read: true,
+        lacks_create2: false,
+    };
     SessionParams { hosts: Hosts { hosts: addresses.iter().map(host).collect(), resources: Box::new(()) }, logins: Vec::new() }
 }
 

@@ -44,7 +44,7 @@ mod tests {
     async fn listen() -> (TcpListener, Host) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        (listener, Host { pod: "zk-0".into(), address, uses_tls: false, supports_multi_read: true, sasl: None })
+        (listener, Host { pod: "zk-0".into(), address, uses_tls: false, supports_multi_read: true, lacks_create2: false, sasl: None })
     }
 
     #[tokio::test]

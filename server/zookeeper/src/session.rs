@@ -54,6 +54,8 @@ pub struct Host {
     pub uses_tls: bool,
     /// Multi-reads need ZooKeeper 3.6 or later.
     pub supports_multi_read: bool,
+    /// Whether it runs 3.4, which lacks `create2`. The library creates with nothing else in a transaction.
+    pub lacks_create2: bool,
     /// Menagerie's own login, if the member refuses clients without SASL.
     pub sasl: Option<SaslLogin>,
 }
@@ -129,6 +131,7 @@ pub struct Session {
     /// The pod that the session is connected to.
     pub pod: String,
     pub(super) supports_multi_read: bool,
+    pub(super) lacks_create2: bool,
     pub credential_ids: CredentialIds,
     /// The user names that the session has authenticated as.
     pub user_names: Arc<[String]>,
@@ -277,6 +280,7 @@ async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result
         let address = relay.address.to_string();
         // A SASL credential among the logins replaces the host's.
         let connector = host.connector().with_session_timeout(SESSION_TIMEOUT).with_readonly(true).with_fail_eagerly();
+        let connector = if host.lacks_create2 { connector.with_server_version(3, 4, 0) } else { connector };
         let connector = logins.iter().fold(connector, add_auth);
         let connecting = connector.connect(&address);
         match timeout(if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT }, connecting).await {
@@ -289,6 +293,7 @@ async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result
                     relay,
                     pod: host.pod.clone(),
                     supports_multi_read: host.supports_multi_read,
+                    lacks_create2: host.lacks_create2,
                     credential_ids,
                     user_names,
                     identity,

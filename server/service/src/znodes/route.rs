@@ -357,9 +357,13 @@ impl ZnodeService {
                 self.clusters.route(&name.cluster)?.endpoint(target, tls).await.ok()?
             }
         };
-        let supports_multi_read =
-            member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version)).is_some_and(|number| number >= (3, 6, 0));
-        Some((Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read, sasl: None }, endpoint))
+        let version = member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version));
+        let supports_multi_read = version.is_some_and(|number| number >= (3, 6, 0));
+        let lacks_create2 = version.is_some_and(|number| number < (3, 5, 0));
+        Some((
+            Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read, lacks_create2, sasl: None },
+            endpoint,
+        ))
     }
 
     pub(crate) fn connectable_members(&self, name: &EnsembleName) -> Vec<Member> {

@@ -122,7 +122,14 @@ async fn standalone_has_no_config_but_verifies_super_user() {
         hosts: members
             .addresses
             .iter()
-            .map(|address| Host { pod: "zk-0".into(), address: *address, uses_tls: false, sasl: None, supports_multi_read: true })
+            .map(|address| Host {
+                pod: "zk-0".into(),
+                address: *address,
+                uses_tls: false,
+                sasl: None,
+                supports_multi_read: true,
+                lacks_create2: false,
+            })
             .collect(),
         resources: Box::new(()),
     };

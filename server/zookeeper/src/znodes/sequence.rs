@@ -35,6 +35,9 @@ impl Session {
 
     /// Advances a counter by `steps`, and returns whether it has reached its target. No client ever sees the children.
     pub async fn advance(&self, counter: &Counter, steps: u32) -> Result<bool, ReadError> {
+        if self.lacks_create2 {
+            return Ok(false);
+        }
         let child = counter.parent.child(&format!("menagerie-{:08x}", rand::random::<u32>()));
         let step_bytes = STEP_BYTES + 2 * child.as_str().len();
         let per_transaction = (self.request_limit.accepted_bytes() / step_bytes).saturating_sub(1).clamp(1, STEPS_PER_TRANSACTION);

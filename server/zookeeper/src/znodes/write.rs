@@ -153,7 +153,13 @@ impl Session {
     /// Fails with [`Error::BadVersion`] if a znode has been recreated.
     pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
         let mut done = 0;
-        for batch in split_batches(writes, self.request_limit.accepted_bytes()) {
+        let has_create = writes.iter().any(|write| matches!(write, Write::Create { .. }));
+        let batches = if self.lacks_create2 && has_create {
+            writes.chunks(1).collect()
+        } else {
+            split_batches(writes, self.request_limit.accepted_bytes())
+        };
+        for batch in batches {
             let to_error =
                 |sent: usize, (index, cause): (usize, Error)| WriteError { path: batch[index].path().clone(), done, sent, cause };
             let checked = timeout(WRITE_TIMEOUT, check_czxids(&self.client, batch)).await.unwrap_or(Err((0, Error::Timeout)));
@@ -172,6 +178,10 @@ impl Session {
 
     /// Returns whether the servers know the scheme of an entry, by creating and deleting a znode with it in one transaction.
     pub async fn accepts_acl(&self, entry: &Acl) -> Result<bool, ReadError> {
+        if self.lacks_create2 {
+            // The real writes will tell.
+            return Ok(true);
+        }
         let path = ZnodePath::root().child(&format!("menagerie-{:08x}", rand::random::<u32>()));
         let create = Write::Create {
             path: path.clone(),

@@ -56,7 +56,17 @@ impl ZnodeService {
 async fn open_host(name: &EnsembleName, endpoint: &Endpoint, tls: Option<Tls>) -> Option<(Host, MemberEndpoint)> {
     let uses_tls = tls.is_some();
     let route = open_endpoint(name, endpoint, tls).await?;
-    Some((Host { pod: endpoint.label.clone(), address: route.address, uses_tls, supports_multi_read: false, sasl: None }, route))
+    Some((
+        Host {
+            pod: endpoint.label.clone(),
+            address: route.address,
+            uses_tls,
+            supports_multi_read: false,
+            lacks_create2: false,
+            sasl: None,
+        },
+        route,
+    ))
 }
 
 /// Returns `None` if the allowed list admits no address for it.
