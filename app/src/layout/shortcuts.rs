@@ -1,6 +1,7 @@
 //! Help for keyboard shortcuts: hints in the footer, and a dialog that lists them all.
 
 use leptos::prelude::*;
+use menagerie_model::addresses::BY_ADDRESS;
 use menagerie_routes::{PageKind, page_kind};
 
 use crate::{
@@ -13,7 +14,15 @@ use crate::{
 #[component]
 pub fn ShortcutHints() -> impl IntoView {
     let path = use_path();
-    reactive(move || hints(path.with(|path| page_kind(path))))
+    reactive(move || hints(path.with(|path| kind_for_hints(path))))
+}
+
+/// An ensemble outside Kubernetes has none of the actions that an overview's keys start.
+fn kind_for_hints(path: &str) -> PageKind {
+    match page_kind(path) {
+        PageKind::Ensemble if path.split('/').nth(2) == Some(BY_ADDRESS) => PageKind::Other,
+        kind => kind,
+    }
 }
 
 fn hints(kind: PageKind) -> impl IntoView {

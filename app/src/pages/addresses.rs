@@ -28,7 +28,7 @@ pub fn Addresses() -> impl IntoView {
     subscribe_layout();
     view! {
         <PageTitle text=text.title/>
-        <div class="view create-page">
+        <div class="view create-page objects-page">
             <h1>{text.title}</h1>
             <p class="soft">{text.intro}</p>
             {move || view! { <FormErrorNote error=form_error.get()/> }}
@@ -48,7 +48,7 @@ fn render_table(rows: &[AddressRow]) -> AnyView {
     erased(view! {
         <section class="panel" aria-label=text.title>
             <div class="scroll" tabindex="0" role="group" aria-label=text.title>
-                <table class="tbl">
+                <table class="tbl wrapping">
                     <caption class="vh">{text.title}</caption>
                     <thead>
                         <tr>
@@ -85,7 +85,7 @@ fn render_row(row: &AddressRow) -> AnyView {
         <tr>
             <th scope="row"><a href=routes::ensemble(&row.name).to_string()>{title.clone()}</a></th>
             <td><Badge shape label/></td>
-            <td class="opt soft mono wrap">{row.connect_string.replace(',', ", ")}{row.uses_tls.then(|| view! { " " <span class="tag">"TLS"</span> })}</td>
+            <td class="opt soft mono">{row.connect_string.replace(',', ", ")}{row.uses_tls.then(|| view! { " " <span class="tag">"TLS"</span> })}</td>
             <td><span class="row">{credentials}{edit}</span></td>
         </tr>
     })

@@ -20,7 +20,7 @@ pub const ADDRESSES: AddressMessages = AddressMessages {
     name: text!("Name", "名称"),
     group: text!("Group", "分组"),
     group_hint: text!("Roles and policies can apply to a group, as to a namespace", "角色和策略可以作用于分组，如同作用于命名空间"),
-    connect_string: text!("Connect string", "连接串"),
+    connect_string: text!("Connect string", "连接字符串"),
     connect_string_hint: text!(
         "As your clients have it. One server is enough from ZooKeeper 3.5 on.",
         "与客户端使用的相同。ZooKeeper 3.5 及以上版本只需填写一台服务器。"

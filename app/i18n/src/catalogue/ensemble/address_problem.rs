@@ -32,7 +32,7 @@ pub(super) fn fact(members: &str, problem: AddressProblem) -> String {
         }
         AddressProblem::ListIncomplete => message!(
             "The servers' roles show that the connect string lacks members, and no configuration lists them.",
-            "从各服务器的角色可知连接串缺少成员，且没有配置列出这些成员。"
+            "从各服务器的角色可知连接字符串缺少成员，且没有配置列出这些成员。"
         ),
         AddressProblem::PartlyVisible => {
             message!(
@@ -59,7 +59,7 @@ pub(super) const fn advice(problem: AddressProblem) -> &'static str {
         | AddressProblem::PartlyVisible => {
             text!(
                 "list every member in the connect string, by an address that Menagerie can reach.",
-                "在连接串中列出所有成员，并使用 Menagerie 能访问的地址。"
+                "在连接字符串中列出所有成员，并使用 Menagerie 能访问的地址。"
             )
         }
     }

@@ -25,7 +25,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         GlobalPage::NewOperator => [text!("Create an operator", "创建 Operator"), text!("new add install", "安装")],
         GlobalPage::Addresses => [
             text!("Ensembles by address", "按地址接入的集群"),
-            text!("add external virtual machine vm connect string", "添加 外部 虚拟机 连接串"),
+            text!("add external virtual machine vm connect string", "添加 外部 虚拟机 连接字符串"),
         ],
         GlobalPage::Clusters => [text!("Kubernetes clusters", "Kubernetes 集群"), text!("add", "添加")],
         GlobalPage::Objects => [text!("Other objects", "其他对象"), text!("leftover volumes hidden", "遗留卷")],
