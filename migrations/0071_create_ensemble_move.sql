@@ -10,8 +10,9 @@ create table ensemble_move (
     token uuid,
     stage text not null check (stage in ('rehearsing', 'waiting', 'copying', 'switching', 'done', 'cancelled')),
     state jsonb not null,
-    -- The newest write to the target that is the move's own. Null while the move writes, and after it was interrupted.
+    -- The target's znodes as the move has left them. Null while it writes, and after it was interrupted.
     target_zxid bigint,
+    target_digest bigint check ((target_digest is null) = (target_zxid is null)),
     -- Changes with every claim and every decision of a user, and so stops the replica that held the move before.
     revision uuid not null,
     claimed_until timestamptz,

@@ -24,7 +24,7 @@ pub enum MoveBlocker {
     },
     /// Someone else has written to the target, and a copy would overwrite that.
     TargetChanged,
-    /// A copy was interrupted, and the target has clients or can't list them. So its znodes may be theirs.
+    /// The target has clients or can't list them, so a copy could overwrite their writes.
     TargetInUse,
     /// The target refused a write, or a step of this znode's sequence counter.
     WriteRefused {

@@ -4,7 +4,7 @@
 //!
 //! - Nothing is written to the source.
 //! - A move reads znodes regardless of their ACLs, so it takes an administrator of both ensembles, at its start and at each copy.
-//! - A copy is refused if someone else has written to the target.
+//! - A copy is refused if the target has clients, or someone else has written to it.
 
 mod plan;
 mod run;
@@ -14,14 +14,14 @@ use menagerie_core::{
     error::{Error, LogError, Result},
 };
 use menagerie_model::{
-    EnsembleName, Uid, Verb,
+    EnsembleName, EnsembleStatus, MemberState, Uid, Verb,
     audit::AuditAction,
     error::AppError,
     moves::{MAX_CLIENTS, Move, MoveBlocker, MoveControl, MoveStage},
     requests::direct_change::Effect,
     self_service::policy::Timing,
 };
-use menagerie_store::{AuditIntent, StoredMove};
+use menagerie_store::{AuditIntent, StoredMove, TargetMark};
 use menagerie_view::{
     ensemble::client_load::{ClientOwner, LoadQuery},
     moves::{Connected, ConnectedClient, MoveForm, MovePage, MoveStatus},
@@ -35,6 +35,7 @@ use crate::{
     audit::audited::Change,
     operations::validate_reason,
     requests::{direct_change::Handling, to_cause},
+    znodes::mirror::Mark,
 };
 
 subject! {
@@ -113,7 +114,7 @@ impl MoveService {
             target_uid: checked.target.uid.clone(),
             account: cx.account(),
             token: cx.access.token_id(),
-            target_zxid: Some(checked.target_zxid),
+            target_mark: Some(checked.target_mark),
             revision: Uuid::now_v7(),
             progress: 0,
         };
@@ -131,8 +132,11 @@ impl MoveService {
         let state = &mut stored.state;
         state.stage = state.stage_after(control).ok_or_else(wrong_stage)?;
         state.failure = None;
-        if state.stage.is_working() {
+        // Whoever administers the source can always stop its znodes from being copied.
+        if control != MoveControl::Cancel {
             cx.authorize(Verb::Admin, &state.target)?;
+        }
+        if state.stage.is_working() {
             self.check_policies_again(&state.target).await?;
             state.operation = None;
         }
@@ -186,9 +190,19 @@ impl MoveService {
             sessions: workload.figures.sessions,
             ephemerals: workload.figures.ephemerals,
         });
-        let knows_members = self.status_of(name).is_ok_and(|status| status.quorum.serving > 0 && !status.is_partly_visible());
+        let knows_members = self.status_of(name).is_ok_and(|status| knows_all_members(&status));
         Connected { clients: clients.collect(), is_complete: knows_members && load.unreachable.is_empty() && load.more_workloads == 0 }
     }
+}
+
+const fn to_target_mark(mark: &Mark) -> TargetMark {
+    TargetMark { newest_write: mark.newest_write.0, digest: mark.digest }
+}
+
+/// Returns whether every member either lists its clients or is known to have none.
+fn knows_all_members(status: &EnsembleStatus) -> bool {
+    let is_known = |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
+    status.quorum.serving > 0 && !status.is_partly_visible() && status.members.iter().all(|member| is_known(member.state))
 }
 
 fn blocked(blocker: MoveBlocker) -> Error {

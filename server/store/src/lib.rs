@@ -48,7 +48,7 @@ pub use fleet::StoredView;
 pub use idempotency::{KeyState, StoredResponse};
 use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
 use menagerie_model::Uid;
-pub use moves::StoredMove;
+pub use moves::{StoredMove, TargetMark};
 pub use operations::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome, Progress};
 pub use requests::{
     Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest,

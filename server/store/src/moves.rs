@@ -15,11 +15,18 @@ pub struct StoredMove {
     /// The account and the token whose permissions the copy uses.
     pub account: Uuid,
     pub token: Option<Uuid>,
-    /// The newest write to the target that is the move's own. `None` while the move writes, and after it was interrupted.
-    pub target_zxid: Option<Zxid>,
+    /// `None` while the move writes, and after it was interrupted.
+    pub target_mark: Option<TargetMark>,
     /// A save succeeds only while the row has this revision.
     pub revision: Uuid,
     pub progress: u64,
+}
+
+/// The target's persistent znodes, as the move has left them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TargetMark {
+    pub newest_write: Zxid,
+    pub digest: u64,
 }
 
 struct Row {
@@ -29,6 +36,7 @@ struct Row {
     token: Option<Uuid>,
     state: Value,
     target_zxid: Option<i64>,
+    target_digest: Option<i64>,
     revision: Uuid,
     progress: i64,
 }
@@ -50,8 +58,8 @@ impl Store {
             sqlx::query!("delete from ensemble_move where source_uid = any($1)", &replaced).execute(&mut *tx).await?;
             let insert = sqlx::query!(
                 "insert into ensemble_move (source_uid, target_uid, source_cluster, target_cluster, account, token, stage, state, target_zxid,
-                     revision)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
+                     target_digest, revision)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
                 new.source_uid.as_str(),
                 new.target_uid.as_str(),
                 new.state.source.cluster,
@@ -60,7 +68,8 @@ impl Store {
                 new.token,
                 new.state.stage.key(),
                 json!(new.state),
-                new.target_zxid.map(|zxid| zxid.0.cast_signed()),
+                new.target_mark.map(|mark| mark.newest_write.0.cast_signed()),
+new.target_mark.map(|mark| mark.digest.cast_signed()),
                 new.revision,
             );
             insert.execute(&mut *tx).await?;
@@ -81,7 +90,8 @@ impl Store {
     pub async fn find_move(&self, source_uid: &Uid) -> Result<Option<StoredMove>> {
         let query = sqlx::query_as!(
             Row,
-            "select source_uid, target_uid, account, token, state, target_zxid, revision, progress from ensemble_move where source_uid = $1",
+            "select source_uid, target_uid, account, token, state, target_zxid, target_digest, revision, progress from ensemble_move
+             where source_uid = $1",
             source_uid.as_str(),
         );
         run_query("read a move", query.fetch_optional(&self.pool)).await?.map(|row| self.to_move(row)).transpose()
@@ -97,7 +107,7 @@ impl Store {
                  where stage in ('rehearsing', 'copying') and (claimed_until is null or claimed_until <= $1)
                      and source_cluster = any($3) and target_cluster = any($3)
                  order by stage limit 1 for update skip locked)
-             returning source_uid, target_uid, account, token, state, target_zxid, revision, progress",
+             returning source_uid, target_uid, account, token, state, target_zxid, target_digest, revision, progress",
             now.to_datetime(),
             until.to_datetime(),
             clusters,
@@ -120,11 +130,12 @@ impl Store {
     /// Saves the progress of the replica that has claimed a move. Returns `false` if it has been cancelled or taken over.
     pub async fn save_move(&self, stored: &StoredMove) -> Result<bool> {
         let query = sqlx::query!(
-            "update ensemble_move set stage = $2, state = $3, target_zxid = $4 where revision = $1",
+            "update ensemble_move set stage = $2, state = $3, target_zxid = $4, target_digest = $5 where revision = $1",
             stored.revision,
             stored.state.stage.key(),
             json!(stored.state),
-            stored.target_zxid.map(|zxid| zxid.0.cast_signed()),
+            stored.target_mark.map(|mark| mark.newest_write.0.cast_signed()),
+            stored.target_mark.map(|mark| mark.digest.cast_signed()),
         );
         Ok(run_query("save a move", query.execute(&self.pool)).await?.rows_affected() > 0)
     }
@@ -162,7 +173,10 @@ impl Store {
             target_uid: row.target_uid.into(),
             account: row.account,
             token: row.token,
-            target_zxid: row.target_zxid.map(|zxid| Zxid(zxid.cast_unsigned())),
+            target_mark: row
+                .target_zxid
+                .zip(row.target_digest)
+                .map(|(zxid, digest)| TargetMark { newest_write: Zxid(zxid.cast_unsigned()), digest: digest.cast_unsigned() }),
             revision: row.revision,
             progress: row.progress.cast_unsigned(),
         })
@@ -172,7 +186,7 @@ impl Store {
 async fn open_moves(connection: &mut PgConnection, uids: [&Uid; 2]) -> sqlx::Result<Vec<Row>> {
     let query = sqlx::query_as!(
         Row,
-        "select source_uid, target_uid, account, token, state, target_zxid, revision, progress from ensemble_move
+        "select source_uid, target_uid, account, token, state, target_zxid, target_digest, revision, progress from ensemble_move
          where stage not in ('done', 'cancelled') and (source_uid in ($1, $2) or target_uid in ($1, $2))",
         uids[0].as_str(),
         uids[1].as_str(),

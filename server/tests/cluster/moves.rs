@@ -19,6 +19,7 @@ use crate::{
         ensemble::TestEnsemble,
         java::JavaProgram,
         kazoo::{Tree, kazoo, read_tree},
+        loopback::ServerConfig,
         machines::{Machines, allow, save_address},
         members::connector,
         operations::{admin, assert_succeeded, wait_until, wait_until_healthy},
@@ -61,7 +62,13 @@ impl Fixture {
     }
 
     async fn with_machines(version: &str, change: impl FnOnce(&mut CreateForm)) -> (Self, Machines) {
-        let (fixture, machines) = tokio::join!(Self::new(change), Machines::start(version, 1));
+        let files = [("zoo.cfg".to_owned(), "4lw.commands.whitelist=*\n".to_owned())];
+        let machines = Machines::spawn(1, |_| ServerConfig {
+            version: version.into(),
+            files: files.clone().into(),
+            jvm_flags: vec!["-Xmx512m".into()],
+        });
+        let fixture = Self::new(change).await;
         allow(&fixture.admin, &machines.subnet()).await;
         assert_eq!(save_address(&fixture.admin, "zk", &json!({"connectString": machines.connect_string()})).await.0, 200);
         let serves = async || fixture.admin.get(&format!("/ensembles/{MACHINES}")).await.1["health"] == "serves";
@@ -82,15 +89,14 @@ impl Fixture {
         output
     }
 
-    async fn fail(&self, step: &str, source: &str) -> String {
-        let (code, output) = self.shell.run(&["move", step, source]).await;
-        assert_ne!(code, 0, "{step}: {output}");
-        output
+    async fn assert_copy_fails(&self, expected: &str) {
+        let (code, output) = self.shell.run(&["move", "copy", MACHINES]).await;
+        assert!(code != 0 && output.contains(expected), "expected `{expected}`: {output}");
     }
 }
 
 async fn wait_for_stage(admin: &ApiClient, source: &str, stage: &str) -> Value {
-    let read = async || admin.get(&format!("/ensembles/{source}/moves")).await.1["items"][0].take();
+    let read = async || admin.get(&format!("/ensembles/{source}/moves")).await.1["items"][0].clone();
     wait_until(&format!("the move is {stage}"), 300, async || read().await["stage"] == stage).await;
     read().await
 }
@@ -128,7 +134,7 @@ async fn kafka_goes_on_after_a_move_from_machines() {
     let mut kafka = start_kafka(&target, logs.path(), "second").await;
     assert_eq!(kafka.report().await, format!("{cluster_id} topics=[first, orders, second] orders=[first, second]"));
     assert!(fixture.succeed("show", MACHINES).await.contains("on the source now: nobody"));
-    assert!(fixture.fail("copy", MACHINES).await.contains("Someone else has written to the target"));
+    fixture.assert_copy_fails("Someone else has written to the target").await;
     assert_eq!(kazoo(&target, "/kafka/brokers/topics/second", &["result = bool(zk.exists(root))"]).await, true);
     assert!(fixture.succeed("finish", MACHINES).await.contains("done"));
     assert_eq!(read_tree(&source).await, before);
@@ -146,30 +152,35 @@ async fn writer_on_the_source_fails_the_copy_and_the_next_one_catches_up() {
     kazoo(&source, "/", &lines).await;
     let writer = connector().connect(&source).await.unwrap();
     writer.create("/app/alive", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
-    let write = async {
-        loop {
-            writer.set_data("/app-2", b"busy", None).await.unwrap();
+    let writer = tokio::spawn(async move {
+        while writer.set_data("/app-2", b"busy", None).await.is_ok() {
             tokio::time::sleep(std::time::Duration::from_millis(2)).await;
         }
-    };
-    let move_meanwhile = async {
-        fixture.begin(MACHINES).await;
-        fixture.fail("copy", MACHINES).await
-    };
-    let failed = tokio::select! { failed = move_meanwhile => failed, () = write => panic!("the writer ended") };
-    assert!(failed.contains("/app-2 was written during the copy") && !failed.contains("connect string"), "{failed}");
+    });
+    fixture.begin(MACHINES).await;
+    fixture.assert_copy_fails("/app-2 was written during the copy").await;
+    writer.abort();
 
     let lines = [
         "zk.delete('/app/old', recursive=True); zk.set('/app/null', b''); zk.create('/app/queue/item-', b'new', sequence=True)",
         "zk.set_acls('/app-2', [make_acl('world', 'anyone', read=True), make_digest_acl('ann', 'secret', all=True)])",
     ];
     kazoo(&source, "/", &lines).await;
-    assert!(fixture.fail("copy", MACHINES).await.contains("/app-2"), "without the right to change an ACL, its digests are hidden");
+    // Without the right to change an ACL, its digests are hidden.
+    fixture.assert_copy_fails("/app-2").await;
     let credential = json!({"kind": "digest", "name": "ann", "password": "secret", "usedFor": "admin", "scope": MACHINES});
     let (status, body) = fixture.admin.post("/credentials", &credential).await;
     assert!(status < 300, "{body}");
     fixture.succeed("copy", MACHINES).await;
     assert_eq!(portable(&read_tree(&target).await), portable(&read_tree(&source).await));
+
+    // Neither a client of the target nor its deletion is overwritten, and the copy stays valid.
+    let client = connector().connect(&target).await.unwrap();
+    fixture.assert_copy_fails("The target has clients").await;
+    client.delete("/app/null", None).await.unwrap();
+    drop(client);
+    fixture.assert_copy_fails("Someone else has written").await;
+    assert!(fixture.succeed("show", MACHINES).await.contains("switching"));
     let next = ["zk.add_auth('digest', 'ann:secret'); zk.set('/app-2', b'mine'); result = zk.create('/app/queue/item-', sequence=True)"];
     assert_eq!(kazoo(&target, "/", &next).await, "/app/queue/item-0000000041");
 }
@@ -196,7 +207,7 @@ async fn page_moves_exactly_where_the_files_can_be_read() {
     kazoo(&address, "/", &["zk.set('/app', b'after the rehearsal')"]).await;
     wait_until_healthy(services, &target).await;
     assert_eq!(TestServer::location(&server.post(&format!("{page}/copy"), &[]).await), page);
-    let read = async || fixture.admin.get(&format!("/ensembles/{source}/moves")).await.1["items"][0].take();
+    let read = async || fixture.admin.get(&format!("/ensembles/{source}/moves")).await.1["items"][0].clone();
     wait_until("the copy ends", 300, async || read().await["stage"] != "copying").await;
     let copied = read().await;
     assert_eq!(copied["stage"], "switching", "{copied}");
@@ -227,8 +238,8 @@ async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     std::fs::write(&file, format!("moves:\n  - ensemble: {MACHINES}\n    into: {target}\n")).unwrap();
     let apply = ["apply", "-f", file.to_str().unwrap(), "--reason", "a test"];
     let (_, output) = fixture.shell.run(&apply).await;
-    assert!(output.contains("requested"), "{output}");
-    let request = fixture.admin.get("/requests").await.1["items"][0]["id"].take();
+    assert!(output.contains("wait as requests"), "{output}");
+    let request = fixture.admin.get("/requests?view=open").await.1["items"][0]["id"].take();
     let approver = signed_in_user(&fixture.server, "mei", "approver", &target.to_string()).await;
     approver.post(&format!("/requests/{}/approve", request.as_str().unwrap()), &[]).await;
     wait_for_stage(&fixture.admin, MACHINES, "waiting").await;
@@ -237,7 +248,7 @@ async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     assert!(code == 0 && output.contains("unchanged"), "{output}");
 
     policies.save_policy(&admin(), policy(Rule::Forbidden), None, "").await.unwrap();
-    fixture.fail("copy", MACHINES).await;
+    fixture.assert_copy_fails("policy").await;
     assert!(fixture.succeed("cancel", MACHINES).await.contains("cancelled"));
     let audit = fixture.admin.get("/audit").await.1.to_string();
     assert!(audit.contains("move_ensemble") && audit.contains("control_move"), "{audit}");

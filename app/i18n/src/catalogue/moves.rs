@@ -115,9 +115,9 @@ fn method(method: MoveMethod) -> [String; 2] {
             "The copy keeps counters, but isn't exact: no storage may hold a backup of the source.",
             "带计数器复制，但不是精确复制：没有可存放源集群备份的存储。"
         ),
-        InexactReason::NeedsApproval => message!(
-            "The copy keeps counters, but isn't exact: each restore would wait for an approval.",
-            "带计数器复制，但不是精确复制：每次恢复都需要等待审批。"
+        InexactReason::Restricted => message!(
+            "The copy keeps counters, but isn't exact: a policy restricts restores on the target.",
+            "带计数器复制，但不是精确复制：策略限制了目标集群上的恢复。"
         ),
     };
     let detail = message!(
@@ -257,8 +257,11 @@ pub fn blocker(blocker: &MoveBlocker) -> (String, String) {
             message!("Cancel this move, and begin one into an empty ensemble.", "请取消此次迁移，并迁移到一个空集群。"),
         ),
         MoveBlocker::TargetInUse => (
-            message!("A copy was interrupted, and the target may have clients.", "一次复制被中断，而目标集群可能有客户端。"),
-            message!("Disconnect them, and try again. That overwrites what they wrote.", "请断开它们后重试。它们写入的内容会被覆盖。"),
+            message!("The target has clients, or not every member can list them.", "目标集群有客户端，或者并非每个成员都能列出客户端。"),
+            message!(
+                "Disconnect them, and try again. That may overwrite what they wrote.",
+                "请断开它们后重试。它们写入的内容可能会被覆盖。"
+            ),
         ),
         MoveBlocker::WriteRefused { path } => (
             message!("The target refused to write {}.", "目标集群拒绝写入 {}。", escape_invisible(path.as_str())),

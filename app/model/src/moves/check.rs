@@ -43,8 +43,8 @@ pub enum InexactReason {
     NoFiles,
     /// No folder or bucket may hold an exact backup of the source.
     NoStorage,
-    /// Each restore into the target would wait for an approval, during the stop.
-    NeedsApproval,
+    /// A policy forbids a restore of files on the target, or would have each wait for an approval during the stop.
+    Restricted,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -154,6 +154,15 @@ impl EnsembleService {
         Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
     }
 
+    /// Returns whether the members, asked now, list a session that isn't Menagerie's. `None` if one of them doesn't answer.
+    pub(crate) async fn has_other_clients(&self, name: &EnsembleName) -> Option<bool> {
+        let mut clients = self.to_clients(name, &*self.read_sessions(name, Duration::ZERO).await, |_, _| {});
+        clients.sessions.retain(|session| !session.is_own);
+        self.describe_sessions(name, &mut clients.sessions).await;
+        let has_others = clients.sessions.iter().any(|session| !session.is_own);
+        (has_others || clients.unreachable.is_empty()).then_some(has_others)
+    }
+
     /// Lists the other clients that aren't known to use the TLS port, with their pods.
     pub(crate) async fn plaintext_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;

@@ -4,17 +4,16 @@ use std::sync::Arc;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Uid, Verb, Zxid,
+    EnsembleName, EnsembleStatus, Uid, Verb,
     access::Scope,
     moves::{InexactReason, MoveBlocker, MoveMethod, check_target},
     name::is_temporary,
-    self_service::policy::PolicyDecision,
 };
 use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
-use menagerie_store::StoredMove;
+use menagerie_store::{StoredMove, TargetMark};
 use menagerie_view::moves::{MoveForm, MovePlan};
 
-use super::{MoveService, blocked};
+use super::{MoveService, blocked, to_target_mark};
 
 const MAX_OFFERED_TARGETS: usize = 200;
 
@@ -23,8 +22,7 @@ pub(crate) struct CheckedMove {
     pub(super) source: Arc<EnsembleStatus>,
     pub(super) target: Arc<EnsembleStatus>,
     pub(super) plan: MovePlan,
-    /// The newest write to the empty target.
-    pub(super) target_zxid: Zxid,
+    pub(super) target_mark: TargetMark,
     /// The sources of the open moves that are in the way, but have lost one of their ensembles.
     pub(super) abandoned: Vec<Uid>,
 }
@@ -74,14 +72,15 @@ impl MoveService {
             return Err(blocked(MoveBlocker::TargetNotEmpty));
         }
         let policy = self.requests().restore_decision(&target.name).await?;
-        let obstacle = with_counters
-            .then_some(InexactReason::Chosen)
-            .or_else(|| self.backups().exact_move_obstacle(&source.name, &target.name))
-            .or_else(|| policy.as_ref().is_some_and(PolicyDecision::needs_approval).then_some(InexactReason::NeedsApproval));
+        let obstacle = if with_counters {
+            Some(InexactReason::Chosen)
+        } else {
+            self.backups().exact_move_obstacle(&source.name, &target.name).await?
+        };
         let method = obstacle.map_or(MoveMethod::Exact, MoveMethod::Counters);
         let plan = MovePlan { target: target.name.clone(), method, checks: check_target(&source, &target), policy };
         let abandoned = open.into_iter().map(|open| open.source_uid).collect();
-        Ok(CheckedMove { source, target, plan, target_zxid: mark.newest_write.0, abandoned })
+        Ok(CheckedMove { source, target, plan, target_mark: to_target_mark(&mark), abandoned })
     }
 
     fn is_abandoned(&self, stored: &StoredMove) -> bool {

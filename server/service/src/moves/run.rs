@@ -27,13 +27,14 @@ use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{info, warn};
 use uuid::Uuid;
 
-use super::{MoveService, blocked};
+use super::{MoveService, blocked, knows_all_members, to_target_mark};
 use crate::{requests::to_cause, znodes::mirror::Tree};
 
 const CLAIM_MS: i64 = 30_000;
 /// A replica that can't renew its claim for this long stops, well before another takes over.
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+const CLIENTS_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// A move that this replica works on.
 struct Run<'a> {
@@ -73,12 +74,9 @@ impl MoveService {
                 state.stage = MoveStage::Switching;
             }
             Err(cause) => {
-                // Clients have switched already, and the earlier copy is untouched.
-                let is_in_use = cause == Cause::from(AppError::MoveBlocked { blocker: MoveBlocker::TargetChanged });
-                if is_in_use && state.copy.is_some() {
+                // A copy is forgotten as soon as the target is claimed again, so this one is untouched.
+                if state.copy.is_some() {
                     state.stage = MoveStage::Switching;
-                } else {
-                    state.copy = None;
                 }
                 state.failure = Some(cause);
             }
@@ -91,7 +89,9 @@ impl MoveService {
         let cx = self.access().context_for(stored.account, stored.token).await.map_err(to_cause)?;
         let may_move =
             |cx: &RequestContext| [&stored.state.source, &stored.state.target].iter().all(|name| cx.rights().may(Verb::Admin, name));
-        let cx = cx.filter(may_move).ok_or(Cause::RequesterLostRights)?;
+        let mut cx = cx.filter(may_move).ok_or(Cause::RequesterLostRights)?;
+        // A restore that waited as a request would later run without the move's checks.
+        cx.submit.allow_request = false;
         let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
         let result = run.copy().await;
         if run.is_writing {
@@ -135,10 +135,13 @@ impl Run<'_> {
 
         let started_at = Instant::now();
         let (source, target) = self.open_trees().await?;
-        let (before, ()) = tokio::try_join!(source.mark(), self.claim_target(&target))?;
-        let must_compare = match self.stored.state.method {
-            MoveMethod::Exact => self.restore().await.map(|()| true)?,
-            MoveMethod::Counters(_) => self.moves.znodes().mirror(&source, &target, self.progress).await?,
+        let (before, must_compare) = if self.stored.state.method == MoveMethod::Exact {
+            let before = source.mark().await?;
+            self.restore().await?;
+            (before, true)
+        } else {
+            let (before, ()) = tokio::try_join!(source.mark(), self.claim_target(&target))?;
+            (before, self.moves.znodes().mirror(&source, &target, self.progress).await?)
         };
         // A restore has ended the target's sessions.
         let (source, target) = self.open_trees().await?;
@@ -169,28 +172,53 @@ impl Run<'_> {
         tokio::try_join!(Box::pin(znodes.open_tree(&state.source)), Box::pin(znodes.open_tree(&state.target)))
     }
 
-    /// Checks that the target holds only the move's own writes, and records that more will follow.
+    /// Checks that the target has no clients and only the move's own writes, and records that more of those will follow.
     async fn claim_target(&mut self, target: &Tree) -> Result<()> {
-        match self.stored.target_zxid {
-            Some(own) if target.mark().await?.newest_write.0 > own => return Err(blocked(MoveBlocker::TargetChanged)),
-            Some(_) => {}
-            None => {
-                let connected = self.moves.connected_clients(&self.cx, &self.stored.state.target).await;
-                if !connected.is_complete || !connected.clients.is_empty() {
-                    return Err(blocked(MoveBlocker::TargetInUse));
-                }
-            }
+        let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
+        let mark = to_target_mark(&mark?);
+        let has_changed = self.stored.target_mark.is_some_and(|own| match self.stored.state.method {
+            // The target deletes the containers that the restore has left empty. The next restore saves what it replaces.
+            MoveMethod::Exact => mark.newest_write > own.newest_write,
+            MoveMethod::Counters(_) => mark != own,
+        });
+        if has_changed {
+            return Err(blocked(MoveBlocker::TargetChanged));
         }
-        self.stored.target_zxid = None;
+        if is_in_use != Some(false) {
+            return Err(blocked(MoveBlocker::TargetInUse));
+        }
+        self.stored.target_mark = None;
+        self.stored.state.copy = None;
         self.is_writing = true;
         self.save().await
     }
 
+    /// Records the target as it is now, unless a client has connected, whose writes would then pass for the move's.
     async fn note_own_writes(&mut self) -> Result<()> {
         let target = self.moves.znodes().open_tree(&self.stored.state.target).await?;
-        self.stored.target_zxid = Some(target.mark().await?.newest_write.0);
+        let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
+        let mark = to_target_mark(&mark?);
         self.is_writing = false;
+        if is_in_use == Some(true) {
+            return Err(blocked(MoveBlocker::TargetInUse));
+        }
+        self.stored.target_mark = Some(mark);
         self.save().await
+    }
+
+    /// Returns `None` if that is unknown. Asks again for a while, because a session may be another replica's canary.
+    async fn is_target_in_use(&self) -> Option<bool> {
+        let target = &self.stored.state.target;
+        let deadline = Instant::now() + CLIENTS_TIMEOUT;
+        loop {
+            let knows_members = self.moves.status_of(target).is_ok_and(|status| knows_all_members(&status));
+            let is_in_use =
+                Box::pin(self.moves.ensembles().has_other_clients(target)).await.filter(|is_in_use| *is_in_use || knows_members);
+            if is_in_use == Some(false) || Instant::now() >= deadline {
+                return is_in_use;
+            }
+            sleep(POLL_INTERVAL).await;
+        }
     }
 
     /// Backs up the source's files, and restores them on the target.
@@ -203,6 +231,9 @@ impl Run<'_> {
                 Err(error) => return Err(blocked(MoveBlocker::BackupFailed).with_source(error)),
             }
         };
+        // The backup may have taken minutes.
+        let (_, target) = self.open_trees().await?;
+        self.claim_target(&target).await?;
         let state = &self.stored.state;
         let request =
             self.moves.operations().request(&self.cx, &state.target, Intent::Restore { source, at, zxid: None }, &state.reason, None);

@@ -10,7 +10,6 @@
 mod diff;
 
 use std::{
-    hash::{DefaultHasher, Hash, Hasher},
     sync::atomic::{AtomicU64, Ordering},
     vec,
 };
@@ -21,6 +20,7 @@ use menagerie_zookeeper::{
     session::Session,
     znodes::{Step, Walk},
 };
+use sha2::{Digest, Sha256};
 use tokio::sync::mpsc;
 
 use self::diff::{Changes, Diff};
@@ -42,7 +42,8 @@ pub(crate) struct Mark {
     pub znodes: u64,
     /// The newest creation or change of data, and its znode.
     pub newest_write: (Zxid, ZnodePath),
-    hash: u64,
+    /// Covers the path, the newest write and the ACL's version of each. It is stored, so its computation must not change.
+    pub digest: u64,
 }
 
 impl ZnodeService {
@@ -96,8 +97,8 @@ impl Tree {
 
     async fn read_mark(&self) -> Result<Mark, ZnodeAccessError> {
         let root = ZnodePath::root();
-        let mut mark = Mark { znodes: 0, newest_write: (Zxid(0), root.clone()), hash: 0 };
-        let mut hasher = DefaultHasher::new();
+        let mut mark = Mark { znodes: 0, newest_write: (Zxid(0), root.clone()), digest: 0 };
+        let mut hasher = Sha256::new();
         self.session.sync().await?;
         let mut walk = Walk::new(&root);
         while let Some(step) = walk.next(&self.session).await? {
@@ -106,7 +107,10 @@ impl Tree {
                 Step::Denied(path) => return Err(ZnodeAccessError::Denied(path)),
                 Step::Found(znode) if znode.stat.is_ephemeral() => {}
                 Step::Found(znode) => {
-                    (znode.path.as_str(), znode.stat.mzxid.0, znode.stat.aversion).hash(&mut hasher);
+                    hasher.update(znode.path.as_str());
+                    hasher.update([0]);
+                    hasher.update(znode.stat.mzxid.0.to_be_bytes());
+                    hasher.update(znode.stat.aversion.to_be_bytes());
                     mark.znodes += u64::from(znode.path != root);
                     if znode.stat.mzxid > mark.newest_write.0 {
                         mark.newest_write = (znode.stat.mzxid, znode.path);
@@ -114,7 +118,8 @@ impl Tree {
                 }
             }
         }
-        Ok(Mark { hash: hasher.finish(), ..mark })
+        let digest = hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes);
+        Ok(Mark { digest, ..mark })
     }
 
     /// Sends the persistent znodes in walk order, until the receiver is dropped.

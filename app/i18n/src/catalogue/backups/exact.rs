@@ -23,9 +23,10 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     summary,
     cause: |cause| match cause {
         BackupCause::Schedule | BackupCause::Request => None,
-        BackupCause::Gap => {
-            Some(text!("Made after a restore, or to begin a period of shipped logs.", "在恢复之后创建，或用于开始新的日志归档时段。"))
-        }
+        BackupCause::Gap => Some(text!(
+            "Made after a restore, for a move, or to begin a period of shipped logs.",
+            "在恢复之后创建、用于迁移，或用于开始新的日志归档时段。"
+        )),
         BackupCause::Restore => Some(text!("The data that a restore or a recovery found.", "恢复或重建之前的数据。")),
         BackupCause::Found => Some(text!("Found in the store, and verified.", "在存储中找到，已校验。")),
         BackupCause::Upload => Some(text!("Made from uploaded files.", "由上传的文件创建。")),

@@ -3,26 +3,32 @@
 use menagerie_core::error::Result;
 use menagerie_model::{
     EnsembleName, Timestamp,
+    actions::intent::Intent,
     backups::{BackupBlocker, exact::BackupCause},
     moves::InexactReason,
 };
 
+use super::rehearsal::is_free;
 use crate::backups::{BackupService, blocked};
 
 impl BackupService {
     /// Returns why the files of `source` can't be restored on `target`, if they can't.
-    pub(crate) fn exact_move_obstacle(&self, source: &EnsembleName, target: &EnsembleName) -> Option<InexactReason> {
+    pub(crate) async fn exact_move_obstacle(&self, source: &EnsembleName, target: &EnsembleName) -> Result<Option<InexactReason>> {
         if [source, target].iter().any(|name| self.may_read_files(name) != Some(true)) || self.serving_files(source).is_err() {
-            return Some(InexactReason::NoFiles);
+            return Ok(Some(InexactReason::NoFiles));
         }
         let coverage = self.coverage(source);
-        let may_store = coverage.has_storage && (coverage.kinds().exact || !coverage.is_fixed);
-        (!may_store).then_some(InexactReason::NoStorage)
+        if !coverage.has_storage || coverage.is_fixed && !coverage.kinds().exact {
+            return Ok(Some(InexactReason::NoStorage));
+        }
+        let restore = Intent::Restore { source: source.clone(), at: self.clock.now(), zxid: None };
+        let policies = self.self_service().covering_policies(target).await?;
+        Ok((!is_free(&restore, &policies)).then_some(InexactReason::Restricted))
     }
 
-    /// Makes a backup, and returns its time.
+    /// Makes a backup, and returns its time. It has the cause of the others that Menagerie adds, so that it pushes out no scheduled one.
     pub(crate) async fn back_up_for_move(&self, name: &EnsembleName) -> Result<Timestamp> {
-        let backup = self.begin_exact_backup(name, BackupCause::Request, None).await?.ok_or_else(|| blocked(BackupBlocker::Running))?;
+        let backup = self.begin_exact_backup(name, BackupCause::Gap, None).await?.ok_or_else(|| blocked(BackupBlocker::Running))?;
         let at = backup.at;
         self.copy_serving_member(name, backup).await?;
         Ok(at)

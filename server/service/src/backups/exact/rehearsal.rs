@@ -178,7 +178,7 @@ impl BackupService {
 }
 
 /// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't wait for.
-fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
+pub(super) fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
     let change = ProposedChange::from_intent(intent, EnsembleSize::default());
     policies.iter().flat_map(|policy| policy.evaluate(&change)).all(|check| check.result == CheckResult::Passes)
 }

@@ -75,7 +75,7 @@ impl EnsembleService {
     }
 
     /// Adds each session's pod and user, and labels those of other replicas.
-    async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
+    pub(super) async fn describe_sessions(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
         self.resolve_client_pods(name, sessions).await;
         let known = self.recall_sessions(name, sessions).await.unwrap_or_default();
         add_records(sessions, &known);
