@@ -174,6 +174,18 @@ impl FleetState {
         self.write(|ensembles| ensembles.get_mut(name).map(|entry| update(entry.probes.entry(pod.to_owned()).or_default())))
     }
 
+    /// Like [`Self::update_probe`], but drops the result if another pod has taken the name.
+    ///
+    /// A poll of a deleted pod can time out after its successor has started, and would reset what is known about that.
+    pub fn update_probe_of<T>(&self, name: &EnsembleName, pod: &str, uid: &Uid, update: impl FnOnce(&mut ProbeState) -> T) -> Option<T> {
+        self.write(|ensembles| {
+            let entry = ensembles.get_mut(name)?;
+            let facts = entry.observed.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_ref());
+            let is_current = facts.is_none_or(|facts| facts.uid == *uid);
+            is_current.then(|| update(entry.probes.entry(pod.to_owned()).or_default()))
+        })
+    }
+
     /// Returns whether the canary's last session to this member has failed.
     pub fn has_failed_canary(&self, name: &EnsembleName, pod: &str, now: Timestamp) -> bool {
         self.read(|ensembles| {
@@ -427,6 +439,19 @@ fn without_pod_verdict(mut status: EnsembleStatus, since: Timestamp) -> Ensemble
 mod tests {
     use super::*;
     use crate::projection::fixtures::ensemble;
+
+    #[test]
+    fn late_poll_of_a_replaced_pod_is_dropped() {
+        let state = FleetState::default();
+        let observed = ensemble("orders").voters(1).observed();
+        let (name, member) = (observed.name.clone(), observed.members[0].clone());
+        let (current, replaced) = (member.facts.unwrap().uid.clone(), Uid::from("replaced"));
+        state.observe(observed, None, Timestamp::from_ms(0));
+        for uid in [&current, &replaced] {
+            state.update_probe_of(&name, &member.pod, uid, |probe| probe.bind_to_pod(uid));
+        }
+        assert!(state.probe_matches(&name, &member.pod, &current, |_| true));
+    }
 
     #[test]
     fn missing_pods_are_no_outage_until_pods_are_listed() {

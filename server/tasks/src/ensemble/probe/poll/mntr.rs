@@ -19,7 +19,7 @@ impl ActivePoll<'_> {
         let view = if self.should_query_view() { self.query_view().await } else { None };
         let poll = &self.poll;
         let now = prober.clock.now();
-        prober.state.update_probe(&poll.name, &poll.target.pod, |probe| {
+        prober.state.update_probe_of(&poll.name, &poll.target.pod, &poll.uid, |probe| {
             probe.bind_to_pod(&poll.uid);
             if let Some((value, from)) = mntr {
                 probe.record_mntr(Observation { value, at: now, from });

@@ -35,7 +35,7 @@ impl ActivePoll<'_> {
         let valid_for_ms = VALID_INTERVALS * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / VALID_INTERVALS);
         let Poll { name, target, uid, is_leader, .. } = &self.poll;
         let now = prober.clock.now();
-        let is_unchanged = prober.state.update_probe(name, &target.pod, |probe| {
+        let is_unchanged = prober.state.update_probe_of(name, &target.pod, uid, |probe| {
             let is_unchanged = probe.is_unchanged(uid, &response);
             probe.record_srvr(uid, valid_for_ms, now, response, source);
             if mode.is_some() {
@@ -95,7 +95,9 @@ impl ActivePoll<'_> {
             && self.recent_tls_failure().is_none()
         {
             let failure = (self.prober.clock.now(), cause.clone());
-            self.prober.state.update_probe(&self.poll.name, &self.poll.target.pod, |probe| probe.tls_failure = Some(failure));
+            self.prober
+                .state
+                .update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| probe.tls_failure = Some(failure));
         }
         if matches!(response, ProbeOutcome::NoRoute(_)) && self.poll.admin_port.is_some() {
             // The AdminServer may only have been starting, and it is the last option.
@@ -117,7 +119,7 @@ impl ActivePoll<'_> {
             let Ok(stream) = self.open(port).await else { continue };
             // A server that was starting may have opened both ports by now.
             if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true) && self.is_client_port_closed().await {
-                state.update_probe(&self.poll.name, &self.poll.target.pod, |probe| {
+                state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
                     probe.bind_to_pod(&self.poll.uid);
                     probe.tls_only = Some(true);
                     probe.tls_port = Some(port);
@@ -158,10 +160,11 @@ impl ActivePoll<'_> {
         }
         let Ok(stream) = self.open_client_port().await else { return };
         let Some(speaks_tls) = tls::detect(stream, self.request_timeout).await else { return };
-        state.record_probe(&self.poll.name, &self.poll.target.pod, clock.now(), |probe| {
+        state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
             probe.bind_to_pod(&self.poll.uid);
             probe.tls_only = Some(speaks_tls);
         });
+        state.refresh(&self.poll.name, clock.now());
         if speaks_tls {
             state.poll_requests.request(&self.poll.name);
         }

@@ -20,8 +20,6 @@ use crate::ensemble::probe::{
 const POLL_LOST_AFTER: Duration = Duration::from_secs(60);
 /// How many times to request the configuration of a member that doesn't report it.
 const MAX_CONF_ATTEMPTS: u8 = 5;
-/// Failed attempts within this time count as one. Requested polls could otherwise use them all up while the AdminServer starts.
-const CONF_ATTEMPT_GAP: Duration = Duration::from_secs(10);
 
 /// The state that determines when a member is polled next.
 pub struct MemberSchedule {
@@ -36,7 +34,6 @@ pub struct MemberSchedule {
     busy_since: Option<Instant>,
     needs_repoll: bool,
     conf_attempts_left: u8,
-    conf_attempt_counted_at: Option<Instant>,
     /// The time up to which past requests have used the member's request budget.
     budget_used_until: Instant,
     connection: Option<IdleConnection>,
@@ -60,7 +57,6 @@ impl MemberSchedule {
             busy_since: None,
             needs_repoll: false,
             conf_attempts_left: MAX_CONF_ATTEMPTS,
-            conf_attempt_counted_at: None,
             budget_used_until: now,
             connection: None,
         }
@@ -111,12 +107,7 @@ impl MemberSchedule {
         let poll = report.poll;
         if self.is_same_container(&poll.uid, poll.restarts) {
             self.connection = poll.connection;
-            if report.has_conf {
-                self.conf_attempts_left = 0;
-            } else if poll.conf && self.conf_attempt_counted_at.is_none_or(|at| at + CONF_ATTEMPT_GAP <= now) {
-                self.conf_attempts_left = self.conf_attempts_left.saturating_sub(1);
-                self.conf_attempt_counted_at = Some(now);
-            }
+            self.conf_attempts_left = if report.has_conf { 0 } else { self.conf_attempts_left.saturating_sub(poll.conf.into()) };
         }
         if poll.srvr {
             // It takes a second poll to tell a member that is down from one that was busy.
