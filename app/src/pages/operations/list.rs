@@ -16,7 +16,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{Frame, subscribe, use_frame, use_query},
-    ui::{Ago, Elapsed, Empty, IconName, Loaded, Pager, clear_filters},
+    ui::{Ago, Elapsed, Empty, IconName, Loaded, Pager, clear_filters, help_step},
 };
 
 /// The list's reactive state, with one signal per row. New rows are only counted until the user refreshes.
@@ -109,8 +109,9 @@ fn Body(page: OperationsPage, query: OperationQuery, refetch: Callback<()>) -> i
     let table = if page.rows.is_empty() {
         let is_filtered = query != OperationQuery::default();
         let (title, detail) = if is_filtered { (text.no_match, text.no_match_detail) } else { (text.empty, text.empty_detail) };
+        let link = if is_filtered { clear_filters() } else { help_step("ensembles/plans.md") };
         let refresh = view! { <RefreshLink state=state.clone() query=query.clone() refetch/> };
-        Either::Left(view! { <Empty icon=IconName::Ops title detail>{is_filtered.then(clear_filters)}{refresh}</Empty> })
+        Either::Left(view! { <Empty icon=IconName::Ops title detail>{link}{refresh}</Empty> })
     } else {
         Either::Right(view! { <Table page state query=query.clone() refetch/> })
     };

@@ -16,7 +16,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_frame, use_interval, use_query},
-    ui::{Ago, Badge, Empty, IconName, Loaded, Pager},
+    ui::{Ago, Badge, Empty, IconName, Loaded, Pager, help_step, next_step},
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -51,8 +51,10 @@ fn body(page: ChangesPage, ensemble: Option<&EnsembleName>, is_newest: bool) -> 
     let count = (waiting.len() + others.len()) as u64;
     if count == 0 && next.is_none() && is_newest {
         let [title, detail] = text.no_changes;
-        let fleet = routes::fleet(&Default::default()).to_string();
-        let link = ensemble.is_none().then(|| view! { <a class="btn" href=fleet>{messages().shell.to_fleet}</a> });
+        let link = match ensemble {
+            Some(_) => help_step("ensembles/plans.md"),
+            None => next_step(&routes::fleet(&Default::default()), messages().shell.to_fleet),
+        };
         return erased(view! { <Empty icon=IconName::Ops title detail>{link}</Empty> });
     }
     let has_waiting = !waiting.is_empty();
