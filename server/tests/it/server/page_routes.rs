@@ -59,6 +59,8 @@ fn every_link_matches_a_page_route() {
         teams(),
         team_with(&Default::default()),
         clusters(&Default::default()),
+        addresses(&Default::default()),
+        moves::page(&name(), &Default::default()),
         what_if(&Default::default()),
         status_links(&name(), &Default::default()),
         status("secret"),
