@@ -77,7 +77,7 @@ async fn scheduled_rehearsal_outlasts_its_replica_and_hides_the_copy() {
     fixture.assert_nothing_is_left(&ended.target).await;
     let schedule = fixture.services().backups().get_rehearsals(&admin(), &name).await.unwrap().schedule.unwrap();
     assert!(schedule.due_at > Clock.now().plus_ms(6 * 86_400_000), "{schedule:?}");
-    assert!(fixture.server.get(&page).await.text().await.unwrap().contains("Last proven restore"));
+    assert!(fixture.server.get(&page).await.text().await.unwrap().contains("A restore gave the same data as its backup."));
 }
 
 #[tokio::test(flavor = "multi_thread")]
