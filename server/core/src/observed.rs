@@ -125,6 +125,55 @@ pub struct ObservedEnsemble {
 }
 
 impl ObservedEnsemble {
+    /// Returns an ensemble that has no StatefulSet, and no members yet.
+    pub fn new(name: EnsembleName, uid: Uid, driver: DriverKind, seen_at: Timestamp) -> Self {
+        Self {
+            name,
+            uid,
+            resource_version: String::new(),
+            created_at: None,
+            labels: Labels::default(),
+            driver,
+            scaling: ScalingMethod::Other,
+            chain: Vec::new(),
+            stateful_set: None,
+            colocated: Vec::new(),
+            requirements: PodRequirements::default(),
+            size: None,
+            is_reconciled: true,
+            operator_problems: Vec::new(),
+            default_password_works: None,
+            evidence: Vec::new(),
+            deployer: None,
+            replicas: 0,
+            volumes_deleted_by: None,
+            volumes_deleted_on_scale_by: None,
+            stale_finalizer: None,
+            stopped: None,
+            updated_replicas: 0,
+            rolling_out: false,
+            outdated: 0,
+            settings_written: None,
+            last_known_good: LastKnownGood::default(),
+            update_strategy: UpdateStrategy::Other(String::new()),
+            rollout_blocker: None,
+            membership: Membership::default(),
+            image: None,
+            client_port: 0,
+            admin_port: None,
+            startup: Startup::default(),
+            client_endpoint: None,
+            shared_services: Vec::new(),
+            members: Vec::new(),
+            spare_volumes: Vec::new(),
+            formed: None,
+            super_secret: None,
+            addresses: None,
+            events: Vec::new(),
+            seen_at,
+        }
+    }
+
     /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
     pub fn started_at(&self) -> Option<Timestamp> {
         if self.stateful_set.is_some() || self.addresses.is_some() { self.created_at } else { None }

@@ -90,55 +90,22 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
     let (evidence, container) = recognise_pod(&first.metadata, &pod_containers).or_else(probed)?;
     let client_port = stateful_set::client_port(container);
     let services: Vec<Arc<Service>> = workload.services.iter().map(|(service, _)| service.clone()).collect();
+    let name = EnsembleName::new(cluster, first.metadata.namespace.clone()?, display_name);
+    // A ReplicaSet's UID would change with every template.
+    let controller = first.controller().filter(|controller| controller.name == workload.name);
+    let uid = controller.map_or_else(|| workload.name.clone(), |controller| controller.uid.clone());
     Some(ObservedEnsemble {
-        name: EnsembleName::new(cluster, first.metadata.namespace.clone()?, display_name),
-        // A ReplicaSet's UID would change with every template.
-        uid: first
-            .controller()
-            .filter(|controller| controller.name == workload.name)
-            .map_or_else(|| workload.name.clone(), |controller| controller.uid.clone())
-            .into(),
-        resource_version: String::new(),
         created_at: super::created_at(&first.metadata),
         labels: first.metadata.labels.clone().unwrap_or_default(),
-        driver: DriverKind::Foreign,
-        scaling: ScalingMethod::Other,
         chain: vec![workload_layer(workload, first)],
-        deployer: None,
-        stateful_set: None,
-        requirements: PodRequirements::default(),
-        colocated: Vec::new(),
-        size: None,
-        is_reconciled: true,
-        operator_problems: Vec::new(),
-        default_password_works: None,
         evidence,
         replicas: u16::try_from(workload.pods.len()).unwrap_or(u16::MAX),
-        volumes_deleted_by: None,
-        volumes_deleted_on_scale_by: None,
-        stale_finalizer: None,
-        stopped: None,
-        updated_replicas: 0,
-        rolling_out: false,
-        outdated: 0,
-        settings_written: None,
-        last_known_good: Default::default(),
-        update_strategy: UpdateStrategy::Other(String::new()),
-        rollout_blocker: None,
-        membership: Membership::default(),
         image: container.and_then(|container| container.image.clone()),
         client_port,
         admin_port: stateful_set::admin_port(container),
-        startup: Startup::default(),
         client_endpoint: stateful_set::client_endpoint(&services, container, client_port),
-        shared_services: Vec::new(),
         members: members(workload, container),
-        spare_volumes: Vec::new(),
-        formed: None,
-        super_secret: None,
-        addresses: None,
-        events: Vec::new(),
-        seen_at,
+        ..ObservedEnsemble::new(name, uid.into(), DriverKind::Foreign, seen_at)
     })
 }
 
