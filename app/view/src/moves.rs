@@ -9,6 +9,8 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
+use crate::ensemble::client::Connected;
+
 /// The choice of a target, which is also in the page's URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -56,20 +58,4 @@ pub struct MoveStatus {
     pub connected: Option<Connected>,
     /// The target's, with the source's chroot. `None` before both trees were found equal.
     pub connect_string: Option<String>,
-}
-
-/// The clients of an ensemble, without Menagerie.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Connected {
-    pub clients: Vec<ConnectedClient>,
-    /// Whether every member has listed its sessions, and all clients fit into the list.
-    pub is_complete: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ConnectedClient {
-    /// A workload as `namespace/name`, or an IP address.
-    pub name: String,
-    pub sessions: u64,
-    pub ephemerals: Option<u64>,
 }

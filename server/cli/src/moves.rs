@@ -13,6 +13,7 @@ use crate::{
     progress,
     requests::{Schedule, submit},
     run::{ensemble_path, fetch_all, show},
+    table::connected_clients,
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -137,14 +138,6 @@ fn describe(current: &Move) -> String {
     if current.connect_string.is_some() && !current.clients_to_restart.is_empty() {
         lines.push(format!("restart with it: {}", current.clients_to_restart.join(", ")));
     }
-    if let Some(connected) = &current.connected {
-        let names = match (connected.names.is_empty(), connected.complete) {
-            (true, true) => "nobody".to_owned(),
-            (true, false) => "unknown".to_owned(),
-            (false, true) => connected.names.join(", "),
-            (false, false) => format!("{}, and maybe others", connected.names.join(", ")),
-        };
-        lines.push(format!("on the source now: {names}"));
-    }
+    lines.extend(current.connected.iter().map(|connected| format!("on the source now: {}", connected_clients(connected))));
     lines.join("\n")
 }

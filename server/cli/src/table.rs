@@ -19,6 +19,15 @@ pub(super) fn or_dash(value: Option<impl ToString>) -> String {
     value.map_or_else(|| "-".into(), |value| value.to_string())
 }
 
+pub(super) fn connected_clients(connected: &menagerie_wire::ConnectedClients) -> String {
+    match (connected.names.is_empty(), connected.complete) {
+        (true, true) => "nobody".to_owned(),
+        (true, false) => "unknown".to_owned(),
+        (false, true) => connected.names.join(", "),
+        (false, false) => format!("{}, and maybe others", connected.names.join(", ")),
+    }
+}
+
 /// Names the client behind a session, with its user.
 pub(super) fn client_name(client: Option<&SessionClient>) -> String {
     let Some(SessionClient { name, user, .. }) = client else { return "(never seen)".to_owned() };

@@ -62,7 +62,7 @@ impl MoveService {
         let Some(stored) = self.store.find_move(&self.status_of(source)?.uid).await? else { return Ok(None) };
         let mut status = self.to_status(cx, stored);
         if matches!(status.state.stage, MoveStage::Waiting | MoveStage::Switching) {
-            status.connected = Some(self.connected_clients(cx, source).await);
+            status.connected = Some(self.ensembles().list_connected(cx, source).await);
         }
         Ok(Some(status))
     }
@@ -180,29 +180,10 @@ impl MoveService {
         let endpoint = target.filter(|target| target.uid == *target_uid)?.client_endpoint.clone()?;
         Some(endpoint + source?.chroot().unwrap_or_default())
     }
-
-    async fn connected_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Connected {
-        let load = Box::pin(self.ensembles().get_client_load(cx, name, &LoadQuery::default(), true)).await;
-        let Some(load) = load.ok_or_debug("could not list the clients of a move's ensemble") else { return Connected::default() };
-        let others = load.workloads.iter().filter(|workload| workload.owner != ClientOwner::Menagerie);
-        let clients = others.take(MAX_CLIENTS).map(|workload| ConnectedClient {
-            name: workload.key(),
-            sessions: workload.figures.sessions,
-            ephemerals: workload.figures.ephemerals,
-        });
-        let knows_members = self.status_of(name).is_ok_and(|status| knows_all_members(&status));
-        Connected { clients: clients.collect(), is_complete: knows_members && load.unreachable.is_empty() && load.more_workloads == 0 }
-    }
 }
 
 const fn to_target_mark(mark: &Mark) -> TargetMark {
     TargetMark { newest_write: mark.newest_write.0, digest: mark.digest }
-}
-
-/// Returns whether every member either lists its clients or is known to have none.
-fn knows_all_members(status: &EnsembleStatus) -> bool {
-    let is_known = |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
-    status.quorum.serving > 0 && !status.is_partly_visible() && status.members.iter().all(|member| is_known(member.state))
 }
 
 fn blocked(blocker: MoveBlocker) -> Error {

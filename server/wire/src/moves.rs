@@ -1,6 +1,7 @@
 //! Moves of an ensemble's znodes into another.
 
 use menagerie_model::{moves as model, plan::GuardOutcome};
+use menagerie_view::ensemble::client::Connected;
 use menagerie_view::moves as view;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -103,7 +104,7 @@ pub struct TimedCopy {
     pub znodes: u64,
 }
 
-/// The clients of a move's source, without Menagerie.
+/// The clients that are connected, without Menagerie.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"names": ["billing/kafka", "10.0.0.7"], "complete": true}))]
 pub struct ConnectedClients {
@@ -111,6 +112,12 @@ pub struct ConnectedClients {
     pub names: Vec<String>,
     /// If false, there may be others.
     pub complete: bool,
+}
+
+impl From<Connected> for ConnectedClients {
+    fn from(connected: Connected) -> Self {
+        Self { names: connected.clients.into_iter().map(|client| client.name).collect(), complete: connected.is_complete }
+    }
 }
 
 impl From<model::TimedCopy> for TimedCopy {
@@ -121,10 +128,6 @@ impl From<model::TimedCopy> for TimedCopy {
 
 impl From<view::MoveStatus> for Move {
     fn from(view::MoveStatus { state, progress, connected, connect_string }: view::MoveStatus) -> Self {
-        let connected = connected.map(|connected| ConnectedClients {
-            names: connected.clients.into_iter().map(|client| client.name).collect(),
-            complete: connected.is_complete,
-        });
         Self {
             source: state.source.to_string(),
             into: state.target.to_string(),
@@ -138,7 +141,7 @@ impl From<view::MoveStatus> for Move {
             operation: state.operation.map(|id| id.0),
             failure: state.failure.map(Into::into),
             clients_to_restart: state.clients,
-            connected,
+            connected: connected.map(Into::into),
             connect_string,
         }
     }

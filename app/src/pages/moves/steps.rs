@@ -7,6 +7,7 @@ use menagerie_view::moves::{Connected, MoveStatus};
 
 use crate::{
     adaptations::erased,
+    components::connected_clients,
     i18n::{messages, punctuation},
     ui::{CopyButton, Note, Panel, Shape},
 };
@@ -54,9 +55,12 @@ fn render_rehearsal(status: &MoveStatus) -> AnyView {
 }
 
 fn render_stop(status: &MoveStatus) -> AnyView {
-    let is_current = status.state.stage == MoveStage::Waiting;
-    let connected = status.connected.as_ref().filter(|_| is_current).map(render_connected);
+    let connected = if status.state.stage == MoveStage::Waiting { render_connected(status) } else { None };
     erased(view! { <p class="soft">{messages().moves.stop_hint}</p>{connected} })
+}
+
+fn render_connected(status: &MoveStatus) -> Option<AnyView> {
+    Some(connected_clients(messages().moves.connected, status.connected.as_ref()?))
 }
 
 fn render_copy(status: &MoveStatus) -> AnyView {
@@ -86,17 +90,7 @@ fn render_switch(status: &MoveStatus) -> AnyView {
         }
     });
     let seen = (!state.clients.is_empty()).then(|| view! { <h3>{text.must_restart}</h3><p class="mono">{state.clients.join(", ")}</p> });
-    erased((hint, connect_string, seen, status.connected.as_ref().map(render_connected), render_control(state, MoveControl::Finish)))
-}
-
-fn render_connected(connected: &Connected) -> AnyView {
-    let text = &messages().moves;
-    let rows = connected.clients.iter().map(|client| {
-        view! { <li><span class="mono">{client.name.clone()}</span><span class="soft">" · "{(text.sessions)(client.sessions, client.ephemerals)}</span></li> }
-    });
-    let list = (!connected.clients.is_empty()).then(|| view! { <ul>{rows.collect_view()}</ul> });
-    let note = if connected.is_complete { connected.clients.is_empty().then_some(text.none_connected) } else { Some(text.incomplete) };
-    erased(view! { <h3>{text.connected}</h3>{list}{note.map(|note| view! { <p>{note}</p> })} })
+    erased((hint, connect_string, seen, render_connected(status), render_control(state, MoveControl::Finish)))
 }
 
 fn render_result(copy: TimedCopy, describe: fn(u64, &str) -> String) -> AnyView {

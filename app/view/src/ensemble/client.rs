@@ -72,3 +72,19 @@ pub struct Clients {
     /// When the members were queried.
     pub at: Timestamp,
 }
+
+/// The clients of an ensemble, without Menagerie.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Connected {
+    pub clients: Vec<ConnectedClient>,
+    /// Whether every member has listed its sessions, and all clients fit into the list.
+    pub is_complete: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ConnectedClient {
+    /// A workload as `namespace/name`, or an IP address.
+    pub name: String,
+    pub sessions: u64,
+    pub ephemerals: Option<u64>,
+}

@@ -7,6 +7,7 @@
 //! - A count is right or unknown, and covers only the paths that the viewer may read.
 
 mod cache;
+mod connected;
 mod counters;
 mod owners;
 mod reading;
@@ -152,15 +153,6 @@ impl EnsembleService {
         let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
         let watches = Watches { total: counters.watches, can_count, ..watches };
         Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
-    }
-
-    /// Returns whether the members, asked now, list a session that isn't Menagerie's. `None` if one of them doesn't answer.
-    pub(crate) async fn has_other_clients(&self, name: &EnsembleName) -> Option<bool> {
-        let mut clients = self.to_clients(name, &*self.read_sessions(name, Duration::ZERO).await, |_, _| {});
-        clients.sessions.retain(|session| !session.is_own);
-        self.describe_sessions(name, &mut clients.sessions).await;
-        let has_others = clients.sessions.iter().any(|session| !session.is_own);
-        (has_others || clients.unreachable.is_empty()).then_some(has_others)
     }
 
     /// Lists the other clients that aren't known to use the TLS port, with their pods.

@@ -123,7 +123,7 @@ impl Run<'_> {
     async fn copy(&mut self) -> Result<TimedCopy> {
         let is_rehearsal = self.stored.state.stage == MoveStage::Rehearsing;
         self.wait_for_operation().await;
-        let clients = self.moves.connected_clients(&self.cx, &self.stored.state.source).await.clients;
+        let clients = self.moves.ensembles().list_connected(&self.cx, &self.stored.state.source).await.clients;
         self.stored.state.remember_clients(clients.into_iter().map(|client| client.name));
         // The copy during the stop then has little left to write.
         if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
@@ -211,9 +211,7 @@ impl Run<'_> {
         let target = &self.stored.state.target;
         let deadline = Instant::now() + CLIENTS_TIMEOUT;
         loop {
-            let knows_members = self.moves.status_of(target).is_ok_and(|status| knows_all_members(&status));
-            let is_in_use =
-                Box::pin(self.moves.ensembles().has_other_clients(target)).await.filter(|is_in_use| *is_in_use || knows_members);
+            let is_in_use = Box::pin(self.moves.ensembles().has_other_clients(target)).await;
             if is_in_use == Some(false) || Instant::now() >= deadline {
                 return is_in_use;
             }

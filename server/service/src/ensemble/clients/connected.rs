@@ -1,0 +1,48 @@
+//! Tells who is connected, for the changes that should wait until nobody is.
+
+use std::time::Duration;
+
+use menagerie_core::{context::RequestContext, error::LogError};
+use menagerie_model::{EnsembleName, MemberState};
+use menagerie_view::ensemble::{
+    client::{Clients, Connected, ConnectedClient},
+    client_load::{ClientOwner, LoadQuery},
+};
+
+use super::{EnsembleService, MAX_AGE, workloads};
+
+impl EnsembleService {
+    /// Lists the workloads and addresses of the connected clients, without Menagerie.
+    pub(crate) async fn list_connected(&self, cx: &RequestContext, name: &EnsembleName) -> Connected {
+        let clients = Box::pin(self.connected_clients(cx, name, MAX_AGE)).await;
+        let Some(mut clients) = clients.ok_or_debug("could not list the connected clients") else { return Connected::default() };
+        self.describe_sessions(name, &mut clients.sessions).await;
+        let is_complete = self.has_all_sessions(name, &clients);
+        let (workloads, more) = workloads::group(clients.sessions, &LoadQuery::default());
+        let others = workloads.iter().filter(|workload| workload.owner != ClientOwner::Menagerie);
+        let clients = others.map(|workload| ConnectedClient {
+            name: workload.key(),
+            sessions: workload.figures.sessions,
+            ephemerals: workload.figures.ephemerals,
+        });
+        Connected { clients: clients.collect(), is_complete: is_complete && more == 0 }
+    }
+
+    /// Returns whether the members, asked now, list a session that isn't Menagerie's. `None` if some sessions are unknown.
+    pub(crate) async fn has_other_clients(&self, name: &EnsembleName) -> Option<bool> {
+        let mut clients = self.to_clients(name, &*self.read_sessions(name, Duration::ZERO).await, |_, _| {});
+        clients.sessions.retain(|session| !session.is_own);
+        self.describe_sessions(name, &mut clients.sessions).await;
+        let has_others = clients.sessions.iter().any(|session| !session.is_own);
+        (has_others || self.has_all_sessions(name, &clients)).then_some(has_others)
+    }
+
+    /// Returns whether every member either has listed its sessions or is known to have none.
+    fn has_all_sessions(&self, name: &EnsembleName, clients: &Clients) -> bool {
+        let Ok(status) = self.status_of(name) else { return false };
+        let is_known = |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
+        let knows_members =
+            status.quorum.serving > 0 && !status.is_partly_visible() && status.members.iter().all(|member| is_known(member.state));
+        knows_members && clients.unreachable.is_empty()
+    }
+}
