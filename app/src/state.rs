@@ -17,7 +17,7 @@ pub use announce::{Announcer, provide_announcer, use_announcer};
 pub use clock::{provide_clock, use_clock};
 pub use debounce::debounce;
 pub use frame::{Frame, use_frame};
-pub use interval::use_interval;
+pub use interval::{use_interval, use_polling};
 pub use keys::{are_shortcuts_off, focus_lazy_page, focus_page, listen_for_shortcuts, set_shortcuts_off};
 pub use live::{Connection, provide_live, subscribe, subscribe_layout, subscribe_viewer, use_live};
 #[cfg(feature = "ssr")]

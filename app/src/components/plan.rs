@@ -116,29 +116,15 @@ fn Guards(guards: Vec<Guard>) -> impl IntoView {
     }
 }
 
-fn guard_row(guard: Guard) -> impl IntoView {
+fn guard_row(guard: Guard) -> AnyView {
     let text = &messages().plan;
-    let shape = match guard.outcome {
-        GuardOutcome::Blocks => Shape::Down,
-        GuardOutcome::Warns => Shape::Warn,
-        GuardOutcome::Passes if guard.fact.is_unchecked() => Shape::Unknown,
-        GuardOutcome::Passes => Shape::Ok,
-    };
+    let is_unchecked = guard.outcome == GuardOutcome::Passes && guard.fact.is_unchecked();
+    let shape = if is_unchecked { Shape::Unknown } else { super::outcome_shape(guard.outcome) };
     let running = match &guard.fact {
-        GuardFact::NoOtherOperation { running: Some(id) } => Some(routes::operation(id).to_string()),
+        GuardFact::NoOtherOperation { running: Some(id) } => Some((routes::operation(id).to_string(), text.running)),
         _ => None,
     };
-    view! {
-        <li>
-            <span data-s=shape.key()><Mark shape/></span>
-            <p>
-                <b>{(text.guard)(&guard.fact)}</b>
-                {punctuation().space}
-                <span class="soft">{(text.guard_note)(&guard.fact).unwrap_or_default()}</span>
-                {running.map(|href| view! { {punctuation().space} <a href=href>{text.running}</a> })}
-            </p>
-        </li>
-    }
+    super::check_row(shape, [(text.guard)(&guard.fact), (text.guard_note)(&guard.fact).unwrap_or_default()], running)
 }
 
 /// A plan's header: its title, its age, and a link that plans again.

@@ -35,7 +35,7 @@ use crate::{
     components::{PageTitle, provide_submit_input},
     i18n::messages,
     server_fns,
-    state::{focus_page, subscribe_layout, use_ensemble_name, use_form_error, use_query},
+    state::{focus_page, subscribe_layout, use_ensemble_name, use_form_error, use_polling, use_query},
     ui::{FormErrorNote, Loaded, Note, Shape},
 };
 
@@ -90,20 +90,13 @@ fn Body(
     // A rehearsal takes minutes, and a backup may start unasked.
     let is_pending = page.rehearsals.all.first().is_some_and(Rehearsal::is_progressing) || page.protection() == Protection::Waiting;
     let interval = if is_busy { Some(POLL_INTERVAL) } else { is_pending.then_some(SLOW_POLL_INTERVAL) };
-    Effect::new(move |_| {
-        // It must not clear a form or fold a list that is in use.
-        let refetch_if_idle = move || {
-            let in_use = ".backups-page :is(input, textarea, select):focus, .backups-page details[open], .backups-page .choose";
-            if !matches!(document().query_selector(in_use), Ok(Some(_))) {
-                refetch.run(());
-            }
-        };
-        if let Some(interval) = interval
-            && let Ok(timer) = set_interval_with_handle(refetch_if_idle, interval)
-        {
-            on_cleanup(move || timer.clear());
-        }
-    });
+    if let Some(interval) = interval {
+        use_polling(
+            interval,
+            ".backups-page :is(input, textarea, select):focus, .backups-page details[open], .backups-page .choose",
+            refetch,
+        );
+    }
     let snapshot = (page.can_manage && page.has_snapshots).then(|| {
         view! { <form method="post" action=routes::take_snapshot(&page.ensemble).to_string() data-download=""><button class="btn">{text.snapshot}</button></form> }
     });

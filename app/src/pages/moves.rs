@@ -13,7 +13,7 @@ use crate::{
     components::{PageTitle, provide_submit_input},
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
+    state::{subscribe_layout, use_ensemble_name, use_form_error, use_polling, use_query},
     ui::{FormErrorNote, Loaded},
 };
 
@@ -44,23 +44,10 @@ pub fn MoveGuide() -> impl IntoView {
 fn render_body(page: &MovePage, form: &MoveForm, refetch: Callback<()>) -> AnyView {
     match &page.newest {
         Some(status) if !status.state.stage.has_ended() => {
-            poll(if status.state.stage.is_working() { WORKING_POLL_INTERVAL } else { WAITING_POLL_INTERVAL }, refetch);
+            let interval = if status.state.stage.is_working() { WORKING_POLL_INTERVAL } else { WAITING_POLL_INTERVAL };
+            use_polling(interval, ".move-page .btn:focus-visible", refetch);
             erased((steps::render_stage(status), steps::render_steps(status)))
         }
         ended => erased((ended.as_ref().map(steps::render_stage), begin::render_choice(page, form))),
     }
-}
-
-/// Reloads the page's data, except while that would take the keyboard's focus from a button.
-fn poll(interval: Duration, refetch: Callback<()>) {
-    Effect::new(move |_| {
-        let refetch_if_idle = move || {
-            if !matches!(document().query_selector(".move-page .btn:focus-visible"), Ok(Some(_))) {
-                refetch.run(());
-            }
-        };
-        if let Ok(timer) = set_interval_with_handle(refetch_if_idle, interval) {
-            on_cleanup(move || timer.clear());
-        }
-    });
 }

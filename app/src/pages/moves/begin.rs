@@ -1,15 +1,15 @@
 //! The choice of a move's target, its checks, and the form that begins the move.
 
 use leptos::prelude::*;
-use menagerie_model::{moves::MoveMethod, plan::GuardOutcome};
+use menagerie_model::moves::MoveMethod;
 use menagerie_routes as routes;
 use menagerie_view::moves::{MoveForm, MovePage, MovePlan};
 
 use crate::{
     adaptations::erased,
-    components::{ReasonField, SubmitFields},
-    i18n::{messages, punctuation},
-    ui::{Mark, Note, Panel, Shape},
+    components::{ReasonField, SubmitFields, check_row, outcome_shape},
+    i18n::messages,
+    ui::{Note, Panel, Shape},
 };
 
 pub fn render_choice(page: &MovePage, form: &MoveForm) -> AnyView {
@@ -41,9 +41,8 @@ pub fn render_choice(page: &MovePage, form: &MoveForm) -> AnyView {
 
 fn render_plan(page: &MovePage, plan: &MovePlan, form: &MoveForm) -> AnyView {
     let text = &messages().moves;
-    let method =
-        render_check(if plan.method == MoveMethod::Exact { GuardOutcome::Passes } else { GuardOutcome::Warns }, (text.method)(plan.method));
-    let checks: Vec<_> = plan.checks.iter().map(|check| render_check(check.outcome, (text.fact)(&check.fact))).collect();
+    let method = check_row(if plan.method == MoveMethod::Exact { Shape::Ok } else { Shape::Warn }, (text.method)(plan.method), None);
+    let checks: Vec<_> = plan.checks.iter().map(|check| check_row(outcome_shape(check.outcome), (text.fact)(&check.fact), None)).collect();
     let decision = plan.policy.clone();
     let action = routes::moves::page(&page.source, form).to_string();
     let begin = (!plan.is_blocked()).then(|| {
@@ -57,15 +56,4 @@ fn render_plan(page: &MovePage, plan: &MovePlan, form: &MoveForm) -> AnyView {
     });
     let title = plan.target.to_string();
     erased(view! { <Panel id="move-checks" title><ul class="guards">{method}{checks}</ul>{begin}</Panel> })
-}
-
-fn render_check(outcome: GuardOutcome, [headline, detail]: [String; 2]) -> AnyView {
-    let shape = match outcome {
-        GuardOutcome::Blocks => Shape::Down,
-        GuardOutcome::Warns => Shape::Warn,
-        GuardOutcome::Passes => Shape::Ok,
-    };
-    erased(view! {
-        <li><span data-s=shape.key()><Mark shape/></span><p><b>{headline}</b>{punctuation().space}<span class="soft">{detail}</span></p></li>
-    })
 }
