@@ -182,7 +182,12 @@ impl FleetState {
             let entry = ensembles.get_mut(name)?;
             let facts = entry.observed.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_ref());
             let is_current = facts.is_none_or(|facts| facts.uid == *uid);
-            is_current.then(|| update(entry.probes.entry(pod.to_owned()).or_default()))
+            if !is_current {
+                return None;
+            }
+            let probe = entry.probes.entry(pod.to_owned()).or_default();
+            probe.bind_to_pod(uid);
+            Some(update(probe))
         })
     }
 

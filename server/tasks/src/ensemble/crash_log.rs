@@ -135,17 +135,9 @@ async fn inspect(services: &Services, status: &EnsembleStatus, member: &Member, 
 }
 
 fn record(services: &Services, name: &EnsembleName, member: &Member, facts: &PodFacts, inspection: Inspection) {
-    // The pod may have been replaced meanwhile.
-    if services.status_of(name).is_ok_and(|status| status.members.iter().any(|member| has_uid(member, &facts.uid))) {
-        services.state.record_probe(name, &member.pod, services.clock.now(), |probe| {
-            probe.bind_to_pod(&facts.uid);
-            probe.inspection = Some(Box::new(inspection));
-        });
+    if services.state.update_probe_of(name, &member.pod, &facts.uid, |probe| probe.inspection = Some(Box::new(inspection))).is_some() {
+        services.state.refresh(name, services.clock.now());
     }
-}
-
-fn has_uid(member: &Member, uid: &Uid) -> bool {
-    member.facts.as_ref().is_some_and(|facts| facts.uid == *uid)
 }
 
 /// Adds the new lines of the container's log. If it has restarted, they follow those of its predecessor, which has the cause of a crash.

@@ -18,7 +18,6 @@ impl ActivePoll<'_> {
 
     pub(super) fn mark_admin_unreachable(&self) {
         self.prober.state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
-            probe.bind_to_pod(&self.poll.uid);
             probe.admin_failed_at = Some(self.prober.clock.now());
         });
     }

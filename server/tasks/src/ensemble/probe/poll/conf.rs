@@ -10,7 +10,6 @@ impl ActivePoll<'_> {
     pub(super) async fn poll_conf(&mut self) -> bool {
         let Some(conf) = self.query_conf().await else { return false };
         self.prober.state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
-            probe.bind_to_pod(&self.poll.uid);
             probe.conf = Some(conf);
         });
         self.prober.state.refresh(&self.poll.name, self.prober.clock.now());

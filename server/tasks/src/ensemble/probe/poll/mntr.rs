@@ -20,7 +20,6 @@ impl ActivePoll<'_> {
         let poll = &self.poll;
         let now = prober.clock.now();
         prober.state.update_probe_of(&poll.name, &poll.target.pod, &poll.uid, |probe| {
-            probe.bind_to_pod(&poll.uid);
             if let Some((value, from)) = mntr {
                 probe.record_mntr(Observation { value, at: now, from });
             }

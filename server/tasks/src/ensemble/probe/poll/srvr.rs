@@ -120,7 +120,6 @@ impl ActivePoll<'_> {
             // A server that was starting may have opened both ports by now.
             if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true) && self.is_client_port_closed().await {
                 state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
-                    probe.bind_to_pod(&self.poll.uid);
                     probe.tls_only = Some(true);
                     probe.tls_port = Some(port);
                 });
@@ -161,7 +160,6 @@ impl ActivePoll<'_> {
         let Ok(stream) = self.open_client_port().await else { return };
         let Some(speaks_tls) = tls::detect(stream, self.request_timeout).await else { return };
         state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
-            probe.bind_to_pod(&self.poll.uid);
             probe.tls_only = Some(speaks_tls);
         });
         state.refresh(&self.poll.name, clock.now());
