@@ -31,6 +31,9 @@ pub struct Move {
     pub failure: Option<Cause>,
     /// The workloads and addresses that had a session on the source when a rehearsal or the copy began, sorted.
     pub clients: Vec<String>,
+    /// Whether it began during a freeze, which only an emergency does.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_emergency: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -38,6 +38,8 @@ use crate::{
     znodes::mirror::Mark,
 };
 
+use crate::requests::ensure_open_or_emergency;
+
 subject! {
     /// The use cases of moves between ensembles.
     MoveService, moves
@@ -106,6 +108,7 @@ impl MoveService {
             operation: None,
             failure: None,
             clients: Vec::new(),
+            is_emergency: checked.plan.policy.is_some_and(|decision| decision.timing() != Timing::Open),
         };
         let intents = self.audit_intents(cx, AuditAction::MoveEnsemble, &state, json!({ "method": state.method.key() }));
         let stored = StoredMove {
@@ -137,7 +140,7 @@ impl MoveService {
             cx.authorize(Verb::Admin, &state.target)?;
         }
         if state.stage.is_working() {
-            self.check_policies_again(&state.target).await?;
+            self.check_policies_again(state).await?;
             state.operation = None;
         }
         let intents = self.audit_intents(cx, AuditAction::ControlMove, state, json!({ "step": control.key() }));
@@ -149,15 +152,11 @@ impl MoveService {
     }
 
     /// An approval covers the whole move. A ban, a freeze or a closed window holds back each of its copies.
-    async fn check_policies_again(&self, target: &EnsembleName) -> Result<()> {
-        let Some(decision) = self.requests().restore_decision(target).await? else { return Ok(()) };
-        let refusal = match (decision.blocker(), decision.timing()) {
-            (Some(check), _) => check.clone().into_error(),
-            (None, Timing::Open) => return Ok(()),
-            (None, Timing::WaitsUntil(opening)) => AppError::OutsideWindow { until: Some(opening) },
-            (None, Timing::NoOpening) => AppError::OutsideWindow { until: None },
-        };
-        Err(Error::new(refusal, format!("could not copy into `{target}` now")))
+    async fn check_policies_again(&self, state: &Move) -> Result<()> {
+        let Some(decision) = self.requests().restore_decision(&state.target).await? else { return Ok(()) };
+        let emergency_since = state.is_emergency.then_some(state.began_at);
+        let result = decision.ensure_allowed().and_then(|()| ensure_open_or_emergency(&decision, emergency_since, self.clock.now()));
+        result.map_err(|refusal| Error::new(refusal, format!("could not copy into `{}` now", state.target)))
     }
 
     /// Returns one row for the audit of each ensemble.

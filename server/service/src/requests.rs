@@ -38,7 +38,7 @@ use menagerie_view::requests::{
 
 use crate::timeline::time_param::bad_parameter;
 
-pub(crate) use self::{admission::Admission, review::to_cause};
+pub(crate) use self::{admission::Admission, preconditions::ensure_open_or_emergency, review::to_cause};
 pub use self::{admission::parse_start, mail::ACCOUNTS_RECEIVER};
 
 const PAGE_SIZE: usize = 50;

@@ -3,6 +3,7 @@
 use menagerie_model::{
     Timestamp,
     access::Scope,
+    error::AppError,
     plan::GuardFact,
     requests::{Cause, ChangeRequest},
     self_service::policy::PolicyDecision,
@@ -33,11 +34,17 @@ pub(super) fn ensure_policies_allow(request: &ChangeRequest, decision: Option<&P
         return Err(Cause::ApprovalRequired);
     }
     // A bulk change stops waiting, and so has `ended_at`, when its canary starts.
-    let is_emergency = request.emergency.is_some() && request.ended_at.is_none_or(|started| now < started.plus_ms(EMERGENCY_MS));
-    if !is_emergency {
-        ensure_open(decision.timing())?;
-    }
-    Ok(())
+    let emergency_since = request.emergency.as_ref().map(|_| request.ended_at.unwrap_or(now));
+    Ok(ensure_open_or_emergency(decision, emergency_since, now)?)
+}
+
+/// Fails outside the windows and during a freeze, unless the change has lately started as an emergency.
+pub(crate) fn ensure_open_or_emergency(
+    decision: &PolicyDecision,
+    emergency_since: Option<Timestamp>,
+    now: Timestamp,
+) -> Result<(), AppError> {
+    if emergency_since.is_some_and(|since| now < since.plus_ms(EMERGENCY_MS)) { Ok(()) } else { ensure_open(decision.timing()) }
 }
 
 pub(super) fn ensure_no_new_warning(new_warnings: Vec<GuardFact>) -> Result<(), Cause> {
