@@ -85,7 +85,8 @@ impl MoveService {
 
     fn is_abandoned(&self, stored: &StoredMove) -> bool {
         [(&stored.state.source, &stored.source_uid), (&stored.state.target, &stored.target_uid)].into_iter().any(|(name, uid)| {
-            self.is_listing_current(&name.cluster) && self.state.statuses.find(name).is_none_or(|row| row.status.uid != *uid)
+            let is_cluster_removed = self.clusters.is_complete() && !self.watches(&name.cluster);
+            is_cluster_removed || (self.is_listing_current(&name.cluster) && !self.status_of(name).is_ok_and(|status| status.uid == *uid))
         })
     }
 
