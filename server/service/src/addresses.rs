@@ -141,7 +141,9 @@ impl AddressService {
         let hosts = &address.connect_string.hosts;
         let resolved = join_all(hosts.iter().map(|entry| resolve(&entry.host))).await;
         // One name that doesn't resolve may be that of a lost server.
-        if let Some(first) = hosts.first().filter(|_| resolved.iter().all(Vec::is_empty)) {
+        if let Some(first) = hosts.first()
+            && resolved.iter().all(Vec::is_empty)
+        {
             return Err(refusal(Field::ConnectString, AddressError::Unresolved(first.host.clone())));
         }
         for (entry, ips) in hosts.iter().zip(resolved) {

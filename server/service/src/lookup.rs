@@ -32,14 +32,12 @@ impl Services {
 
     /// Returns whether this replica follows the ensembles that have this cluster in their name.
     pub fn watches(&self, cluster: &str) -> bool {
-        cluster == BY_ADDRESS || self.clusters.find(cluster).is_some()
+        self.clusters.route(cluster).is_some()
     }
 
     /// Returns whether an ensemble of this cluster that isn't in the fleet is known to be gone.
-    pub(crate) fn is_listing_current(&self, cluster: &str) -> bool {
-        let is_reachable =
-            cluster == BY_ADDRESS || self.clusters.find(cluster).is_some_and(|cluster| cluster.unreachable_since().is_none());
-        is_reachable && self.state.is_listed(cluster)
+    pub fn is_listing_current(&self, cluster: &str) -> bool {
+        self.state.is_listed(cluster) && self.clusters.find(cluster).is_none_or(|cluster| cluster.unreachable_since().is_none())
     }
 
     /// Returns a cluster, or an error if it is no longer configured or only stands in for one.

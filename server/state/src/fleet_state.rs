@@ -110,6 +110,10 @@ impl FleetState {
         self.listed.read().contains(cluster)
     }
 
+    pub fn listed_clusters(&self) -> Vec<String> {
+        self.listed.read().iter().cloned().collect()
+    }
+
     /// Restores the last reported configurations, for ensembles whose members can't be polled now.
     pub fn restore_configs(&self, stored: Vec<StoredConfig>, now: Timestamp) {
         let changed = self.write(|ensembles| {

@@ -10,7 +10,7 @@ use crate::{
 };
 
 const MIB: u64 = 1 << 20;
-/// What a snapshot holds for a znode beside its path and data: its stat, the ID of its ACL, and two lengths.
+/// The bytes of a znode in a snapshot, beside its path and data: its stat, the ID of its ACL, and two lengths.
 const SNAPSHOT_BYTES_PER_ZNODE: u64 = 76;
 /// ZooKeeper keeps three snapshots, and writes a fourth before it purges one.
 const SNAPSHOTS_ON_VOLUME: u64 = 4;

@@ -1,4 +1,4 @@
-//! What is known about the whereabouts of an ensemble outside Kubernetes.
+//! The known addresses of an ensemble outside Kubernetes.
 
 use std::{
     collections::HashMap,
@@ -12,7 +12,7 @@ use menagerie_model::{Timestamp, Votes, addresses::AddressProblem};
 pub struct Endpoint {
     /// Names it to users, and stands in for the name of a member's pod.
     pub label: String,
-    /// What its certificate must name.
+    /// The name that its certificate must have.
     pub host: String,
     pub port: u16,
     /// An address that the allowed list admits, or the reason why there is none.

@@ -252,7 +252,7 @@ impl BackupService {
         self.ensembles().belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
     }
 
-    fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
+    pub(crate) fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
         let mut statuses = self.state.statuses.statuses();
         statuses.retain(|status| status.name == *source || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
         statuses.retain(|status| status.is_native() && rights.may(Verb::Admin, &status.name));

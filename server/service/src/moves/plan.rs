@@ -15,8 +15,6 @@ use menagerie_view::moves::{MoveForm, MovePlan};
 
 use super::{MoveService, blocked, to_target_mark};
 
-const MAX_OFFERED_TARGETS: usize = 200;
-
 /// A move whose target is empty, and whose caller administers both ensembles.
 pub(crate) struct CheckedMove {
     pub(super) source: Arc<EnsembleStatus>,
@@ -92,12 +90,8 @@ impl MoveService {
 
     /// Lists the caller's ensembles that look empty.
     pub(super) fn likely_targets(&self, cx: &RequestContext, source: &EnsembleName) -> Vec<String> {
-        let rights = cx.rights();
-        let mut statuses = self.state.statuses.statuses();
-        statuses.retain(|status| is_suitable(status, source) && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
-        statuses.retain(|status| rights.may(Verb::Admin, &status.name));
-        statuses.sort_by_cached_key(|status| (status.name.namespace != source.namespace, status.name.clone()));
-        statuses.iter().take(MAX_OFFERED_TARGETS).map(|status| status.name.to_string()).collect()
+        let targets = self.backups().exact_restore_targets(&cx.rights(), source).into_iter();
+        targets.filter(|target| target != source && !is_temporary(target)).map(|target| target.to_string()).collect()
     }
 }
 

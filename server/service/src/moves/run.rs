@@ -14,7 +14,6 @@ use menagerie_core::{
 use menagerie_model::{
     OperationId, Verb,
     actions::intent::Intent,
-    addresses::BY_ADDRESS,
     backups::BackupBlocker,
     error::AppError,
     moves::{MoveBlocker, MoveMethod, MoveStage, TimedCopy},
@@ -49,8 +48,7 @@ struct Run<'a> {
 impl MoveService {
     /// Claims a move that has a rehearsal or a copy to do, between clusters that this replica knows.
     pub async fn claim_move(&self) -> Result<Option<StoredMove>> {
-        let clusters = self.clusters.iter().map(|cluster| cluster.name().to_owned()).chain([BY_ADDRESS.to_owned()]);
-        let clusters: Vec<String> = clusters.filter(|name| self.state.is_listed(name)).collect();
+        let clusters = self.state.listed_clusters();
         let now = self.clock.now();
         Ok(self.store.claim_move(now, now.plus_ms(CLAIM_MS), &clusters).await?)
     }
@@ -134,17 +132,17 @@ impl Run<'_> {
         }
 
         let started_at = Instant::now();
-        let (source, target) = self.open_trees().await?;
+        let (mut source, mut target) = self.open_trees().await?;
         let (before, must_compare) = if self.stored.state.method == MoveMethod::Exact {
             let before = source.mark().await?;
             self.restore().await?;
+            // The restore has ended the target's sessions.
+            (source, target) = self.open_trees().await?;
             (before, true)
         } else {
             let (before, ()) = tokio::try_join!(source.mark(), self.claim_target(&target))?;
             (before, self.moves.znodes().mirror(&source, &target, self.progress).await?)
         };
-        // A restore has ended the target's sessions.
-        let (source, target) = self.open_trees().await?;
         let difference = if must_compare { source.find_difference(&target, self.progress).await? } else { None };
         let (after, ()) = tokio::try_join!(source.mark(), self.note_own_writes())?;
         if !is_rehearsal {

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use menagerie_model::{access::Scope, addresses::BY_ADDRESS, alerts::Rule, kubernetes::selector::Labels};
+use menagerie_model::{access::Scope, alerts::Rule, kubernetes::selector::Labels};
 use menagerie_service::Services;
 use menagerie_state::alerts::{Evaluation, Now, Tracker, evaluate_cluster, evaluate_ensemble};
 
@@ -19,7 +19,6 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     for status in statuses.iter() {
         by_cluster.entry(&status.name.cluster).or_default().push(status);
     }
-    let mut reachable = Vec::new();
     let mut with_cluster_alert = Vec::new();
     for cluster in services.clusters.iter().map(|cluster| cluster.state()) {
         let ensembles = by_cluster.remove(cluster.name.as_str()).unwrap_or_default();
@@ -29,12 +28,6 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
             with_cluster_alert.push(cluster.name.clone());
         }
         tracker.update(&scope, evaluations, now);
-        if cluster.ready && cluster.unreachable_since.is_none() {
-            reachable.push(cluster.name);
-        }
-    }
-    if services.state.is_listed(BY_ADDRESS) {
-        reachable.push(BY_ADDRESS.to_owned());
     }
     for status in statuses.iter().filter(|status| services.watches(&status.name.cluster)) {
         let scope = Scope::Ensemble(status.name.clone());
@@ -52,8 +45,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         tracker.update(&scope, Rule::ALL.map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
     }
     // An ensemble is known to be gone only while its cluster is reachable.
-    let is_gone =
-        |scope: &Scope| matches!(scope, Scope::Ensemble(name) if reachable.contains(&name.cluster) && services.status_of(name).is_err());
+    let is_gone = |scope: &Scope| matches!(scope, Scope::Ensemble(name) if services.is_listing_current(&name.cluster) && services.status_of(name).is_err());
     for scope in tracker.subjects().into_iter().filter(is_gone) {
         tracker.update(&scope, rules().map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
     }

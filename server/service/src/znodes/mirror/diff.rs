@@ -61,7 +61,8 @@ impl Diff {
         };
         // A source that is in use can lose a parent between two reads.
         let is_orphan = parent.is_some() && kept_parent.is_none();
-        match (source.filter(|_| !is_orphan), target) {
+        let source = if is_orphan { None } else { source };
+        match (source, target) {
             (Some(source), Some(target)) => self.update(source, &target),
             (Some(source), None) => {
                 if let Some(missing_steps) = kept_parent {
