@@ -19,7 +19,11 @@ pub fn hosts(addresses: &[SocketAddr]) -> SessionParams {
         supports_multi_read: true,
         lacks_create2: false,
     };
-    SessionParams { hosts: Hosts { hosts: addresses.iter().map(host).collect(), resources: Box::new(()) }, logins: Vec::new() }
+    SessionParams {
+        hosts: Hosts { hosts: addresses.iter().map(host).collect(), resources: Box::new(()) },
+        logins: Vec::new(),
+        tenant: None,
+    }
 }
 
 /// Retries until the ensemble accepts a session. Creating one is a write, which other tests' writes can delay beyond Menagerie's timeout.

@@ -92,6 +92,18 @@ pub async fn max_buffer(stream: impl Stream, timeout: Duration) -> Result<u64, A
     response::max_buffer(&exchange::get(stream, "system_properties", timeout).await?)
 }
 
+/// Whether a server is configured to check ACLs, and to reject writes beyond a hard quota.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EnforcedRules {
+    pub acls: bool,
+    pub quotas: bool,
+}
+
+/// `system_properties` (3.5 on): `skipACL` and `enforceQuota`. Releases before 3.7 ignore the latter.
+pub async fn enforced_rules(stream: impl Stream, timeout: Duration) -> Result<EnforcedRules, AdminError> {
+    response::enforced_rules(&exchange::get(stream, "system_properties", timeout).await?)
+}
+
 /// Returns `maxClientCnxns` and the time on the server's clock.
 pub async fn max_client_connections_and_time(stream: impl Stream, timeout: Duration) -> Result<(u32, Option<Timestamp>), AdminError> {
     let (body, server_time) = exchange::get_with_date(stream, "configuration", timeout).await?;

@@ -21,7 +21,7 @@ pub struct Identity {
 }
 
 impl Identity {
-    pub(super) fn from_logins<'a>(logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone) -> Self {
+    pub(super) fn from_logins<'a>(logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone, sasl_user: Option<String>) -> Self {
         let id = |(credential, password): &(Credential, SecretString)| {
             let user = &credential.user;
             match credential.scheme {
@@ -31,7 +31,7 @@ impl Identity {
             }
         };
         let is_super_user = logins.clone().any(|(credential, _)| credential.scheme == Scheme::Super);
-        Self { is_super_user, ids: logins.map(id).collect() }
+        Self { is_super_user, ids: logins.map(id).chain(sasl_user.map(|user| ("sasl", user))).collect() }
     }
 
     /// Returns whether the ACL definitely grants the session a permission. Ignores `ip` entries, because the address that members see is
@@ -95,7 +95,7 @@ mod tests {
     fn session_is_locked_out_without_read_and_admin() {
         let id = CredentialId(String::new());
         let credential = Credential { id, scope: Scope::Everything, scheme: Scheme::Digest, user: "super".into(), verb: Verb::Admin };
-        let authenticated = Identity::from_logins([(credential, "test".into())].iter());
+        let authenticated = Identity::from_logins([(credential, "test".into())].iter(), None);
         // The hash is that of `super:test` in ZooKeeper's own tests.
         for (acl, expected) in [
             ("world:anyone:ra", [false, false]),

@@ -15,6 +15,7 @@ use std::{
 use menagerie_model::{
     EnsembleName,
     access::{Credential, CredentialId, Scheme, TlsError},
+    znodes::ZnodePath,
 };
 use parking_lot::RwLock;
 use secrecy::{ExposeSecret, SecretString};
@@ -91,6 +92,14 @@ pub struct SessionParams {
     pub hosts: Hosts,
     /// The credentials to authenticate with, and their passwords. Lacks those whose password couldn't be read.
     pub logins: Vec<(Credential, SecretString)>,
+    pub tenant: Option<TenantAccess>,
+}
+
+/// Confines a session to a chroot. The hosts have its login.
+pub struct TenantAccess {
+    pub chroot: ZnodePath,
+    /// The name that ACLs see.
+    pub user: String,
 }
 
 /// A failure to open a session with any member.
@@ -127,6 +136,9 @@ impl SessionError {
 #[derive(Clone)]
 pub struct Session {
     pub(super) client: Client,
+    /// The same session, without its chroot.
+    pub(super) root_client: Client,
+    pub(super) chroot: Option<ZnodePath>,
     pub(super) relay: Arc<Relay>,
     /// The pod that the session is connected to.
     pub pod: String,
@@ -144,6 +156,20 @@ pub struct Session {
 impl Session {
     pub fn id(&self) -> i64 {
         self.client.session_id().0
+    }
+
+    /// Returns the same session with all paths relative to `chroot`, or `None` if the client library refuses that path.
+    pub fn confined_to(&self, chroot: &ZnodePath) -> Option<Self> {
+        let Ok(client) = self.root_client.clone().chroot(chroot.as_str()) else { return None };
+        Some(Self { client, chroot: Some(chroot.clone()), ..self.clone() })
+    }
+
+    pub const fn has_chroot(&self) -> bool {
+        self.chroot.is_some()
+    }
+
+    pub(super) fn without_chroot(&self) -> Self {
+        Self { client: self.root_client.clone(), chroot: None, ..self.clone() }
     }
 }
 
@@ -270,12 +296,13 @@ fn is_connected(session: &Session) -> bool {
 }
 
 async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result<Session, SessionError> {
-    let SessionParams { hosts: Hosts { hosts, resources }, logins } = params;
+    let SessionParams { hosts: Hosts { hosts, resources }, logins, tenant } = params;
+    let tenant_user = tenant.as_ref().map(|tenant| tenant.user.clone());
     let mut last_error = None;
     for host in &hosts {
         let credentials =
             logins.iter().map(|(credential, _)| credential).filter(|credential| host.uses_tls || credential.scheme != Scheme::Tls);
-        let user_names = credentials.map(|credential| credential.user.clone()).collect();
+        let user_names = credentials.map(|credential| credential.user.clone()).chain(tenant_user.clone()).collect();
         let Ok(relay) = Relay::open(host.address).await.map(Arc::new) else { continue };
         let address = relay.address.to_string();
         // A SASL credential among the logins replaces the host's.
@@ -285,11 +312,12 @@ async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result
         let connecting = connector.connect(&address);
         match timeout(if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT }, connecting).await {
             Ok(Ok(client)) => {
-                let identity = Arc::new(Identity::from_logins(
-                    logins.iter().filter(|(credential, _)| host.uses_tls || credential.scheme != Scheme::Tls),
-                ));
-                return Ok(Session {
+                let usable = logins.iter().filter(|(credential, _)| host.uses_tls || credential.scheme != Scheme::Tls);
+                let identity = Arc::new(Identity::from_logins(usable, tenant_user));
+                let session = Session {
+                    root_client: client.clone(),
                     client,
+                    chroot: None,
                     relay,
                     pod: host.pod.clone(),
                     supports_multi_read: host.supports_multi_read,
@@ -299,7 +327,9 @@ async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result
                     identity,
                     request_limit: Arc::default(),
                     _resources: resources.into(),
-                });
+                };
+                let Some(tenant) = tenant else { return Ok(session) };
+                return session.confined_to(&tenant.chroot).ok_or(SessionError::new(None));
             }
             Ok(Err(error)) => last_error = Some(error),
             Err(_) => last_error = Some(Error::Timeout),

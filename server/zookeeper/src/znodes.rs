@@ -98,8 +98,9 @@ impl Session {
 
     /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the znode's stat.
     pub async fn list_into<S: NameSink>(&self, path: &ZnodePath, sink: S) -> Result<(S, Stat), ReadError> {
-        let ticket = self.relay.listings.register(path.as_str(), sink);
-        let response = timeout(LIST_TIMEOUT, self.client.get_children(&ticket.path)).await;
+        let absolute = self.chroot.as_ref().and_then(|chroot| path.rebase(&ZnodePath::root(), chroot));
+        let ticket = self.relay.listings.register(absolute.as_ref().unwrap_or(path).as_str(), sink);
+        let response = timeout(LIST_TIMEOUT, self.root_client.get_children(&ticket.path)).await;
         let (_, stat) = response.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)?;
         Ok((ticket.into_sink().ok_or(ReadError::NoResponse(None))?, convert::stat(&stat)))
     }

@@ -191,7 +191,7 @@ impl ZnodeService {
             {
                 logins.extend(Box::pin(self.login_of_middleware(name, credential, &hosts)).await);
             }
-            SessionParams { hosts, logins }
+            SessionParams { hosts, logins, tenant: None }
         };
         let session = sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))?;
         self.znodes.own_sessions.pooled.get_with((name.clone(), session.id()), async {}).await;

@@ -15,6 +15,7 @@ use serde::{
 use serde_json::value::RawValue;
 
 use super::AdminError;
+use super::EnforcedRules;
 use crate::{mntr, refusal::NOT_SERVING, srvr};
 
 #[derive(Deserialize)]
@@ -68,12 +69,31 @@ struct Limits {
 struct SystemProperties {
     #[serde(rename = "jute.maxbuffer")]
     max_buffer: Option<String>,
+    #[serde(rename = "zookeeper.skipACL")]
+    skip_acl: Option<String>,
+    #[serde(rename = "zookeeper.enforceQuota")]
+    enforce_quota: Option<String>,
+}
+
+impl SystemProperties {
+    /// The error doesn't quote the start of the body, which may hold passwords.
+    fn parse(body: &[u8]) -> Result<Self, AdminError> {
+        serde_json::from_slice(body).map_err(|_| AdminError::UnexpectedResponse(String::new()))
+    }
+}
+
+/// Parses `skipACL` and `enforceQuota` as the server does.
+pub fn enforced_rules(body: &[u8]) -> Result<EnforcedRules, AdminError> {
+    let SystemProperties { skip_acl, enforce_quota, .. } = SystemProperties::parse(body)?;
+    Ok(EnforcedRules {
+        acls: skip_acl.as_deref() != Some("yes"),
+        quotas: enforce_quota.is_some_and(|text| text.eq_ignore_ascii_case("true")),
+    })
 }
 
 /// Parses `jute.maxbuffer`. Like the server, it takes the default in place of a value that is no number.
 pub fn max_buffer(body: &[u8]) -> Result<u64, AdminError> {
-    // The start of the body isn't quoted.
-    let properties: SystemProperties = serde_json::from_slice(body).map_err(|_| AdminError::UnexpectedResponse(String::new()))?;
+    let properties = SystemProperties::parse(body)?;
     let parse = |text: String| match text.to_ascii_lowercase().strip_prefix("0x") {
         Some(hex) => u64::from_str_radix(hex, 16).ok(),
         None => text.parse().ok(),
@@ -229,6 +249,17 @@ mod tests {
             (r#"{"zookeeper.jute.maxbuffer": "4194304"}"#, PACKET_LIMIT),
         ] {
             assert_eq!(max_buffer(json.as_bytes()).unwrap(), expected, "{json}");
+        }
+    }
+
+    #[test]
+    fn acls_and_quotas_are_enforced_as_servers_read_their_properties() {
+        for (json, acls, quotas) in [
+            ("{}", true, false),
+            (r#"{"zookeeper.skipACL": "yes", "zookeeper.enforceQuota": "TRUE"}"#, false, true),
+            (r#"{"zookeeper.skipACL": "true", "zookeeper.enforceQuota": "yes"}"#, true, false),
+        ] {
+            assert_eq!(enforced_rules(json.as_bytes()).unwrap(), EnforcedRules { acls, quotas }, "{json}");
         }
     }
 

@@ -98,7 +98,18 @@ impl Session {
     }
 
     /// Returns the quota of the last of these znodes that has one. Checks them all in one batch.
+    ///
+    /// Within a chroot, only its own quota is found, as that of the root.
     pub async fn quota(&self, paths: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
+        let Some(chroot) = &self.chroot else { return self.find_quota(paths).await };
+        if !paths.contains(&ZnodePath::root()) {
+            return Ok(None);
+        }
+        let quota = self.without_chroot().find_quota(std::slice::from_ref(chroot)).await?;
+        Ok(quota.map(|quota| Quota { path: ZnodePath::root(), ..quota }))
+    }
+
+    async fn find_quota(&self, paths: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
         let limits: Vec<ZnodePath> = paths.iter().map(|path| record_paths(path)[0].clone()).collect();
         let stats = self.stats(&limits).await?;
         let Some(path) = paths.iter().zip(stats).rev().find(|(_, result)| matches!(result, StatResult::Stat(_))).map(|(path, _)| path)
