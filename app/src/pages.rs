@@ -18,6 +18,7 @@ mod opensaola;
 mod operations;
 mod requests;
 mod self_service;
+mod tenants;
 mod timeline;
 mod znodes;
 

@@ -77,6 +77,7 @@ use menagerie_view::{
         team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
     },
     shared::Shared,
+    tenants::{NewTenantForm, NewTenantPage, SharingPage, TenantChangeForm, TenantPage},
     timeline::{TimelinePage, TimelineQuery, range::TimeQuery},
     znodes::{
         ChildrenPage, ZnodeQuery,
@@ -270,6 +271,9 @@ reads! {
     /// Returns the sizes of the subtrees under a znode.
     "get_znode_usage" => fn get_znode_usage(name: EnsembleName, path: String) -> Result<UsagePage, AppError>;
     "get_move" => fn get_move(name: EnsembleName, #[server(default)] form: MoveForm) -> Result<MovePage, AppError>;
+    "get_new_tenant" => fn get_new_tenant(#[server(default)] form: NewTenantForm) -> Result<NewTenantPage, AppError>;
+    "get_tenant" => fn get_tenant(name: EnsembleName, #[server(default)] form: TenantChangeForm) -> Result<TenantPage, AppError>;
+    "get_sharing" => fn get_sharing(name: EnsembleName) -> Result<SharingPage, AppError>;
     /// Lists an ensemble's backups and restores.
     "get_backups" => fn get_backups(name: EnsembleName) -> Result<BackupsPage, AppError>;
     /// Reads a znode and its history from an exact backup.

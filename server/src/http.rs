@@ -24,6 +24,7 @@ mod multipart;
 pub mod opensaola;
 mod self_service;
 pub mod state;
+mod tenants;
 pub mod ui;
 mod znodes;
 
@@ -67,6 +68,9 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/assign", post(backups::stored::assign_earlier))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier", post(backups::stored::delete_earlier))
         .route("/objects/scan", post(backups::stored::scan))
+        .route("/create/tenant", post(tenants::create))
+        .route("/ensembles/{cluster}/{namespace}/{name}/tenant", post(tenants::change))
+        .route("/ensembles/{cluster}/{namespace}/{name}/sharing", post(tenants::share))
         .route("/ensembles/{cluster}/{namespace}/{name}/move", post(moves::begin))
         .route("/ensembles/{cluster}/{namespace}/{name}/move/{control}", post(moves::control))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(backups::rehearse))

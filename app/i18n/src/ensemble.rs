@@ -12,6 +12,7 @@ pub mod owner;
 pub mod quorum_bar;
 pub mod settings;
 pub mod status;
+pub mod tenant;
 pub(crate) mod verdict;
 pub mod writes;
 
@@ -97,6 +98,7 @@ pub struct EnsembleMessages {
     pub blocked: fn(&[ActionKind], &str) -> String,
     /// Says why an ensemble outside Kubernetes has no actions.
     pub by_address: &'static str,
+    pub tenant: tenant::TenantOverviewMessages,
     pub unsupported: fn(&[ActionKind]) -> String,
     pub not_granted: fn(&[ActionKind]) -> String,
     pub column: MemberColumnMessages,

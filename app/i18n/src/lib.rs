@@ -32,6 +32,7 @@ pub mod punctuation;
 pub mod requests;
 pub mod self_service;
 pub mod shell;
+pub mod tenants;
 pub mod time;
 pub mod timeline;
 pub mod znodes;
@@ -103,6 +104,7 @@ pub struct PageMessages {
     pub team: self_service::team::TeamMessages,
     pub addresses: addresses::AddressMessages,
     pub moves: moves::MoveMessages,
+    pub tenants: tenants::TenantMessages,
     pub clusters: clusters::ClusterMessages,
     pub access: access::AccessMessages,
     pub destinations: fleet::destinations::DestinationMessages,

@@ -92,6 +92,7 @@ impl Rejection {
             "package_blocked" | "package_faults" | "no_package" | "no_cluster" => return Some(Self::PackageChanged),
             "too_large" => AppError::TooLarge,
             "move_blocked" => form.move_blocker().map_or(AppError::BadRequest, |blocker| AppError::MoveBlocked { blocker }),
+            "tenant_blocked" => form.parse_details().map_or(AppError::BadRequest, |blocker| AppError::TenantBlocked { blocker }),
             "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
             "znode_blocked" => match form.znode_blocker() {
                 Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },

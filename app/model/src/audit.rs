@@ -70,6 +70,13 @@ pub enum AuditAction {
     MoveEnsemble,
     /// Rehearses, copies, finishes or cancels such a move.
     ControlMove,
+    /// Sets the terms on which an ensemble takes tenants.
+    ShareEnsemble,
+    CreateTenant,
+    ResizeTenant,
+    DeleteTenant,
+    /// Menagerie brings a tenant's chroot, quota or Secret up to date.
+    RefreshTenant,
     /// Adds an ensemble by its address, or changes that.
     SetAddress,
     RemoveAddress,

@@ -15,6 +15,7 @@ use crate::{
         policy::{PolicyCheck, PolicyDecision, PolicyFact},
         request_state::{ApprovalRefusal, RequestState},
     },
+    tenants::TenantBlocker,
     znodes::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
 };
 
@@ -146,6 +147,11 @@ pub enum AppError {
     MoveBlocked {
         #[serde(rename = "obstacle")]
         blocker: MoveBlocker,
+    },
+    /// A tenant can't be created or changed.
+    TenantBlocked {
+        #[serde(rename = "obstacle")]
+        blocker: TenantBlocker,
     },
     /// A form field is invalid.
     Invalid {
@@ -290,7 +296,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 63] = [
+    pub const KINDS: [&'static str; 64] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -319,6 +325,7 @@ impl AppError {
         "znode_blocked",
         "backup_blocked",
         "move_blocked",
+        "tenant_blocked",
         "invalid",
         "plan_outdated",
         "busy",
@@ -390,6 +397,7 @@ impl AppError {
             | AppError::ZnodeBlocked { .. }
             | AppError::BackupBlocked { .. }
             | AppError::MoveBlocked { .. }
+            | AppError::TenantBlocked { .. }
             | AppError::PlatformRefused { .. }
             | AppError::InvalidState
             | AppError::NotInKubernetes

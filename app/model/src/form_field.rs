@@ -22,6 +22,7 @@ use crate::{
         onboarding::OnboardingError,
         policy::{PolicyError, PolicyField},
     },
+    tenants::TenantField,
     znodes::change::{QuotaLimit, ZnodeInputError},
 };
 
@@ -148,6 +149,7 @@ pub enum Field {
     AllowedAddress,
     Bulk(BulkField),
     Security(SecurityField),
+    Tenant(TenantField),
 }
 
 impl Field {
@@ -231,6 +233,7 @@ impl Field {
             Field::AdminPort => "adminPort",
             Field::AllowedAddress => "pattern",
             Field::Policy(field) => field.key(),
+            Field::Tenant(field) => field.key(),
         }
     }
 }

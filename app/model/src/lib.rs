@@ -28,6 +28,7 @@ pub mod plan;
 pub mod rehearsal;
 pub mod requests;
 pub mod self_service;
+pub mod tenants;
 pub mod timeline;
 pub mod timestamp;
 pub mod uid;

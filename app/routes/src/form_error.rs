@@ -64,6 +64,7 @@ impl FormError {
             | "znode_blocked"
             | "backup_blocked"
             | "move_blocked"
+            | "tenant_blocked"
             | "platform_refused"
             | "nobody_yet" => Some(409),
             "invalid" | "wrong_password" | "package_faults" => Some(422),

@@ -25,6 +25,7 @@ pub mod requests;
 mod runbook;
 mod search_results;
 mod self_service;
+pub mod tenants;
 pub mod timeline;
 pub mod znodes;
 
@@ -120,6 +121,7 @@ impl Href {
             AppError::ZnodeDenied { path, permission } => pairs.push(("fault", to_json(&(path, permission)))),
             AppError::BackupBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
             AppError::MoveBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
+            AppError::TenantBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
             AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", to_json(&(path, blocker)))),
             AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {
                 pairs.push(("said", message.chars().take(MAX_MESSAGE_CHARS).collect()))

@@ -26,7 +26,8 @@ pub fn page_kind(path: &str) -> PageKind {
             _,
             _,
             _,
-            "manifest" | "settings" | "clients" | "backups" | "move" | "timeline" | "logs" | "alerts" | "status-links",
+            "manifest" | "settings" | "tenant" | "sharing" | "clients" | "backups" | "move" | "timeline" | "logs" | "alerts"
+            | "status-links",
         ]
         | ["ensembles", _, _, _, "znodes", "find" | "compare" | "usage"] => PageKind::Other,
         ["ensembles", ..] => PageKind::Plan,

@@ -61,7 +61,11 @@ impl EnsembleTab {
             ["timeline" | "logs" | "alerts", _] => Self::Monitoring,
             ["backups" | "restore" | "move", _] => Self::Backups,
             ["changes" | "operations" | "audit", _] => Self::Changes,
-            ["settings" | "configure" | "pod-template" | "expand-volumes" | "security" | "manifest" | "status-links", _] => Self::Settings,
+            [
+                "settings" | "tenant" | "sharing" | "configure" | "pod-template" | "expand-volumes" | "security" | "manifest"
+                | "status-links",
+                _,
+            ] => Self::Settings,
             _ => return None,
         })
     }
@@ -69,7 +73,10 @@ impl EnsembleTab {
 
 /// Returns whether an ensemble's page follows its event stream. The others show what was read when they opened.
 pub fn follows_ensemble(path: &str) -> bool {
-    !matches!(ensemble_page(path), "clients" | "logs" | "timeline" | "alerts" | "backups" | "move" | "changes" | "audit" | "settings")
+    !matches!(
+        ensemble_page(path),
+        "clients" | "logs" | "timeline" | "alerts" | "backups" | "move" | "changes" | "audit" | "settings" | "tenant" | "sharing"
+    )
 }
 
 /// Returns the segment after an ensemble's name, which is empty on its overview.

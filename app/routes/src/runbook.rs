@@ -39,6 +39,7 @@ pub enum Runbook {
     Growth,
     LoadJump,
     Unserved,
+    Tenant,
 }
 
 impl Runbook {
@@ -64,6 +65,7 @@ impl Runbook {
             Self::Unreachable => "runbooks/unreachable.md",
             Self::MenagerieDown => "runbooks/menagerie-down.md",
             Self::Risks => "runbooks/risks.md",
+            Self::Tenant => "teams/tenants.md#findings",
             Self::Operator => "runbooks/operator-problem.md",
             Self::EphemeralPaths => "runbooks/client-limits.md#a-session-has-too-many-ephemeral-paths",
             Self::ChildList => "runbooks/client-limits.md#a-list-of-children-is-too-long",
@@ -146,6 +148,7 @@ impl Runbook {
             Finding::ZxidRollover { .. } => Self::Epoch,
             Finding::ClockDiffers { .. } => Self::Clock,
             Finding::Clients { problem } => Self::for_clients(problem),
+            Finding::Tenant { .. } => Self::Tenant,
             Finding::SingleMember
             | Finding::EvenVoters { .. }
             | Finding::MixedVersions { .. }

@@ -1,6 +1,7 @@
 //! The preview for an approver of a change that isn't an operation.
 
 use leptos::prelude::*;
+use menagerie_model::tenants::TenantChange;
 use menagerie_model::{
     plan::DiffLine,
     requests::direct_change::Effect,
@@ -41,6 +42,7 @@ pub fn DirectChangePreview(preview: DirectPreview) -> impl IntoView {
             let moves = &messages().moves;
             (moves.requested, fact_list(vec![(moves.source, source.to_string()), (moves.target, preview.change.ensemble.to_string())]))
         }
+        Effect::Tenant(change) => ((messages().tenants.effect)(&change), fact_list(tenant_facts(&change))),
         Effect::RemoveVolumes { claims } => {
             ((messages().objects.action_detail)(ObjectAction::Remove), name_list(claims.into_iter().map(|claim| claim.name).collect()))
         }
@@ -55,6 +57,19 @@ pub fn DirectChangePreview(preview: DirectPreview) -> impl IntoView {
         <Panel id="direct-change" title=text.heading note>
             <div class="body stack tight direct-change"><p class="soft">{description}</p>{details}</div>
         </Panel>
+    }
+}
+
+fn tenant_facts(change: &TenantChange) -> Vec<(&'static str, String)> {
+    let labels = &messages().ensemble.tenant;
+    let describe = messages().tenants.quota;
+    match change {
+        TenantChange::Create { host, path, quota, .. } => {
+            let path = path.as_ref().map(ToString::to_string).unwrap_or_default();
+            vec![(labels.host, host.to_string()), (labels.chroot, path), (labels.quota, describe(*quota))]
+        }
+        TenantChange::Resize { quota } => vec![(labels.quota, describe(*quota))],
+        TenantChange::Delete { .. } => Vec::new(),
     }
 }
 

@@ -22,9 +22,9 @@ use self::{
 use crate::{
     adaptations::erased,
     components::{PolicyChecks, QuorumBarView},
-    i18n::{messages, punctuation},
+    i18n::messages,
     state::{use_clock, use_frame},
-    ui::{Ago, CopyButton, FormErrorNote, Icon, IconName, Mark, Note, Panel, Shape},
+    ui::{Ago, CopyButton, FormErrorNote, Icon, IconName, Note, Panel, Shape},
 };
 
 pub use self::{bulk::BulkPlanView, confirm::HiddenFields};

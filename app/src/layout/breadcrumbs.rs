@@ -62,6 +62,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
     match segments.as_slice() {
         [] => vec![last(text.fleet)],
         ["create"] => vec![fleet(), last(text.create)],
+        ["create", "tenant"] => vec![fleet(), last(messages().tenants.create)],
         ["bulk"] => vec![fleet(), last(messages().bulk.title)],
         ["search"] => vec![fleet(), last(messages().search.title)],
         ["settings"] => vec![last(text.settings)],
@@ -149,7 +150,8 @@ fn page_name(page: &str) -> &'static str {
         "znodes" => text.znodes,
         "alerts" => messages().alerts.title,
         "changes" | "operations" => text.changes,
-        "settings" => text.settings,
+        "settings" | "tenant" => text.settings,
+        "sharing" => messages().tenants.sharing,
         "audit" => text.audit,
         "clients" => messages().clients.title,
         "logs" => messages().logs.title,

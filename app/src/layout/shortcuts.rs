@@ -1,7 +1,7 @@
 //! Help for keyboard shortcuts: hints in the footer, and a dialog that lists them all.
 
 use leptos::prelude::*;
-use menagerie_model::addresses::BY_ADDRESS;
+use menagerie_model::EnsembleName;
 use menagerie_routes::{PageKind, page_kind};
 
 use crate::{
@@ -17,11 +17,13 @@ pub fn ShortcutHints() -> impl IntoView {
     reactive(move || hints(path.with(|path| kind_for_hints(path))))
 }
 
-/// An ensemble outside Kubernetes has none of the actions that an overview's keys start.
+/// An ensemble without pods has none of the actions that an overview's keys start.
 fn kind_for_hints(path: &str) -> PageKind {
-    match page_kind(path) {
-        PageKind::Ensemble if path.split('/').nth(2) == Some(BY_ADDRESS) => PageKind::Other,
-        kind => kind,
+    match (page_kind(path), &path.split('/').collect::<Vec<_>>()[..]) {
+        (PageKind::Ensemble, [_, _, cluster, namespace, name, ..]) if !EnsembleName::new(*cluster, *namespace, *name).has_pods() => {
+            PageKind::Other
+        }
+        (kind, _) => kind,
     }
 }
 

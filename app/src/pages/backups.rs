@@ -100,7 +100,7 @@ fn Body(
     let snapshot = (page.can_manage && page.has_snapshots).then(|| {
         view! { <form method="post" action=routes::take_snapshot(&page.ensemble).to_string() data-download=""><button class="btn">{text.snapshot}</button></form> }
     });
-    let move_link = page.can_manage.then(|| {
+    let move_link = (page.can_manage && !page.ensemble.is_tenant()).then(|| {
         view! { <a class="btn" href=routes::moves::page(&page.ensemble, &Default::default()).to_string()>{text.move_title}</a> }
     });
     let refresh =
@@ -126,13 +126,13 @@ fn Body(
         let page = page.clone();
         reactive(move || {
             let choice = chosen.get();
-            (page.can_manage && choice.is_open()).then(|| render_restore_choice(&page, choice))
+            (page.can_restore && choice.is_open()).then(|| render_restore_choice(&page, choice))
         })
     };
     let exact = exact_panels(&page);
     let mode = page.coverage.as_ref().filter(|coverage| page.can_manage && coverage.has_storage && !coverage.is_fixed);
     let mode = mode.map(|coverage| render_mode_form(&page.ensemble, coverage));
-    let locked = (!page.can_manage).then(|| {
+    let locked = (!page.can_restore).then(|| {
         let href = routes::explain_access(Verb::Admin, &page.ensemble.to_string()).to_string();
         view! { <span class="soft">{messages().protection.needs_admin}" "<a href=href>{messages().roles.request}</a></span> }
     });

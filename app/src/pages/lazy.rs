@@ -115,6 +115,9 @@ lazy_pages! {
         self_service::policies => PolicyEditor,
         self_service::teams => TeamHome,
         self_service::teams => Teams,
+        tenants::new => NewTenant,
+        tenants::settings => TenantSettings,
+        tenants::sharing => Sharing,
     }
     packages {
         fleet::object => Object,

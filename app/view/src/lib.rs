@@ -22,5 +22,6 @@ pub mod operations;
 pub mod requests;
 pub mod self_service;
 pub mod shared;
+pub mod tenants;
 pub mod timeline;
 pub mod znodes;

@@ -30,6 +30,7 @@ pub mod problem;
 mod requests;
 mod route;
 mod self_service;
+mod tenants;
 mod timeline;
 mod znodes;
 
@@ -189,6 +190,14 @@ fn endpoints() -> Vec<Endpoint> {
         route!(moves::copy),
         route!(moves::finish),
         route!(moves::cancel),
+        route!(tenants::list),
+        route!(tenants::list_offers),
+        route!(tenants::create),
+        route!(tenants::get),
+        route!(tenants::resize),
+        route!(tenants::delete),
+        route!(tenants::get_sharing),
+        route!(tenants::save_sharing),
         route!(addresses::list),
         route!(addresses::save),
         route!(addresses::remove),

@@ -2,7 +2,7 @@
 
 pub(crate) mod create;
 pub(crate) mod security;
-mod submit;
+pub(crate) mod submit;
 
 use std::collections::BTreeMap;
 

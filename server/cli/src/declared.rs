@@ -1,4 +1,4 @@
-//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, backups, their schedules and moves in YAML files.
+//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, tenants, backups, their schedules and moves in YAML files.
 //!
 //! # Invariants
 //!
@@ -19,6 +19,7 @@ mod moves;
 mod outline;
 mod receiver;
 mod schedule;
+mod tenants;
 #[cfg(test)]
 mod tests;
 

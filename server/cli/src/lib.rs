@@ -20,6 +20,7 @@ mod requests;
 mod run;
 mod self_service;
 mod table;
+mod tenants;
 mod top;
 mod wait;
 mod watch;
@@ -46,6 +47,7 @@ pub use requests::bulk::Bulk;
 pub use requests::{Requests, Schedule};
 pub use self_service::policies::{Onboard, Policies};
 pub use self_service::teams::Teams;
+pub use tenants::Tenants;
 pub use znodes::ZnodeCommand;
 
 /// Connection and output options.
@@ -141,6 +143,9 @@ pub enum ClientCommand {
     /// Move an ensemble's znodes into one of Menagerie's own.
     #[command(subcommand)]
     Move(Moves),
+    /// Share an ensemble, and create and change tenants.
+    #[command(subcommand)]
+    Tenants(Tenants),
     /// List, show, change or delete policies.
     #[command(subcommand)]
     Policies(Policies),

@@ -74,6 +74,7 @@ impl ClientCommand {
             Self::Requests(command) => requests::run(&client, output, command).await,
             Self::Bulk(command) => bulk::run(&client, output, command).await,
             Self::Move(command) => command.run(&client, output).await,
+            Self::Tenants(command) => command.run(&client, output).await,
             Self::Addresses(command) => command.run(&client, output).await,
             Self::Clusters(command) => clusters::run(&client, output, command).await,
             Self::Policies(command) => command.run(&client, output).await,

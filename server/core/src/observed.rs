@@ -28,6 +28,7 @@ use menagerie_model::{
         stopped::Stopped,
     },
     kubernetes::{node::PodRequirements, selector::Labels, update_strategy::UpdateStrategy},
+    tenants::Tenant,
     timestamp::MINUTE,
 };
 use tokio::time::Instant;
@@ -37,7 +38,7 @@ pub use inspection::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 pub use mismatches::{DigestMismatches, MismatchTrend, SettledCount};
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::HostNames;
-pub use reported::{CommittedConfig, ReportedConfig, Split, StoredConfig, StoredDifference};
+pub use reported::{CommittedConfig, ReportedConfig, Split, StoredConfig, StoredDifference, TenantReport};
 
 /// Maximum number of events retained per ensemble.
 pub const MAX_EVENTS: usize = 20;
@@ -119,6 +120,8 @@ pub struct ObservedEnsemble {
     pub super_secret: Option<String>,
     /// Set for an ensemble outside Kubernetes. Each of its members has the facts of a running pod, so that it is polled like one.
     pub addresses: Option<Arc<Addresses>>,
+    /// Set for a tenant, which has no members of its own.
+    pub tenant: Option<Arc<Tenant>>,
     /// Newest first, at most [`MAX_EVENTS`].
     pub events: Vec<Arc<KubeEvent>>,
     pub seen_at: Timestamp,
@@ -169,6 +172,7 @@ impl ObservedEnsemble {
             formed: None,
             super_secret: None,
             addresses: None,
+            tenant: None,
             events: Vec::new(),
             seen_at,
         }
@@ -176,7 +180,7 @@ impl ObservedEnsemble {
 
     /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
     pub fn started_at(&self) -> Option<Timestamp> {
-        if self.stateful_set.is_some() || self.addresses.is_some() { self.created_at } else { None }
+        if self.stateful_set.is_some() || !self.name.has_pods() { self.created_at } else { None }
     }
 
     /// Returns a member's client port. Only outside Kubernetes can it differ between members.

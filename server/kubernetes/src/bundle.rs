@@ -90,7 +90,7 @@ pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: 
         DriverKind::Stackable => {
             Some(bundle.namespaced::<Custom<Stackable>>(&ensemble.name, bundle.with_pod_overrides(stackable::body(&bundle))))
         }
-        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => None,
+        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => None,
     };
     if custom_resource.is_some() {
         return namespace.into_iter().chain(custom_resource).collect();

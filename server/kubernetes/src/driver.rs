@@ -152,7 +152,7 @@ pub(crate) fn driver(kind: DriverKind) -> &'static dyn Driver {
     match kind {
         DriverKind::OpenSaola => &opensaola::OpenSaola,
         DriverKind::Stackable => &stackable::Stackable,
-        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => &pravega::Pravega,
+        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => &pravega::Pravega,
     }
 }
 
@@ -218,6 +218,7 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         formed: sets.super_secret.as_ref().and_then(|_| mark::has_formed(meta)),
         super_secret: sets.super_secret,
         addresses: None,
+        tenant: None,
         events: sets.events,
         seen_at,
     })

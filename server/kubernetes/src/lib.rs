@@ -46,6 +46,7 @@ mod recreated;
 mod reflect;
 mod security;
 mod template_diff;
+mod tenant_secret;
 mod watcher;
 mod write;
 
@@ -68,6 +69,7 @@ pub use orphans::HiddenStatefulSet;
 pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
 pub use preflight::{PodsChange, PreflightRequest};
 pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
+pub use tenant_secret::TenantSecret;
 pub use write::{
     DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, LeaseHolder, LeaseState, LiveImage, LiveLogin, LiveOperator,
     LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, PatchTarget, RestartRequest, Rotation,

@@ -115,7 +115,7 @@ impl Owners {
             DriverKind::OpenSaola => kind_name::<Middleware>(),
             DriverKind::Pravega => kind_name::<Pravega>(),
             DriverKind::Stackable => kind_name::<Stackable>(),
-            DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => return false,
+            DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => return false,
         };
         self.has_kind(&name)
     }

@@ -102,6 +102,6 @@ impl PlanContext<'_> {
 
     /// Returns whether an unknown controller owns the StatefulSet.
     pub(crate) fn is_foreign(&self) -> bool {
-        matches!(self.status.driver, DriverKind::Foreign | DriverKind::Address)
+        matches!(self.status.driver, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant)
     }
 }

@@ -95,7 +95,7 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
         match spec.driver {
             DriverKind::Pravega => guards.push(Guard::blocks(fact)),
             DriverKind::OpenSaola => guards.push(Guard::warns(fact)),
-            DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address => {}
+            DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {}
         }
     }
     if spec.members == 1 {

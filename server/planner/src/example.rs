@@ -66,6 +66,7 @@ pub fn ensemble(voters: MyId) -> Example {
             znodes: None,
             data_size: None,
             lag: None,
+            tenant: None,
             client_endpoint: None,
             changed_at: NOW,
             seen_at: NOW,

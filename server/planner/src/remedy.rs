@@ -68,8 +68,12 @@ fn needs_adoption(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOf
 
 /// Returns the pages that lead to the znode or the client behind a finding. No command of kubectl would help there.
 fn client_pages(cx: &PlanContext<'_>, finding: &Finding, is_available: &dyn Fn(&Remedy) -> bool) -> Vec<Remedy> {
-    let Finding::Clients { problem } = finding else { return Vec::new() };
     let path = cx.status.explanation_of(finding).and_then(|explanation| explanation.clues.iter().find_map(Clue::path));
+    let problem = match finding {
+        Finding::Clients { problem } => problem,
+        Finding::Tenant { .. } => return path.map(Remedy::Znode).into_iter().filter(is_available).collect(),
+        _ => return Vec::new(),
+    };
     let pages = match problem {
         ClientProblem::ChildList { .. } | ClientProblem::Quota { .. } | ClientProblem::Growth { of: Growing::Tree, .. } => {
             [path.clone().map(Remedy::CleanUp), path.map(Remedy::Znode)]
@@ -233,6 +237,7 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         Finding::ClockDiffers { pod, .. } => kubectl.check_clock(pod),
         Finding::MembersIsolated { .. }
         | Finding::Address { .. }
+        | Finding::Tenant { .. }
         | Finding::ServiceShared { .. }
         | Finding::AclsSkipped { by: SkippedBy::Operator } => kubectl.check_network(),
         Finding::VotersScaledAway { voters, desired, .. } => kubectl.restore_replicas(*desired, *voters),

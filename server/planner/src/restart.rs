@@ -44,7 +44,7 @@ pub(crate) fn rejoin_s(cx: &PlanContext<'_>) -> u16 {
             PRAVEGA_DRAIN_S + PRAVEGA_START_S
         }
         DriverKind::Pravega | DriverKind::OpenSaola => PRAVEGA_START_S,
-        DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address => REJOIN_S,
+        DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => REJOIN_S,
     }
 }
 

@@ -51,7 +51,7 @@ pub(crate) fn is_supported(cx: &PlanContext<'_>) -> bool {
     match cx.status.driver {
         DriverKind::StatefulSet => cx.status.scaling == ScalingMethod::Menagerie,
         DriverKind::Stackable => true,
-        DriverKind::OpenSaola | DriverKind::Pravega | DriverKind::Foreign | DriverKind::Address => false,
+        DriverKind::OpenSaola | DriverKind::Pravega | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => false,
     }
 }
 

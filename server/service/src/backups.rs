@@ -1,6 +1,7 @@
 //! Lists, schedules and downloads znode backups.
 //!
 //! A backup file holds everything that any credential can read, so only the ensemble's administrators may download it.
+//! A tenant's holds what its editors can read, and they may too.
 
 mod bring_back;
 mod check;
@@ -29,6 +30,7 @@ use menagerie_model::{
     access::{Rights, Scope},
     backups::{Backup, BackupBlocker, BackupState, Restore},
     error::AppError,
+    znodes::ZnodePath,
 };
 use menagerie_state::metrics::LastBackup;
 use menagerie_store::BackupModes;
@@ -170,7 +172,7 @@ impl BackupService {
         let LatestBackups { last, failed, .. } = self.backups.cache.latest.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
-        let can_download = rights.may(Verb::Admin, name);
+        let can_download = may_read_backups(rights, name);
         let needs_schedule = self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
         (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download, needs_schedule })
     }
@@ -227,6 +229,7 @@ impl BackupService {
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),
             can_manage: rights.may(Verb::Admin, name),
+            can_restore: may_read_backups(&rights, name),
             has_snapshots: self.snapshot_target(name).is_some(),
             read_at: self.clock.now(),
         })
@@ -246,7 +249,7 @@ impl BackupService {
 
     /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty.
     pub async fn download_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
-        cx.authorize(Verb::Admin, name)?;
+        authorize_reading(cx, name)?;
         let backup = self.find_backup(cx, name, at).await?;
         let content = self.backup_content(name, backup.at).await?;
         Ok(Download { name: format!("{}-{}", name.name, Backup::file_name(backup.at)), bytes: Some(backup.bytes), content })
@@ -280,6 +283,14 @@ impl BackupService {
     pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
         self.coverage(name).kinds().portable
     }
+}
+
+fn may_read_backups(rights: &Rights, name: &EnsembleName) -> bool {
+    rights.may(Verb::Admin, name) || (name.is_tenant() && rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root()))
+}
+
+fn authorize_reading(cx: &RequestContext, name: &EnsembleName) -> Result<()> {
+    if may_read_backups(&cx.rights(), name) { Ok(()) } else { cx.authorize(Verb::Admin, name) }
 }
 
 /// Returns the key of a backup's file in the archive.

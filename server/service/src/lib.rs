@@ -46,6 +46,7 @@ pub mod operations;
 pub mod requests;
 pub mod self_service;
 pub mod stream;
+pub mod tenants;
 pub mod timeline;
 pub mod znodes;
 
@@ -129,6 +130,7 @@ pub struct Components {
     fleet: fleet::State,
     opensaola: opensaola::State,
     requests: requests::State,
+    tenants: tenants::State,
     znodes: znodes::State,
 }
 
@@ -145,6 +147,7 @@ impl Services {
             fleet: fleet::State::default(),
             opensaola: opensaola::State::default(),
             requests: requests::State::default(),
+            tenants: tenants::State::default(),
             znodes: znodes::State::default(),
             accounts: Arc::new(accounts),
             metrics: Arc::default(),

@@ -7,7 +7,13 @@ use menagerie_core::{
     observed::ObservedEnsemble,
 };
 use menagerie_kubernetes::Cluster;
-use menagerie_model::{EnsembleName, EnsembleStatus, OperationId, addresses::BY_ADDRESS, error::AppError, kubernetes::node::Node};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, OperationId,
+    addresses::BY_ADDRESS,
+    error::AppError,
+    kubernetes::node::Node,
+    tenants::{Tenant, TenantBlocker},
+};
 
 use super::Services;
 
@@ -36,8 +42,23 @@ impl Services {
     }
 
     /// Returns whether an ensemble of this cluster that isn't in the fleet is known to be gone.
-    pub fn is_listing_current(&self, cluster: &str) -> bool {
+    pub(crate) fn is_listing_current(&self, cluster: &str) -> bool {
         self.state.is_listed(cluster) && self.clusters.find(cluster).is_none_or(|cluster| cluster.unreachable_since().is_none())
+    }
+
+    /// Returns whether this replica would have the ensemble or tenant if it existed.
+    pub fn would_list(&self, name: &EnsembleName) -> bool {
+        self.is_listing_current(&name.cluster) && (!name.is_tenant() || self.tenants().are_listed(&name.cluster))
+    }
+
+    pub(crate) fn tenant_of(&self, name: &EnsembleName) -> Option<Arc<Tenant>> {
+        self.state.observed(name)?.tenant.clone()
+    }
+
+    /// Returns the ensemble whose members serve this one: itself, or a tenant's shared ensemble. `None` if that is gone.
+    pub(crate) fn host_of(&self, name: &EnsembleName) -> Option<EnsembleName> {
+        let Some(tenant) = self.tenant_of(name) else { return Some(name.clone()) };
+        (self.state.observed(&tenant.host)?.uid == tenant.host_uid).then(|| tenant.host.clone())
     }
 
     /// Returns a cluster, or an error if it is no longer configured or only stands in for one.
@@ -66,4 +87,12 @@ pub(crate) fn require_kubernetes(cluster: &str) -> Result<()> {
     } else {
         Ok(())
     }
+}
+
+/// Fails for an ensemble that has no objects in Kubernetes to act on.
+pub(crate) fn require_pods(name: &EnsembleName) -> Result<()> {
+    if name.is_tenant() {
+        return Err(Error::new(AppError::TenantBlocked { blocker: TenantBlocker::NoMembers }, "could not act on the members of a tenant"));
+    }
+    require_kubernetes(&name.cluster)
 }

@@ -11,20 +11,19 @@ mod run;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, MemberState, Uid, Verb,
+    EnsembleName, Uid, Verb,
     audit::AuditAction,
     error::AppError,
-    moves::{MAX_CLIENTS, Move, MoveBlocker, MoveControl, MoveStage},
+    moves::{Move, MoveBlocker, MoveControl, MoveStage},
     requests::direct_change::Effect,
     self_service::policy::Timing,
 };
 use menagerie_store::{AuditIntent, StoredMove, TargetMark};
 use menagerie_view::{
-    ensemble::client_load::{ClientOwner, LoadQuery},
-    moves::{Connected, ConnectedClient, MoveForm, MovePage, MoveStatus},
+    moves::{MoveForm, MovePage, MoveStatus},
     requests::page::Submitted,
 };
 use serde_json::{Value, json};

@@ -10,6 +10,7 @@ mod batch;
 mod bookmark;
 mod change;
 mod child_table;
+pub(crate) mod chroot;
 pub(crate) mod compare;
 mod compare_file;
 mod compression;

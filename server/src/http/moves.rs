@@ -15,14 +15,8 @@ use serde::Deserialize;
 
 use super::{
     access::redirect,
-    forms::submit::{WithSubmit, submit_context},
+    forms::submit::{ReasonForm, WithSubmit, submit_context},
 };
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct ReasonForm {
-    reason: String,
-}
 
 pub(crate) async fn begin(
     Caller(services, cx): Caller,

@@ -42,6 +42,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         data_size: _,
         lag: _,
         client_endpoint,
+        tenant,
         changed_at: _,
         seen_at: _,
         events,
@@ -50,7 +51,7 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         || (health, since, maintenance, quorum) != (&after.health, &after.since, &after.maintenance, &after.quorum)
         || (weights, quorum_bar, leader, replicas) != (&after.weights, &after.quorum_bar, &after.leader, &after.replicas)
         || (version, image, client_endpoint, spare_volumes) != (&after.version, &after.image, &after.client_endpoint, &after.spare_volumes)
-        || *deployer != after.deployer
+        || (deployer, tenant) != (&after.deployer, &after.tenant)
         || any_differs(findings, &after.findings, finding_differs)
         || any_differs(members, &after.members, member_differs)
         || any_differs(events, &after.events, |before, after| event_differs(before, after))

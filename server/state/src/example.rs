@@ -42,6 +42,7 @@ pub fn status(name: &str) -> StatusBuilder {
         lag: Some(0),
         spare_volumes: vec![],
         deployer: None,
+        tenant: None,
         client_endpoint: None,
         changed_at: at,
         seen_at: at,

@@ -12,7 +12,7 @@ use std::{
     time::Duration,
 };
 
-use menagerie_core::observed::{CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig};
+use menagerie_core::observed::{CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig, TenantReport};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid,
     ensemble::{client_problem::ClientReport, finding::Finding},
@@ -74,9 +74,9 @@ impl FleetState {
         self.refresh_or_remove(changed, now);
     }
 
-    /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing.
+    /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing. No listing has tenants, so they stay.
     pub fn retain(&self, cluster: &str, existing: &HashSet<EnsembleName>, now: Timestamp) {
-        for name in self.read(|ensembles| ensembles.missing(cluster, existing)) {
+        for name in self.read(|ensembles| ensembles.missing(cluster, existing)).into_iter().filter(|name| !name.is_tenant()) {
             self.remove(&name, now);
         }
         let changed = self.write(|ensembles| ensembles.apply_stored_configs(Some(cluster)));
@@ -240,6 +240,16 @@ impl FleetState {
         }
     }
 
+    /// Replaces the result of the last check of the tenant with this UID.
+    pub fn set_tenant_report(&self, name: &EnsembleName, uid: &Uid, report: TenantReport, now: Timestamp) {
+        self.write(|ensembles| {
+            if let Some(entry) = ensembles.get_mut(name).filter(|entry| entry.observed.uid == *uid) {
+                entry.reported.tenant = Some(report);
+            }
+        });
+        self.refresh(name, now);
+    }
+
     /// Records the committed configuration that was just read. It determines which members belong to the ensemble.
     pub fn set_config(&self, name: &EnsembleName, config: CommittedConfig, now: Timestamp) {
         let changed = self.write(|ensembles| ensembles.apply_config(name, config));
@@ -364,6 +374,17 @@ impl FleetState {
         let status = self.read(|ensembles| {
             let entry = ensembles.get(name)?;
             let before = before.as_ref().map(|row| &*row.status);
+            if let Some(tenant) = &entry.observed.tenant {
+                let host = self.statuses.find(&tenant.host).map(|row| row.status).filter(|host| host.uid == tenant.host_uid);
+                return Some(crate::projection::tenant::project(
+                    &entry.observed,
+                    tenant,
+                    entry.reported.tenant.as_ref(),
+                    host.as_deref(),
+                    before,
+                    now,
+                ));
+            }
             let evidence = self.evidence_of(name, &entry.observed.uid);
             let mut status = project(&entry.observed, &entry.probes, &entry.reported, &evidence, before, entry.unreachable_since, now);
             let open = self.operations.borrow().clone();

@@ -7,6 +7,7 @@ mod external;
 mod lag;
 mod leader;
 mod member;
+pub(crate) mod tenant;
 mod totals;
 mod voters;
 
@@ -115,6 +116,7 @@ pub fn project(
         data_size: totals::leader_or_max(&views, leader, |view| view.fresh().and_then(|_| view.member.mntr.as_ref()?.value.data_size)),
         lag: views.iter().filter(|view| view.member.votes()).filter_map(|view| view.member.behind).max(),
         client_endpoint: client_endpoint(observed),
+        tenant: None,
         changed_at: now,
         seen_at: observed.seen_at,
         events: observed.events.clone(),

@@ -13,7 +13,7 @@ mod list;
 mod records;
 mod verify;
 
-pub(super) use ledger::{append_done, append_intent, append_operation_outcome, lock};
+pub(super) use ledger::{append_done, append_intent, append_operation_outcome, append_outcome, lock};
 pub use list::AuditList;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{

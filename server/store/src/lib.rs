@@ -20,6 +20,7 @@ mod operations;
 mod requests;
 mod scopes;
 mod self_service;
+mod tenants;
 mod timeline;
 mod transaction;
 mod unreadable;
@@ -60,6 +61,7 @@ use sqlx::{
     PgPool,
     postgres::{PgConnectOptions, PgPoolOptions},
 };
+pub use tenants::{NewTenant, StoredSharing, StoredTenant, TenantRefusal, TenantUpdate};
 pub use timeline::{PackedSeries, PathMinute, StoredState, TimelineRow};
 pub use unreadable::UnreadableRows;
 pub use znodes::change::{Incarnation, Undo};

@@ -19,6 +19,7 @@ pub mod operations;
 pub mod prepare;
 pub mod requests;
 pub mod sweep;
+mod tenants;
 pub mod timeline;
 pub mod znodes;
 
@@ -57,6 +58,7 @@ pub fn start(services: &Services, denials: mpsc::Receiver<Denial>, tasks: &TaskT
     tasks.spawn(ensemble::diagnostics::run(services.clone(), stop.clone()));
     tasks.spawn(ensemble::client_checks::run_surveys(services.clone(), stop.clone()));
     tasks.spawn(ensemble::client_checks::run_canaries(services.clone(), stop.clone()));
+    tasks.spawn(ensemble::client_checks::run_tenant_checks(services.clone(), stop.clone()));
     tasks.spawn(ensemble::pod_usage::run(services.clone(), stop.clone()));
     tasks.spawn(alerts::run(services.clone(), stop.clone()));
     tasks.spawn(sweep::run(services.clone(), stop.clone()));
@@ -83,6 +85,7 @@ async fn run_database_tasks(services: Services, stop: CancellationToken) {
         timeline::run(services.clone(), stop.clone()),
         ensemble::certificates::run(services.clone(), stop.clone()),
         moves::run(services.clone(), stop.clone()),
+        tenants::run(services.clone(), stop.clone()),
         znodes::run(services.clone(), stop.clone()),
         backups::run(services.clone(), stop.clone())
     );

@@ -32,6 +32,7 @@ pub mod operators;
 pub mod packages;
 pub mod postgres;
 pub mod postgres_proxy;
+pub mod preview;
 pub mod process;
 pub mod provider;
 pub mod reader;

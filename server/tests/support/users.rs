@@ -113,6 +113,10 @@ impl TestUser {
         self.get(path).await.text().await.unwrap()
     }
 
+    pub async fn bring_back(&self, preview: &str) {
+        super::preview::confirm_preview(&self.client, &format!("{}{preview}", self.url)).await;
+    }
+
     /// Posts a form as a same-origin page would.
     pub async fn post(&self, path: &str, form: &[(&str, &str)]) -> Response {
         let request = self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin");

@@ -31,6 +31,51 @@ pub struct Declarations {
     pub schedules: Vec<Schedule>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub moves: Vec<DeclaredMove>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub shared: Vec<DeclaredSharing>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub tenants: Vec<DeclaredTenant>,
+}
+
+/// The terms on which an ensemble takes tenants. An absent number gets its default.
+///
+/// Applying it restarts the members once if they have no spare login.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct DeclaredSharing {
+    /// `cluster/namespace/name`.
+    pub ensemble: String,
+    /// Namespaces of its cluster, or `*` for all.
+    pub teams: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub default_znodes: Option<u64>,
+    /// A Kubernetes quantity, like `maxBytes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub default_bytes: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_znodes: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_bytes: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub spare_logins: Option<u16>,
+}
+
+/// A tenant. Limits that are absent keep their values.
+#[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct DeclaredTenant {
+    /// `cluster/namespace/name`, with or without `tenant_` before the name.
+    pub name: String,
+    /// It can't be changed later, like `path`.
+    pub shared_ensemble: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub znodes: Option<u64>,
+    /// A Kubernetes quantity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bytes: Option<String>,
+    /// The chroot. Only an administrator of the shared ensemble may choose it. If it exists, its znodes become the tenant's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
 }
 
 /// A permanent role of either an existing account or an OIDC group.

@@ -30,6 +30,7 @@ mod problem;
 pub mod requests;
 mod self_service;
 mod stream;
+mod tenants;
 mod timeline;
 mod znodes;
 
@@ -83,6 +84,10 @@ pub use self_service::onboarding::{NewTeam, OnboardedTeam, TeamPreview};
 pub use self_service::policy::{Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy};
 pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage};
 pub use stream::StreamEvent;
+pub use tenants::{
+    DeleteTenant, IsolationCheck, NewTenant, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange, TenantQuota,
+    TenantUsage,
+};
 pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
 pub use znodes::change::{ChildrenCleared, ChildrenToClear, Subtree, ZnodeChangeResult, ZnodeChangeRow};
 pub use znodes::quota::{SetZnodeQuota, ZnodeQuota};

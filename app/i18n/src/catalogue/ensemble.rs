@@ -16,6 +16,7 @@ mod remedy;
 pub(super) mod server_fault;
 pub(super) mod settings;
 pub(super) mod status;
+mod tenant;
 pub(super) mod verdict;
 pub mod writes;
 use menagerie_model::{
@@ -126,6 +127,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     blocked: |actions, fact| {
         plural!(actions.len(), ["{} is blocked: {fact}", "{} are blocked: {fact}"], ["{}被阻止：{fact}"], action_names(actions))
     },
+    tenant: tenant::TENANT,
     by_address: text!(
         "Menagerie knows this ensemble only by its address. Restarts, scaling, settings and logs need Kubernetes.",
         "Menagerie 仅通过地址接入此集群。重启、扩缩容、设置和日志都需要 Kubernetes。"

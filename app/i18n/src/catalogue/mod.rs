@@ -20,6 +20,7 @@ mod problem;
 mod requests;
 mod self_service;
 mod shell;
+mod tenants;
 mod time;
 mod timeline;
 mod znodes;
@@ -70,6 +71,7 @@ pub static PAGES: PageMessages = PageMessages {
     team: self_service::team::TEAM,
     addresses: addresses::ADDRESSES,
     moves: moves::MOVES,
+    tenants: tenants::TENANTS,
     clusters: clusters::CLUSTERS,
     access: access::ACCESS,
     destinations: fleet::destinations::DESTINATIONS,

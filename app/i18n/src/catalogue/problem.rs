@@ -110,6 +110,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         Field::Bulk(BulkField::Concurrency) => text!("At a time", "并发数"),
         Field::Pod(key) => (POD_TEMPLATE.label)(key),
         Field::Security(field) => security::label(field),
+        Field::Tenant(field) => super::tenants::field(field),
         Field::Settings => text!("Settings", "配置项"),
         Field::Metrics => text!("Metrics", "指标"),
         Field::Observers => text!("Observers", "Observer 数量"),

@@ -6,7 +6,7 @@ use strum::IntoStaticStr;
 use crate::ensemble::security::{CertificateSource, Enforcement, Generation, Overlap, SUPER_USER, Security, Tls};
 
 /// The limit on an ensemble's SASL users. Each password is one more Secret that every member mounts.
-pub const MAX_USERS: u16 = 50;
+pub const MAX_USERS: u16 = 100;
 
 /// A validated request. Whatever it leaves out stays as it is, so an empty one finishes an unfinished change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

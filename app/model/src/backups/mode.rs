@@ -61,8 +61,8 @@ pub struct Coverage {
     pub own: Option<BackupMode>,
     /// Whether Menagerie may run commands in the members' pods. `None` until Kubernetes has answered that.
     pub may_read_files: Option<bool>,
-    /// Whether the ensemble is outside Kubernetes, where no role would give access to its files.
-    pub is_by_address: bool,
+    /// Whether it is a tenant or outside Kubernetes, so that no role would give access to its files.
+    pub lacks_pods: bool,
     /// Whether a key encrypts backups. Portable ones can't be encrypted, so Menagerie then never chooses them.
     pub is_encrypted: bool,
 }

@@ -26,6 +26,8 @@ pub enum DriverKind {
     Foreign,
     /// Outside Kubernetes, and known only by its address.
     Address,
+    /// A chroot on a shared ensemble.
+    Tenant,
 }
 
 impl DriverKind {

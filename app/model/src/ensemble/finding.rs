@@ -14,6 +14,7 @@ use crate::{
         operator_problem::OperatorProblem,
         release::{KnownIssue, vulnerabilities},
     },
+    tenants::TenantProblem,
 };
 
 /// A problem detected in an ensemble.
@@ -276,6 +277,9 @@ pub enum Finding {
     /// Menagerie created the ensemble, but its members don't know yet that it has served. If most volumes were lost, an empty ensemble
     /// could replace it.
     Unprotected,
+    Tenant {
+        problem: TenantProblem,
+    },
     /// A Service also selects members of another ensemble, so its clients could reach either.
     ServiceShared {
         service: String,
@@ -445,6 +449,13 @@ impl Finding {
             | Finding::SnapshotsOpen { .. }
             | Finding::ExternalMembers { in_sync: true, .. }
             | Finding::Unprotected => Health::Healthy,
+            Finding::Tenant { problem } => match problem {
+                TenantProblem::HostGone | TenantProblem::HostDown => Health::NoQuorum,
+                TenantProblem::HostAtRisk | TenantProblem::Refused => Health::AtRisk,
+                TenantProblem::ChangeFails(_) => Health::Degraded,
+                TenantProblem::Unchecked => Health::Unknown,
+                TenantProblem::OpenZnodes { .. } => Health::Healthy,
+            },
             Finding::Stopped { .. } => Health::Stopped,
             Finding::Owner { problem, .. } => problem.severity(),
             _ => Health::Degraded,

@@ -221,6 +221,13 @@ impl SecurityState {
         [&self.template].into_iter().chain(self.pods.values())
     }
 
+    /// Returns the newest password of a user that every member accepts.
+    pub fn usable_password(&self, user: &str) -> Option<Generation> {
+        let is_everywhere =
+            |generation: &Generation| self.all().all(|security| security.users.get(user).is_some_and(|known| known.accepts(generation)));
+        self.template.users.get(user)?.all().copied().find(is_everywhere)
+    }
+
     /// Returns whether a change was left unfinished, within a round or between two.
     pub fn is_unfinished(&self) -> bool {
         let target = self.template.completed();

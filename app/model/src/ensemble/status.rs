@@ -17,6 +17,7 @@ use crate::{
         member::SpareVolume,
     },
     kubernetes::object::ObjectRef,
+    tenants::Tenant,
     timestamp::MINUTE,
 };
 
@@ -90,6 +91,9 @@ pub struct EnsembleStatus {
     pub lag: Option<u32>,
     /// `host:port` for clients inside the cluster.
     pub client_endpoint: Option<String>,
+    /// Set for a tenant. It has no members, and its `znodes` and `data_size` are what counts against its quota.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tenant: Option<Arc<Tenant>>,
     /// The last time anything but a counter changed.
     pub changed_at: Timestamp,
     /// When the watch last saw the objects.
@@ -160,6 +164,9 @@ impl EnsembleStatus {
 
     /// Returns the chroot in the connect string of an ensemble outside Kubernetes.
     pub fn chroot(&self) -> Option<&str> {
+        if self.tenant.is_some() {
+            return None;
+        }
         let endpoint = self.client_endpoint.as_deref()?;
         endpoint.find('/').map(|start| &endpoint[start..])
     }

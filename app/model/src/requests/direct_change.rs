@@ -11,6 +11,7 @@ use crate::{
     access::{Rights, Verb},
     audit::AuditAction,
     self_service::policy::{PolicyAction, ProposedChange},
+    tenants::TenantChange,
     znodes::ZnodePath,
 };
 
@@ -26,7 +27,7 @@ pub const MAX_BYTES: usize = 2 << 20;
 pub struct DirectChange {
     /// The ensemble that changes: the target of a restore or a move, or the deleted ensemble that left volumes.
     pub ensemble: EnsembleName,
-    /// `None` if the ensemble no longer existed when the change was requested.
+    /// `None` if the ensemble didn't exist when the change was requested.
     pub ensemble_uid: Option<Uid>,
     pub effect: Effect,
 }
@@ -38,15 +39,30 @@ pub enum Effect {
     /// Writes and deletes znodes: an edit, an undo or an import.
     Znodes(ZnodeEffect),
     /// Restores a backup of `source`.
-    Restore { source: EnsembleName, backup_at: Timestamp },
+    Restore {
+        source: EnsembleName,
+        backup_at: Timestamp,
+    },
     /// Begins a move from `source`, which copies with counters if that was asked for.
-    Move { source: EnsembleName, source_uid: Uid, with_counters: bool },
+    Move {
+        source: EnsembleName,
+        source_uid: Uid,
+        with_counters: bool,
+    },
+    Tenant(TenantChange),
     /// Deletes retained volumes with their data.
-    RemoveVolumes { claims: Vec<Claim> },
+    RemoveVolumes {
+        claims: Vec<Claim>,
+    },
     /// Stops listing StatefulSets as an ensemble.
-    Hide { stateful_sets: Vec<String> },
+    Hide {
+        stateful_sets: Vec<String>,
+    },
     /// Moves the ensemble from one OpenSaola package to another.
-    UpdatePackage { from: String, to: String },
+    UpdatePackage {
+        from: String,
+        to: String,
+    },
 }
 
 /// The extent of a change to znodes.
@@ -72,11 +88,12 @@ pub struct Claim {
 
 impl DirectChange {
     /// Returns the action under which the change is audited when it runs.
-    pub const fn audit_action(&self) -> AuditAction {
+    pub fn audit_action(&self) -> AuditAction {
         match &self.effect {
             Effect::Znodes(znodes) => znodes.action,
             Effect::Restore { .. } => AuditAction::RestoreBackup,
             Effect::Move { .. } => AuditAction::MoveEnsemble,
+            Effect::Tenant(change) => change.into(),
             Effect::RemoveVolumes { .. } => AuditAction::RemoveVolumes,
             Effect::Hide { .. } => AuditAction::HideEnsemble,
             Effect::UpdatePackage { .. } => AuditAction::UpdatePackage,
@@ -89,6 +106,7 @@ impl DirectChange {
             Effect::Znodes(znodes) if znodes.verbs.iter().any(|(verb, _)| *verb == Verb::ZnodeDelete) => Verb::ZnodeDelete,
             Effect::Znodes(_) => Verb::ZnodeWrite,
             Effect::Restore { .. } | Effect::Move { .. } => Verb::Admin,
+            Effect::Tenant(change) => change.verb(),
             Effect::RemoveVolumes { .. } => Verb::Delete,
             Effect::Hide { .. } => Verb::Configure,
             Effect::UpdatePackage { .. } => Verb::Upgrade,
@@ -103,6 +121,7 @@ impl DirectChange {
                     && znodes.verbs.iter().all(|(verb, path)| rights.may_at(*verb, &self.ensemble, path))
             }
             Effect::Restore { source, .. } | Effect::Move { source, .. } => rights.may(Verb::Admin, source),
+            Effect::Tenant(change) => change.administered_host().is_none_or(|host| rights.may(Verb::Admin, host)),
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => true,
         };
         has_other_verbs && rights.may(self.verb(), &self.ensemble)
@@ -118,6 +137,16 @@ impl DirectChange {
     pub fn is_visible(&self, rights: &Rights) -> bool {
         let may_read = self.znode_path().is_none_or(|path| rights.may_at(Verb::ZnodeRead, &self.ensemble, &path));
         self.is_permitted(rights) || (may_read && rights.may(Verb::View, &self.ensemble))
+    }
+}
+
+impl From<&TenantChange> for AuditAction {
+    fn from(change: &TenantChange) -> Self {
+        match change {
+            TenantChange::Create { .. } => Self::CreateTenant,
+            TenantChange::Resize { .. } => Self::ResizeTenant,
+            TenantChange::Delete { .. } => Self::DeleteTenant,
+        }
     }
 }
 
@@ -140,6 +169,9 @@ impl<'a> ProposedChange<'a> {
                 znodes.verbs.iter().map(|(verb, _)| *verb).filter(|verb| *verb != Verb::ZnodeRead).map(action).collect()
             }
             Effect::Restore { .. } | Effect::Move { .. } => vec![PolicyAction::Restore],
+            Effect::Tenant(TenantChange::Create { .. }) => vec![PolicyAction::Create],
+            Effect::Tenant(TenantChange::Resize { .. }) => vec![PolicyAction::Scale],
+            Effect::Tenant(TenantChange::Delete { .. }) => vec![PolicyAction::Delete],
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } => vec![PolicyAction::Delete],
             Effect::UpdatePackage { .. } => vec![PolicyAction::Upgrade],
         };

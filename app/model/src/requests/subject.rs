@@ -9,7 +9,10 @@ use crate::{
     actions::{create::fact::CreateFact, intent::Intent},
     audit::AuditAction,
     plan::{GuardFact, Plan},
-    requests::{bulk::BulkChange, direct_change::DirectChange},
+    requests::{
+        bulk::BulkChange,
+        direct_change::{DirectChange, Effect},
+    },
 };
 
 /// The requested change.
@@ -64,6 +67,9 @@ impl Subject {
     pub fn is_granted(&self, rights: &Rights, verb: Verb) -> bool {
         match self {
             Self::Bulk(bulk) => bulk.is_granted(rights, verb),
+            Self::Direct(DirectChange { ensemble, effect: Effect::Tenant(change), .. }) => {
+                rights.may(verb, ensemble) && change.administered_host().is_none_or(|host| rights.may(verb, host))
+            }
             _ => rights.may_within(verb, &self.scope()),
         }
     }

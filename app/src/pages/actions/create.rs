@@ -26,7 +26,7 @@ use menagerie_view::{
 
 use self::{form::FormFields, sizes::healthy_bar};
 use crate::{
-    components::{Confirming, LargeQuorumBar, PageTitle, PlanForm, PlanView, use_confirming},
+    components::{Confirming, LargeQuorumBar, PageTitle, PlanForm, PlanView, create_kinds, use_confirming},
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_query},
@@ -83,6 +83,7 @@ fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
     view! {
         <div class="view create-page">
             <h1>{text.title}</h1>
+            {create_kinds(false, &page.form.namespace)}
             <FormErrorNote error=form_error/>
             <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::create(&CreateForm::default()).to_string()>

@@ -45,7 +45,7 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
         return Some(help("backups/portable.md#storage", text.set_up_storage));
     }
     if coverage.may_read_files == Some(false)
-        && !coverage.is_by_address
+        && !coverage.lacks_pods
         && (coverage.wants_logs() || (coverage.requested().is_some() && !coverage.kinds().any()))
     {
         return Some(help("backups/exact.md#turn-them-on", text.grant_files));
@@ -81,7 +81,7 @@ fn restorable_times(page: &BackupsPage) -> AnyView {
     ];
     let lines = lines.into_iter().flatten().map(|line| view! { <p class="soft">{line}</p> }).collect_view();
     let href = routes::choose_restore(&page.ensemble, &RestoreChoice::latest()).to_string();
-    let restore = page.can_manage.then(|| view! { <a class="btn primary" href=href>{text.open_restore}</a> });
+    let restore = page.can_restore.then(|| view! { <a class="btn primary" href=href>{text.open_restore}</a> });
     erased(view! { <p class="answer">{answer}</p>{lines}{restore} })
 }
 

@@ -35,7 +35,7 @@ fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
     let file = routes::backup(&page.ensemble, backup.at).to_string();
     let at = backup.at;
     let now = page.read_at;
-    let actions = (page.can_manage && backup.state == BackupState::Done).then(|| {
+    let actions = (page.can_restore && backup.state == BackupState::Done).then(|| {
         view! {
             <span class="row">
                 {restore_link(page, at)}

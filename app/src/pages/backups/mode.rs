@@ -23,7 +23,7 @@ pub fn render_mode_form(name: &EnsembleName, coverage: &Coverage) -> AnyView {
         }
     };
     // Logs can't be shipped from outside Kubernetes.
-    let is_offered = |mode: &Option<BackupMode>| !coverage.is_by_address || *mode != Some(BackupMode::Continuous) || *mode == coverage.own;
+    let is_offered = |mode: &Option<BackupMode>| !coverage.lacks_pods || *mode != Some(BackupMode::Continuous) || *mode == coverage.own;
     let choices = [None].into_iter().chain(BackupMode::ALL.map(Some)).filter(is_offered).map(choice).collect_view();
     let action = routes::backup_mode(name).to_string();
     let policy = routes::policy(&Scope::Namespace(name.cluster.clone(), name.namespace.clone())).to_string();

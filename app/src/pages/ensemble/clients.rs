@@ -99,7 +99,7 @@ impl Live {
 fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: EnsembleName) -> impl IntoView {
     let text = &messages().clients;
     let filter = list_filter(routes::clients(&name), list, text.filter);
-    let writes = (!name.is_by_address()).then(|| routes::writes(&name, &Default::default()).to_string());
+    let writes = name.has_pods().then(|| routes::writes(&name, &Default::default()).to_string());
     let writes = move || writes.clone().map(|href| view! { <a class="btn s" href=href>{messages().writes.open}</a> });
     let live = Live::start(name, query, load);
     let has_scripts = RwSignal::new(false);

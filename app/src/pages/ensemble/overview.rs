@@ -10,6 +10,7 @@ mod member_menu;
 mod members;
 mod spare_volumes;
 mod tabs;
+mod tenant;
 mod verdict;
 mod waiting;
 
@@ -31,7 +32,7 @@ use self::{
     waiting::WaitingRequests,
 };
 use crate::{
-    adaptations::reactive,
+    adaptations::{erased, reactive},
     components::{Forbidden, LogLine, OperationBadge, OverviewCharts, PageTitle},
     i18n::messages,
     server_fns,
@@ -63,7 +64,7 @@ pub fn Ensemble() -> impl IntoView {
 fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let name = page.status.name.clone();
     let cluster = name.cluster.clone();
-    let has_objects = !name.is_by_address();
+    let has_objects = name.has_pods();
     let state = frame.follow(page);
     let forbidden = Memo::new(move |_| state.with(|page| page.forbidden.clone()));
     view! {
@@ -72,11 +73,7 @@ fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
             <WaitingRequests state/>
             <Verdict state/>
             <Findings state/>
-            <CrashLog state/>
-            <Members state/>
-            <SpareVolumes state/>
-            <OverviewCharts name/>
-            <Connect state/>
+            {if name.is_tenant() { tenant::render_tenant(state) } else { erased(view! { <CrashLog state/><Members state/><SpareVolumes state/><OverviewCharts name/><Connect state/> }) }}
             <div class:two=has_objects>
                 {has_objects.then(|| view! {
                     <div class="stack gap">

@@ -45,6 +45,7 @@ fn body(page: &SettingsPage) -> AnyView {
             <div class="stack gap">
                 {section(page, "zookeeper", text.zookeeper, ActionKind::Configure, settings)}
                 {section(page, "security", text.security, ActionKind::Security, security)}
+                {page.can_share.then(|| sharing(page))}
             </div>
             <div class="stack gap">
                 {section(page, "pod-template", messages().pod_template.title, ActionKind::PodTemplate, pod_template)}
@@ -52,6 +53,13 @@ fn body(page: &SettingsPage) -> AnyView {
             </div>
         </div>
     })
+}
+
+fn sharing(page: &SettingsPage) -> AnyView {
+    let text = &messages().tenants;
+    let href = routes::tenants::sharing(&page.name, &Default::default()).to_string();
+    let end = move || view! { <a class="btn s" href=href.clone()><Icon name=IconName::Edit/>{text.open_sharing}</a> };
+    erased(view! { <Panel id="sharing" title=text.sharing end><p class="body soft">{text.sharing_intro}</p></Panel> })
 }
 
 /// A blocked button still leads to its page, which gives the reason and the way forward.

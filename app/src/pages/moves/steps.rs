@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::moves::{Move, MoveControl, MoveStage, TimedCopy};
 use menagerie_routes as routes;
-use menagerie_view::moves::{Connected, MoveStatus};
+use menagerie_view::moves::MoveStatus;
 
 use crate::{
     adaptations::erased,

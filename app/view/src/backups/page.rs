@@ -31,6 +31,9 @@ pub struct BackupsPage {
     pub restores: Vec<(Restore, Option<String>)>,
     /// Whether the viewer can create, download and restore backups.
     pub can_manage: bool,
+    /// Whether the viewer can download backups, and bring their znodes back.
+    #[serde(default)]
+    pub can_restore: bool,
     /// Possible restore targets: ensembles that appear empty and that the viewer administers.
     pub targets: Vec<String>,
     /// Whether a member may be able to write a snapshot.

@@ -121,6 +121,7 @@ mod tests {
             rehearsals: Default::default(),
             restores: Vec::new(),
             can_manage: false,
+            can_restore: false,
             targets: Vec::new(),
             has_snapshots: false,
             earlier: 0,

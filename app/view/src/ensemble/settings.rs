@@ -28,5 +28,8 @@ pub struct SettingsPage {
     /// `None` if Menagerie doesn't manage it.
     pub security: Result<Option<SecurityOverview>, AppError>,
     pub buttons: Vec<ActionButton>,
+    /// Whether the viewer can let it take tenants.
+    #[serde(default)]
+    pub can_share: bool,
     pub now: Timestamp,
 }

@@ -97,8 +97,9 @@ impl SearchHit {
     /// Returns whether a user who can see the result's ensemble may also open the result.
     pub fn is_permitted(&self, rights: &Rights) -> bool {
         match self {
-            Self::Action { ensemble, .. } if ensemble.is_by_address() => false,
-            Self::Subpage { ensemble, page } if ensemble.is_by_address() && page.needs_kubernetes() => false,
+            Self::Action { ensemble, .. } if !ensemble.has_pods() => false,
+            Self::Subpage { ensemble, page } if !ensemble.has_pods() && page.needs_kubernetes() => false,
+            Self::Subpage { ensemble, page: Subpage::Move | Subpage::History } if ensemble.is_tenant() => false,
             Self::Action { ensemble, action } => rights.may(action.descriptor().verb, ensemble),
             Self::Page { page, cluster } => page.is_permitted(rights, cluster),
             Self::Subpage { ensemble, page } => rights.may(page.verb(), ensemble),
@@ -121,6 +122,7 @@ pub enum GlobalPage {
     Requests,
     Operations,
     Create,
+    NewTenant,
     Bulk,
     Settings,
     Teams,
@@ -158,7 +160,7 @@ impl GlobalPage {
             Self::Users | Self::Oidc | Self::Credentials | Self::Onboarding | Self::NewPolicy => rights.may_somewhere(Verb::Admin),
             Self::Audit => rights.may_somewhere(Verb::AuditRead),
             Self::Receivers => rights.may_somewhere(Verb::Configure),
-            Self::Create => rights.may_somewhere(Verb::Create),
+            Self::Create | Self::NewTenant => rights.may_somewhere(Verb::Create),
             Self::Bulk => rights.may_somewhere(Verb::Restart),
             _ => true,
         }
@@ -182,6 +184,7 @@ pub enum Subpage {
     Operations,
     Audit,
     Settings,
+    Sharing,
     Usage,
     Find,
     Compare,
@@ -195,7 +198,7 @@ impl Subpage {
     pub const ALL: &[Self] = Self::VARIANTS;
 
     const fn needs_kubernetes(self) -> bool {
-        matches!(self, Self::Logs | Self::Writes | Self::Operations | Self::Settings | Self::Manifest | Self::Package)
+        matches!(self, Self::Logs | Self::Writes | Self::Operations | Self::Settings | Self::Sharing | Self::Manifest | Self::Package)
     }
 
     const fn verb(self) -> Verb {
@@ -214,7 +217,7 @@ impl Subpage {
             Self::Import => Verb::ZnodeWrite,
             Self::StatusLinks => Verb::Configure,
             Self::Package => Verb::Upgrade,
-            Self::Move => Verb::Admin,
+            Self::Move | Self::Sharing => Verb::Admin,
         }
     }
 }

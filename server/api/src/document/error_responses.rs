@@ -14,6 +14,7 @@ use menagerie_model::{
         policy::{PolicyAction, PolicyCheck, PolicyFact},
         request_state::{ApprovalRefusal, RequestState},
     },
+    tenants::TenantBlocker,
     znodes::{AclPermission, PathError, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_wire::Problem;
@@ -52,6 +53,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
             || path.contains("/rehearsal");
     let is_package = path.contains("/clusters/{cluster}/packages") || is_operator;
     let is_update = path.ends_with("/package");
+    let is_tenant = path.contains("/tenant") || path.ends_with("/sharing");
     let is_request = path.contains("/requests/{id}");
     let is_object = path.contains("/objects/");
     let reads_object = path.ends_with("/manifest") || path.contains("/logs");
@@ -60,6 +62,8 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "Invalid" | "Changed" | "NoPackage" if path.contains("/cluster-connections/") => true,
         "Invalid" | "Changed" | "NoEnsemble" if path.contains("/addresses/") => true,
         "Invalid" | "Changed" | "NoGrant" if path.ends_with("/allowed-addresses") && (is_post || is_delete) => true,
+        "TenantConflict" => is_tenant && (is_post || path.ends_with("/sharing")),
+        "Conflict" if is_tenant => false,
         "OutsideKubernetes" => reads_object,
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
         "NoEnsemble" if path.ends_with("/bulk-changes") => true,
@@ -221,6 +225,12 @@ pub(super) fn all() -> Vec<ErrorResponse> {
                 AppError::MoveBlocked { blocker: MoveBlocker::TargetNotEmpty },
                 AppError::Blocked { fact: Box::new(GuardFact::StateUnknown) },
             ]),
+        ),
+        response(
+            "TenantConflict",
+            409,
+            "The ensemble can't be shared, or the tenant can't be created or changed.",
+            with_policy(vec![AppError::TenantBlocked { blocker: TenantBlocker::NoSpareLogin }]),
         ),
         response(
             "LastAdministrator",

@@ -13,7 +13,7 @@ use crate::{
     wait::wait,
 };
 
-pub(super) struct Submitter<'a> {
+pub(crate) struct Submitter<'a> {
     pub client: &'a ApiClient,
     pub output: Output,
     pub is_dry_run: bool,

@@ -5,11 +5,12 @@ use std::fmt;
 use menagerie_model::access::Scope;
 use menagerie_wire::{
     Policy, PolicyPreview, SavePolicy, StoredPolicy,
-    declared::{Backups, Binding, DeclaredMove, Ensemble, EnsembleAddress, Receiver, Schedule},
+    declared::{Backups, Binding, DeclaredMove, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress, Receiver, Schedule},
 };
 use serde::Serialize;
 
-use super::{File, address, backups, binding, ensemble, moves, receiver, schedule};
+use super::{File, address, backups, binding, ensemble, moves, receiver, schedule, tenants};
+use crate::tenants::full_name;
 use crate::{Failure, Output, client::ApiClient};
 
 /// The input and the options of one run.
@@ -26,7 +27,9 @@ impl Context<'_> {
     /// Fails unless the files create this ensemble, which the server doesn't have.
     pub fn require_declared(&self, name: &str) -> Result<()> {
         let declares = |file: &File| {
-            file.content.ensembles.iter().any(|entry| entry.name == name) || file.content.addresses.iter().any(|entry| entry.name == name)
+            file.content.tenants.iter().any(|entry| full_name(&entry.name).is_ok_and(|tenant| tenant == name))
+                || file.content.ensembles.iter().any(|entry| entry.name == name)
+                || file.content.addresses.iter().any(|entry| entry.name == name)
         };
         let is_declared = self.files.iter().any(declares);
         if is_declared { Ok(()) } else { Err(EntryError::new("ensemble", format!("there is no ensemble {name}"))) }
@@ -47,6 +50,8 @@ enum Item<'a> {
     Receiver(&'a Receiver),
     Ensemble(&'a Ensemble),
     Address(&'a EnsembleAddress),
+    Sharing(&'a DeclaredSharing),
+    Tenant(&'a DeclaredTenant),
     Backups(&'a Backups),
     Schedule(&'a Schedule),
     Move(&'a DeclaredMove),
@@ -70,6 +75,8 @@ impl<'a> Entry<'a> {
         add("receivers", |file| file.content.receivers.iter().map(Item::Receiver).collect());
         add("ensembles", |file| file.content.ensembles.iter().map(Item::Ensemble).collect());
         add("addresses", |file| file.content.addresses.iter().map(Item::Address).collect());
+        add("shared", |file| file.content.shared.iter().map(Item::Sharing).collect());
+        add("tenants", |file| file.content.tenants.iter().map(Item::Tenant).collect());
         add("backups", |file| file.content.backups.iter().map(Item::Backups).collect());
         add("schedules", |file| file.content.schedules.iter().map(Item::Schedule).collect());
         add("moves", |file| file.content.moves.iter().map(Item::Move).collect());
@@ -93,6 +100,8 @@ impl<'a> Entry<'a> {
             Item::Receiver(receiver) => receiver::plan(cx.client, self.file, receiver).await,
             Item::Ensemble(ensemble) => ensemble::plan(cx, ensemble).await,
             Item::Address(address) => address::plan(cx.client, self.file, address).await,
+            Item::Sharing(shared) => tenants::plan_sharing(cx, shared).await,
+            Item::Tenant(tenant) => tenants::plan(cx, tenant).await,
             Item::Backups(backups) => backups::plan(cx, backups).await,
             Item::Schedule(schedule) => schedule::plan(cx, schedule).await,
             Item::Move(declared) => moves::plan(cx, declared).await,
@@ -107,6 +116,8 @@ impl<'a> Entry<'a> {
             Item::Binding(binding) if differs => binding::apply(cx.client, binding).await,
             Item::Receiver(receiver) if differs => receiver::apply(cx.client, self.file, receiver).await,
             Item::Address(address) if differs => address::apply(cx.client, self.file, address).await,
+            Item::Sharing(shared) if differs => tenants::apply_sharing(cx, shared).await,
+            Item::Tenant(tenant) if differs => tenants::apply(cx, tenant).await,
             Item::Backups(backups) if differs => backups::apply(cx, backups).await,
             Item::Schedule(schedule) if differs => schedule::apply(cx, schedule).await,
             Item::Move(declared) if differs => moves::apply(cx, declared).await,
@@ -129,6 +140,8 @@ impl fmt::Display for Entry<'_> {
             Item::Receiver(receiver) => write!(f, "receiver {}", receiver.name.trim()),
             Item::Ensemble(ensemble) => write!(f, "ensemble {}", ensemble.name),
             Item::Address(address) => write!(f, "address {}", address.name),
+            Item::Sharing(shared) => write!(f, "shared {}", shared.ensemble),
+            Item::Tenant(tenant) => write!(f, "tenant {}", full_name(&tenant.name).unwrap_or_else(|_| tenant.name.clone())),
             Item::Backups(backups) => write!(f, "backups {}", backups.ensemble),
             Item::Move(declared) => write!(f, "move {}", declared.ensemble),
             Item::Schedule(schedule) => write!(f, "schedule {}", schedule.ensemble),

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, ValueEnum};
-use menagerie_model::{access::Scope, addresses::BY_ADDRESS, backups::mode};
+use menagerie_model::{EnsembleName, access::Scope, backups::mode, tenants::default_chroot};
 use menagerie_wire::{
     self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
-    declared::{Backups, Binding, Declarations, Ensemble, EnsembleAddress, OnCreate, Receiver, Schedule},
+    declared::{Backups, Binding, Declarations, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress, OnCreate, Receiver, Schedule},
 };
 use serde::Deserialize;
 use serde_json::json;
@@ -18,6 +18,7 @@ use crate::{
     progress,
     run::{ensemble_path, fetch_all, print},
     table::full_name,
+    tenants::fetch_sharing,
 };
 
 #[derive(Args, Debug)]
@@ -37,6 +38,8 @@ enum Kind {
     Receivers,
     Ensembles,
     Addresses,
+    Shared,
+    Tenants,
     Backups,
     Schedules,
 }
@@ -59,6 +62,8 @@ impl Get {
                 Kind::Receivers => self.receivers(client).await.map(|items| file.receivers = items),
                 Kind::Ensembles => self.ensembles(client).await.map(|items| file.ensembles = items),
                 Kind::Addresses => self.addresses(client).await.map(|items| file.addresses = items),
+                Kind::Shared => self.shared(client).await.map(|items| file.shared = items),
+                Kind::Tenants => self.tenants(client).await.map(|items| file.tenants = items),
                 Kind::Backups => self.backups(client).await.map(|items| file.backups = items),
                 Kind::Schedules => self.schedules(client).await.map(|items| file.schedules = items),
             };
@@ -108,7 +113,9 @@ impl Get {
 
     async fn ensembles(&self, client: &ApiClient) -> Result<Vec<Ensemble>, Failure> {
         let mut ensembles = Vec::new();
-        for (name, row) in self.rows(client).await?.into_iter().filter(|(_, row)| row.cluster != BY_ADDRESS) {
+        for (name, row) in
+            self.rows(client).await?.into_iter().filter(|(_, row)| EnsembleName::new(&row.cluster, &row.namespace, &row.name).has_pods())
+        {
             let mut template: PodTemplate = client.get(&ensemble_path(&name, &["pod-template"])?, &[]).await?;
             template.items.retain(|field| field.refused.is_none());
             let settings: Settings = client.get(&ensemble_path(&name, &["settings"])?, &[]).await?;
@@ -142,6 +149,37 @@ impl Get {
             credentials: Vec::new(),
         };
         Ok(stored.into_iter().filter(|address| self.includes(&address.ensemble)).map(declare).collect())
+    }
+
+    async fn shared(&self, client: &ApiClient) -> Result<Vec<DeclaredSharing>, Failure> {
+        // An older server doesn't have this endpoint.
+        let offers = none_if("no_page", fetch_all::<wire::SharedEnsemble>(client, &["shared-ensembles"], &[]).await)?.unwrap_or_default();
+        let mut shared = Vec::new();
+        for ensemble in offers.into_iter().map(|offer| offer.ensemble).filter(|ensemble| self.includes(ensemble)) {
+            // A team can be offered an ensemble that it can't see.
+            let Some(terms) = none_if("no_ensemble", fetch_sharing(client, &ensemble).await)?.and_then(|sharing| sharing.body.terms) else {
+                continue;
+            };
+            let wire::SharingTerms { teams, default_znodes, default_bytes, max_znodes, max_bytes, spare_logins } = terms;
+            shared.push(DeclaredSharing { ensemble, teams, default_znodes, default_bytes, max_znodes, max_bytes, spare_logins });
+        }
+        Ok(shared)
+    }
+
+    async fn tenants(&self, client: &ApiClient) -> Result<Vec<DeclaredTenant>, Failure> {
+        // An older server doesn't have this endpoint.
+        let stored = none_if("no_page", fetch_all::<wire::Tenant>(client, &["tenants"], &[]).await)?.unwrap_or_default();
+        let declare = |wire::Tenant { ensemble, shared_ensemble, chroot, quota, .. }| {
+            let is_default = matches!(ensemble.parse(), Ok(Scope::Ensemble(name)) if default_chroot(&name).as_str() == chroot);
+            DeclaredTenant {
+                name: ensemble,
+                shared_ensemble,
+                znodes: Some(quota.znodes),
+                bytes: Some(quota.bytes),
+                path: (!is_default).then_some(chroot),
+            }
+        };
+        Ok(stored.into_iter().filter(|tenant| self.includes(&tenant.ensemble)).map(declare).collect())
     }
 
     async fn backups(&self, client: &ApiClient) -> Result<Vec<Backups>, Failure> {

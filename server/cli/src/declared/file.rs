@@ -26,10 +26,12 @@ impl File {
         let mut file = Self { path: path.to_owned(), content: Declarations::default(), outline: Outline::new(text) };
         let documents: Vec<Declarations> =
             serde_saphyr::from_str_multiple::<Declarations, _>(text).map_err(|error| file.describe(error.without_snippet()))?;
-        for Declarations { policies, bindings, receivers, ensembles, addresses, backups, schedules, moves } in documents {
+        for Declarations { policies, bindings, receivers, ensembles, addresses, backups, schedules, moves, shared, tenants } in documents {
             file.content.policies.extend(policies);
             file.content.addresses.extend(addresses);
             file.content.moves.extend(moves);
+            file.content.shared.extend(shared);
+            file.content.tenants.extend(tenants);
             file.content.bindings.extend(bindings);
             file.content.receivers.extend(receivers);
             file.content.ensembles.extend(ensembles);

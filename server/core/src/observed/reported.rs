@@ -2,7 +2,9 @@
 
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Uid, Votes,
+    ensemble::explanation::Clue,
     ensemble::{agreement::Difference, client_problem::ClientReport, member::PeerType},
+    tenants::{TenantProblem, TenantQuota},
 };
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +19,19 @@ pub struct ReportedConfig {
     pub listed_ensemble: Option<String>,
     /// The results of the survey of the clients.
     pub clients: Vec<ClientReport>,
+    /// `None` for an ensemble, and before a tenant's first check.
+    pub tenant: Option<TenantReport>,
+}
+
+/// What a session with a tenant's login has found.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TenantReport {
+    /// Why the last check couldn't read the chroot.
+    pub access: Option<TenantProblem>,
+    pub used: Option<TenantQuota>,
+    /// The number of znodes that everyone may write, and the first of them.
+    pub open_count: u64,
+    pub open_znodes: Vec<Clue>,
 }
 
 impl ReportedConfig {

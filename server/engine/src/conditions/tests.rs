@@ -45,6 +45,7 @@ pub fn snapshot() -> Snapshot {
         lag: None,
         spare_volumes: vec![],
         deployer: None,
+        tenant: None,
         client_endpoint: None,
         changed_at: NOW,
         seen_at: NOW,
@@ -124,6 +125,7 @@ fn observed(status: &EnsembleStatus) -> ObservedEnsemble {
         formed: None,
         super_secret: None,
         addresses: None,
+        tenant: None,
         events: vec![],
         seen_at: NOW,
     }

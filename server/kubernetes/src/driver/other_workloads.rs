@@ -4,14 +4,13 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Service};
-use menagerie_core::observed::{HostNames, ObservedEnsemble, ObservedMember, Startup};
+use menagerie_core::observed::{HostNames, ObservedEnsemble, ObservedMember};
 use menagerie_model::{
     EnsembleName, MyId, Timestamp,
     ensemble::{
-        driver::{DriverKind, Layer, Membership, ScalingMethod},
+        driver::{DriverKind, Layer},
         member::PeerType,
     },
-    kubernetes::{node::PodRequirements, update_strategy::UpdateStrategy},
 };
 
 use super::{

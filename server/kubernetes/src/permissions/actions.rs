@@ -310,7 +310,7 @@ pub const fn restart_permissions(method: RestartBy, driver: DriverKind) -> &'sta
         (RestartBy::Annotation, DriverKind::OpenSaola) => PATCH_MIDDLEWARE,
         (RestartBy::Owner, DriverKind::StatefulSet | DriverKind::Stackable) => TRIGGER,
         // Blocked by another guard.
-        (RestartBy::Owner, DriverKind::Foreign | DriverKind::Address) | (RestartBy::Annotation, _) => &[],
+        (RestartBy::Owner, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) | (RestartBy::Annotation, _) => &[],
     }
 }
 
@@ -349,7 +349,7 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Scale, DriverKind::Pravega) => SCALE_PRAVEGA,
         (ActionKind::Scale, DriverKind::Stackable) => SCALE_STACKABLE,
         (ActionKind::Scale, DriverKind::OpenSaola) => SCALE_OPEN_SAOLA,
-        (ActionKind::Scale, DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address) => SCALE,
+        (ActionKind::Scale, DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => SCALE,
         (ActionKind::Create, DriverKind::Pravega) => CREATE_PRAVEGA,
         (ActionKind::Create, DriverKind::OpenSaola) => CREATE_OPEN_SAOLA,
         (ActionKind::Create, DriverKind::Stackable) => CREATE_STACKABLE,
@@ -357,7 +357,7 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Delete, DriverKind::Pravega) => DELETE_PRAVEGA,
         (ActionKind::Delete, DriverKind::Stackable) => DELETE_STACKABLE,
         (ActionKind::Delete, DriverKind::OpenSaola) => DELETE_OPEN_SAOLA,
-        (ActionKind::Delete, DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address) => DELETE,
+        (ActionKind::Delete, DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => DELETE,
         (ActionKind::Upgrade, DriverKind::Pravega) => UPGRADE_PRAVEGA,
         (ActionKind::Upgrade, DriverKind::StatefulSet) => UPGRADE,
         (ActionKind::Upgrade, DriverKind::OpenSaola) => PATCH_MIDDLEWARE,
@@ -367,7 +367,7 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Repair, DriverKind::OpenSaola) => REPAIR_OPEN_SAOLA,
         (ActionKind::Repair, _) => &[],
         (ActionKind::Replace, DriverKind::StatefulSet) => REPLACE,
-        (ActionKind::Replace, DriverKind::Foreign | DriverKind::Address) => &[],
+        (ActionKind::Replace, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => &[],
         (ActionKind::Replace, _) => REPLACE_BY_OWNER,
         (ActionKind::ExpandVolumes, _) => EXPAND_VOLUMES,
         (ActionKind::Restore, DriverKind::StatefulSet) => RESTORE,
@@ -389,8 +389,8 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::PodTemplate, DriverKind::OpenSaola) => POD_TEMPLATE_OPEN_SAOLA,
         (ActionKind::PodTemplate, DriverKind::StatefulSet) => POD_TEMPLATE,
         // Blocked by another guard.
-        (ActionKind::PodTemplate, DriverKind::Foreign | DriverKind::Address) => &[],
-        (ActionKind::Configure, DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address) => &[],
+        (ActionKind::PodTemplate, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => &[],
+        (ActionKind::Configure, DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => &[],
     }
 }
 

@@ -34,6 +34,12 @@ pub(super) fn internal_secret(ensemble: &str, generation: Generation) -> String 
     format!("{ensemble}-sasl-{}", generation.0)
 }
 
+/// Returns the file with which a Java client signs in.
+pub(crate) fn jaas_config(login: &str, password: &str) -> String {
+    let module = "org.apache.zookeeper.server.auth.DigestLoginModule";
+    format!("Client {{\n  {module} required username=\"{login}\" password=\"{password}\";\n}};\n")
+}
+
 pub(super) fn certificate_resource() -> ApiResource {
     ApiResource::from_gvk(&GroupVersionKind::gvk(CERT_MANAGER, "v1", "Certificate"))
 }
@@ -111,8 +117,7 @@ impl Dependency {
                 let login = generation.login(user);
                 let password = secret::generate_password();
                 let password = password.expose_secret();
-                let module = "org.apache.zookeeper.server.auth.DigestLoginModule";
-                let jaas = format!("Client {{\n  {module} required username=\"{login}\" password=\"{password}\";\n}};\n");
+                let jaas = jaas_config(&login, password);
                 json!({"immutable": true, "stringData": {"username": login, PASSWORD_KEY: password, "jaas.conf": jaas}})
             }
             Self::SuperPassword(_) => secret::body(&secret::generate_password()),

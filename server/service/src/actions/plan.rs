@@ -40,7 +40,7 @@ use tokio::time::timeout;
 
 use self::inputs::PlanInputs;
 use super::ActionService;
-use crate::{OpenOperations, lookup::require_kubernetes};
+use crate::{OpenOperations, lookup::require_pods};
 
 pub(super) use dry_run::dry_run_guard;
 
@@ -50,7 +50,7 @@ impl ActionService {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
     pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
         self.authorize_intent(cx, name, intent)?;
-        require_kubernetes(&name.cluster)?;
+        require_pods(name)?;
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;

@@ -49,7 +49,7 @@ impl SubtreeFile {
 }
 
 impl BackupService {
-    /// Returns a backed-up subtree as JSON lines, to be imported into `target`. That ignores ACLs, so it is audited and for administrators.
+    /// Returns a backed-up subtree as JSON lines, to be imported into `target`. That ignores ACLs, so it is audited, and takes the right to download it.
     pub async fn read_backed_up_subtree(&self, cx: &RequestContext, target: &EnsembleName, query: &BringBackQuery) -> Result<String> {
         in_time(Box::pin(self.read_subtree(cx, target, query))).await
     }
@@ -60,7 +60,7 @@ impl BackupService {
             Ok(Scope::Ensemble(source)) => source,
             _ => return Err(blocked(BackupBlocker::NoBackup)),
         };
-        cx.authorize(Verb::Admin, &source)?;
+        super::authorize_reading(cx, &source)?;
         let root = parse_path(&query.path)?;
         let missing_ancestors = if query.to.trim().is_empty() { self.missing_ancestors(cx, target, &root).await? } else { Vec::new() };
         let at: String = query.at.chars().take(MAX_AUDITED_CHARS).collect();

@@ -37,7 +37,7 @@ enum Moment {
 impl BackupService {
     /// Returns where a restore is previewed. It changes nothing, and each preview authorizes its own target again.
     pub async fn choose_restore(&self, cx: &RequestContext, name: &EnsembleName, choice: &RestoreChoice) -> Result<RestorePreview> {
-        cx.authorize(Verb::Admin, name)?;
+        super::authorize_reading(cx, name)?;
         let target = match choice.target.trim().parse() {
             _ if choice.target.trim().is_empty() => name.clone(),
             Ok(Scope::Ensemble(target)) => target,
@@ -52,7 +52,9 @@ impl BackupService {
             replace: true,
             ..BringBackQuery::default()
         };
-        let can_fill = path.is_none() && (target != *name || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
+        // A tenant's count has none of ZooKeeper's own znodes.
+        let is_empty = status.tenant.is_none() && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
+        let can_fill = path.is_none() && (target != *name || is_empty);
         if let Some(zxid) = Zxid::parse_hex(&choice.point.to_ascii_lowercase()) {
             subtree.at = zxid.to_string();
             subtree.backup.clone_from(&choice.backup);

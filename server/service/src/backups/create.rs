@@ -69,6 +69,11 @@ impl BackupService {
     ///
     /// Doesn't wait for a running backup, which may be the one that a killed engine has left.
     pub async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup> {
+        self.save_export(name, Export::new(name.clone())).await
+    }
+
+    /// Like [`Self::back_up_for_operation`], with the znodes of `export`.
+    pub(crate) async fn save_export(&self, name: &EnsembleName, export: Export) -> Result<Backup> {
         let uid = self.status_of(name)?.uid.clone();
         let claim = loop {
             let at = self.clock.now().floor_to_second();
@@ -79,7 +84,7 @@ impl BackupService {
             }
             tokio::time::sleep(Duration::from_secs(1)).await;
         };
-        self.create_backup(&claim).await?;
+        self.write_backup(&claim, export).await?;
         self.store.backups(name).await?.into_iter().find(|backup| backup.at == claim.at).ok_or_else(|| blocked(BackupBlocker::NoBackup))
     }
 
@@ -92,7 +97,10 @@ impl BackupService {
     }
 
     async fn create_backup(&self, claim: &BackupClaim) -> Result<()> {
-        let export = Export::new(claim.name.clone());
+        self.write_backup(claim, Export::new(claim.name.clone())).await
+    }
+
+    async fn write_backup(&self, claim: &BackupClaim, export: Export) -> Result<()> {
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let mut writer =
             BackupWriter { services: self, claim, export, encoder, backup: Backup::started(claim.at), reported_at: Instant::now() };

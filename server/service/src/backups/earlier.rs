@@ -180,7 +180,7 @@ impl BackupService {
     }
 
     fn knows_ensembles_of(&self, name: &EnsembleName) -> bool {
-        if name.is_by_address() {
+        if !name.has_pods() {
             return self.state.is_listed(&name.cluster);
         }
         self.clusters.find(&name.cluster).is_none_or(|cluster| !self.is_pending(&cluster))

@@ -76,25 +76,41 @@ impl BackupService {
         }
         let config = &self.config.backup;
         let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
-        let exact = covers(&config.exact.ensembles) && !name.is_by_address();
+        let exact = covers(&config.exact.ensembles) && name.has_pods();
         let is_fixed = !covers(&config.allow_modes);
         let modes = if is_fixed { Arc::default() } else { self.backups.cache.modes.borrow().clone() };
         let scopes = if modes.policies.is_empty() { Vec::new() } else { enclosing_scopes(&Scope::Ensemble(name.clone())) };
         let policies = scopes.into_iter().filter_map(|scope| modes.policies.get(&scope).map(|mode| (scope, *mode)));
         Coverage {
             has_storage: true,
-            configured: BackupKinds { portable: covers(&config.ensembles), exact, logs: exact && covers(&config.exact.ship_logs) },
+            configured: BackupKinds {
+                portable: covers(&config.ensembles) || self.follows_host(name),
+                exact,
+                logs: exact && covers(&config.exact.ship_logs),
+            },
             is_fixed,
             policy: policies.max_by_key(|(_, mode)| *mode),
             own: modes.ensembles.get(name).copied(),
             may_read_files: self.may_read_files(name),
-            is_by_address: name.is_by_address(),
+            lacks_pods: !name.has_pods(),
             is_encrypted: config.exact.has_key(),
         }
     }
 
+    /// Returns whether this is a tenant that gets backups because its shared ensemble does. If those are all encrypted, it gets none.
+    fn follows_host(&self, name: &EnsembleName) -> bool {
+        let Some(host) = self.tenant_of(name).map(|tenant| self.coverage(&tenant.host)) else { return false };
+        host.kinds().portable || (host.kinds().exact && !host.is_encrypted)
+    }
+
+    /// Returns whether a portable backup may be stored on request, although none may be scheduled.
+    pub(crate) fn can_save(&self, name: &EnsembleName) -> bool {
+        let coverage = self.coverage(name);
+        coverage.has_storage && (coverage.kinds().portable || !coverage.is_encrypted)
+    }
+
     pub(super) fn may_read_files(&self, name: &EnsembleName) -> Option<bool> {
-        if name.is_by_address() {
+        if !name.has_pods() {
             return Some(false);
         }
         let cluster = self.clusters.find(&name.cluster)?;

@@ -3,7 +3,8 @@
 use menagerie_model::{
     EnsembleName, EnsembleStatus,
     access::{Rights, Scheme},
-    ensemble::security::{Generation, Security, SecurityState, TLS_PORT, tls_service},
+    ensemble::security::{Security, SecurityState, TLS_PORT, tls_service},
+    tenants::is_tenant_user,
 };
 use menagerie_view::ensemble::connect::{Authentication, ClientAccess, OwnTls, member_connect_string};
 
@@ -40,10 +41,8 @@ impl EnsembleService {
 
     /// Recommends what Menagerie has set up, as soon as every member offers it.
     fn with_own_security(&self, name: &EnsembleName, state: &SecurityState, mut access: ClientAccess) -> ClientAccess {
-        for (user, passwords) in &state.template.users {
-            let is_everywhere =
-                |generation: &&Generation| state.all().all(|security| security.passwords().any(|known| known == (user, **generation)));
-            access.user_secrets.extend(passwords.all().find(is_everywhere).map(|generation| generation.secret(&name.name, user)));
+        for user in state.template.users.keys().filter(|user| !is_tenant_user(user)) {
+            access.user_secrets.extend(state.usable_password(user).map(|generation| generation.secret(&name.name, user)));
         }
         if !access.user_secrets.is_empty() {
             access.authentication = Authentication::Sasl;

@@ -5,11 +5,13 @@
 //! - Each list is fetched at most once a second per ensemble.
 //! - A request looks up at most 200 uncached pods.
 //! - A count is right or unknown, and covers only the paths that the viewer may read.
+//! - A tenant gets only its own sessions, and no figure of the whole ensemble.
 
 mod cache;
 mod connected;
 mod counters;
 mod owners;
+mod readable;
 mod reading;
 mod source;
 pub mod survey;
@@ -32,7 +34,7 @@ use menagerie_view::ensemble::{
     client::{ClientSession, Clients},
     client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
 };
-use menagerie_zookeeper::clients::{PathsBySession, SessionPaths};
+use menagerie_zookeeper::clients::PathsBySession;
 use parking_lot::Mutex;
 use tokio::time::timeout;
 use tracing::{Instrument, info};
@@ -40,14 +42,13 @@ use tracing::{Instrument, info};
 use self::{
     cache::FetchCache,
     counters::Counters,
+    readable::Readable,
     reading::Reading,
     survey::Suspects,
     watches::{MemberWatches, RequestedCount},
 };
 use super::EnsembleService;
 
-/// The maximum number of ephemeral znodes listed per session.
-const MAX_ZNODES_PER_SESSION: usize = 1_000;
 const MAX_PATHS: usize = 10;
 /// The maximum age of a cached list.
 const MAX_AGE: Duration = Duration::from_secs(2);
@@ -88,46 +89,10 @@ const fn accepted_age(is_refresh: bool) -> Duration {
     if is_refresh { MAX_REFRESH_AGE } else { MAX_AGE }
 }
 
-/// The subtrees that a viewer may read.
-struct Readable(Vec<ZnodePath>);
-
-impl Readable {
-    fn new(cx: &RequestContext, name: &EnsembleName) -> Self {
-        Self(cx.rights().paths(Verb::ZnodeRead, name))
-    }
-
-    fn is_everything(&self) -> bool {
-        self.0.contains(&ZnodePath::root())
-    }
-
-    fn contains(&self, path: &str) -> bool {
-        self.0.iter().any(|root| root.contains_str(path))
-    }
-
-    /// Returns `None` if the count would need paths that weren't kept.
-    fn count(&self, paths: Option<&SessionPaths>) -> Option<u64> {
-        match paths {
-            None => Some(0),
-            Some(paths) if self.is_everything() => Some(paths.count),
-            Some(paths) if paths.is_cut() => None,
-            Some(paths) => Some(paths.paths.iter().filter(|path| self.contains(path)).count() as u64),
-        }
-    }
-
-    fn first(&self, paths: Option<&SessionPaths>) -> Vec<ZnodePath> {
-        let readable = paths.into_iter().flat_map(|paths| &paths.paths).filter(|path| self.contains(path));
-        let mut first: Vec<ZnodePath> = readable.filter_map(|path| ZnodePath::parse(path).ok()).take(MAX_ZNODES_PER_SESSION).collect();
-        first.sort();
-        first
-    }
-}
-
 impl EnsembleService {
     /// Lists the connected clients with their rates, pods, watch counts and ephemeral znodes.
     pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
-        cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
-        Ok(Box::pin(self.clients_with_watches(name, &Readable::new(cx, name), false)).await.0)
+        Ok(Box::pin(self.clients_with_watches(&self.readable(cx, name)?, false)).await.0)
     }
 
     /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of watches and ephemeral znodes.
@@ -138,20 +103,22 @@ impl EnsembleService {
         query: &LoadQuery,
         is_refresh: bool,
     ) -> Result<ClientLoad> {
-        cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
-        if let Ok(offered_ms) = query.count_watches.parse() {
+        let readable = self.readable(cx, name)?;
+        let is_tenant = readable.tenant.is_some();
+        if let Ok(offered_ms) = query.count_watches.parse()
+            && !is_tenant
+        {
             Box::pin(self.count_all_watches(cx, name, Timestamp::from_ms(offered_ms))).await?;
         }
-        let readable = Readable::new(cx, name);
+        let counters = async { if is_tenant { None } else { Some(Box::pin(self.read_counters(name)).await) } };
         let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) =
-            tokio::join!(Box::pin(self.clients_with_watches(name, &readable, is_refresh)), Box::pin(self.read_counters(name)));
-        let paths = counters.paths.as_ref();
+            tokio::join!(Box::pin(self.clients_with_watches(&readable, is_refresh)), counters);
+        let paths = counters.as_ref().and_then(|counters| counters.paths.as_ref());
         let paths = paths.map(|paths| paths.iter().filter(|load| readable.contains(load.path.as_str())).take(MAX_PATHS).cloned().collect());
         let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
         let (workloads, more_workloads) = workloads::group(sessions, query);
         let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
-        let watches = Watches { total: counters.watches, can_count, ..watches };
+        let watches = counters.map_or_else(Watches::default, |counters| Watches { total: counters.watches, can_count, ..watches });
         Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
     }
 
@@ -165,7 +132,8 @@ impl EnsembleService {
         Ok(clients)
     }
 
-    async fn clients_with_watches(&self, name: &EnsembleName, readable: &Readable, is_refresh: bool) -> (Clients, Watches) {
+    async fn clients_with_watches(&self, readable: &Readable, is_refresh: bool) -> (Clients, Watches) {
+        let name = &readable.host;
         let reading = self.read_session_rates(name).await;
         let max_age = accepted_age(is_refresh);
         let (ephemerals, listed, write_rates) = tokio::join!(
@@ -192,6 +160,7 @@ impl EnsembleService {
             };
         });
         self.describe_all_sessions(name, &mut clients.sessions, max_age).await;
+        clients.sessions.retain(|session| readable.includes(session));
         (clients, describe_watches(&listed, requested.as_deref()))
     }
 
@@ -225,14 +194,12 @@ impl EnsembleService {
         tokio::spawn(count.in_current_span()).await.map_err(|error| Error::internal("could not count the watches").with_source(error))
     }
 
-    /// Lists the connected clients without resolving their pods, which would cost a Kubernetes request per address.
-    async fn connected_clients(&self, cx: &RequestContext, name: &EnsembleName, max_age: Duration) -> Result<Clients> {
-        cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
+    /// Lists all clients of the members without resolving their pods, which would cost a Kubernetes request per address.
+    async fn connected_clients(&self, readable: &Readable, max_age: Duration) -> Clients {
+        let name = &readable.host;
         let (reading, ephemerals) =
             tokio::join!(Box::pin(self.read_sessions(name, max_age)), Box::pin(self.read_ephemerals(name, max_age)));
-        let readable = Readable::new(cx, name);
-        Ok(self.to_clients(name, &reading, |id, session| add_ephemerals(session, id, Option::as_ref(&ephemerals), &readable)))
+        self.to_clients(name, &reading, |id, session| add_ephemerals(session, id, Option::as_ref(&ephemerals), readable))
     }
 
     fn to_clients(&self, name: &EnsembleName, reading: &Reading, complete: impl Fn(i64, &mut ClientSession)) -> Clients {

@@ -1,7 +1,7 @@
 //! Reads an ensemble's settings, pod template, volumes and security for one page.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, EnsembleStatus, ensemble::diagnostics::REPORTED_SETTINGS, error::AppError};
+use menagerie_model::{EnsembleName, EnsembleStatus, Verb, ensemble::diagnostics::REPORTED_SETTINGS, error::AppError};
 use menagerie_planner::security;
 use menagerie_view::ensemble::settings::SettingsPage;
 use tracing::debug;
@@ -19,6 +19,7 @@ impl EnsembleService {
             tokio::join!(Box::pin(actions.get_settings(cx, name)), Box::pin(actions.read_pod_template(cx, name)), Box::pin(read_security));
         let abilities = self.permitted_abilities(&cx.rights(), &status);
         Ok(SettingsPage {
+            can_share: status.is_native() && cx.rights().may(Verb::Admin, name),
             name: name.clone(),
             settings: to_part(settings).map(|page| page.settings),
             reported: reported_settings(&status),

@@ -54,7 +54,7 @@ impl MoveService {
         cx.authorize(Verb::Admin, target)?;
         let (source, target) = (self.status_of(source)?, self.status_of(target)?);
         // No role may read the znodes of a rehearsal's ensemble.
-        if !is_suitable(&target, &source.name) || is_temporary(&source.name) {
+        if !is_suitable(&target, &source.name) || is_temporary(&source.name) || source.tenant.is_some() {
             return Err(blocked(MoveBlocker::UnsuitableTarget));
         }
         let open = self.store.open_moves([&source.uid, &target.uid]).await?;

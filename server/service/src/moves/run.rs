@@ -26,7 +26,7 @@ use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{info, warn};
 use uuid::Uuid;
 
-use super::{MoveService, blocked, knows_all_members, to_target_mark};
+use super::{MoveService, blocked, to_target_mark};
 use crate::{requests::to_cause, znodes::mirror::Tree};
 
 const CLAIM_MS: i64 = 30_000;

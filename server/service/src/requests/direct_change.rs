@@ -22,6 +22,7 @@ use menagerie_model::{
         capacity::Ceilings,
         policy::{CheckResult, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing},
     },
+    tenants::TenantChange,
 };
 use menagerie_view::{
     fleet::object_action::ObjectAction,
@@ -75,7 +76,7 @@ impl RequestService {
         payload: Option<String>,
     ) -> Result<Submitted<T>> {
         let ensemble_uid = match effect {
-            Effect::RemoveVolumes { .. } => None,
+            Effect::RemoveVolumes { .. } | Effect::Tenant(TenantChange::Create { .. }) => None,
             _ => Some(self.status_of(name)?.uid.clone()),
         };
         let change = DirectChange { ensemble: name.clone(), ensemble_uid, effect };
@@ -91,6 +92,7 @@ impl RequestService {
                 self.znode_decision(name, &verbs).await
             }
             Effect::Restore { .. } | Effect::Move { .. } => self.restore_decision(name).await,
+            Effect::Tenant(change) => self.self_service().decide_tenant(name, change).await,
             Effect::RemoveVolumes { .. } => self.object_decision(name, ObjectAction::Remove).await,
             Effect::Hide { .. } => self.object_decision(name, ObjectAction::Hide).await,
             Effect::UpdatePackage { .. } => self.package_decision(name).await,
@@ -172,7 +174,9 @@ impl RequestService {
             Effect::Restore { source, backup_at } => {
                 self.backups().preview_restore(cx, source, *backup_at, self.load_payload(id).await?, preview).await
             }
-            Effect::Move { .. } | Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => Ok(preview),
+            Effect::Move { .. } | Effect::Tenant(_) | Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => {
+                Ok(preview)
+            }
         }
     }
 
@@ -184,6 +188,7 @@ impl RequestService {
             Effect::Znodes(znodes) => self.znodes().check_writes(cx, name, znodes, &self.load_payload(id).await?).await,
             Effect::Restore { source, backup_at } => self.backups().check_requested_restore(cx, source, *backup_at, name).await.map(drop),
             Effect::Move { source, with_counters, .. } => self.moves().check_move(cx, source, name, *with_counters).await.map(drop),
+            Effect::Tenant(change) => Box::pin(self.tenants().plan_change(cx, name, change.clone())).await.map(drop),
             Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => match self.running_operation(name) {
                 Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not change `{name}`"))),
                 None if matches!(change.effect, Effect::UpdatePackage { .. }) => ensure_voters_serve(&*self.status_of(name)?),
@@ -194,7 +199,7 @@ impl RequestService {
 
     /// Makes a requested change as its requester. The caller has checked the policies and marked the request as started.
     ///
-    /// A restore or a move continues in the background.
+    /// A restore, a move or a tenant's change may continue in the background.
     pub(crate) async fn run_direct_change(&self, cx: &RequestContext, id: Uuid, change: &DirectChange, reason: &str) -> Result<()> {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
@@ -207,6 +212,10 @@ impl RequestService {
             Effect::Move { source, with_counters, .. } => {
                 let checked = self.moves().check_move(cx, source, name, *with_counters).await?;
                 self.moves().record_move(cx, checked, reason).await.map(drop)
+            }
+            Effect::Tenant(change) => {
+                let plan = Box::pin(self.tenants().plan_change(cx, name, change.clone())).await?;
+                self.tenants().start_change(cx, &plan, reason).await
             }
             Effect::RemoveVolumes { claims } => self.fleet().remove_volumes(cx, name, claims.clone(), reason).await.map(drop),
             Effect::Hide { stateful_sets } => {
@@ -246,7 +255,7 @@ impl RequestService {
         let error = |kind| Error::new(kind, format!("could not find `{name}` as it was when the change was requested"));
         // A replica that hasn't listed the cluster yet must not conclude that anything is gone.
         if let Some(cluster) = self.clusters.find(&name.cluster)
-            && (!cluster.state().ready || cluster.unreachable_since().is_some())
+            && (!cluster.state().ready || cluster.unreachable_since().is_some() || (name.is_tenant() && !self.would_list(name)))
         {
             return Err(error(AppError::ClusterUnreachable { cluster: name.cluster.clone() }));
         }
@@ -256,7 +265,7 @@ impl RequestService {
             return Err(error(AppError::NoEnsemble { name: name.clone() }));
         }
         let is_unchanged = match &change.effect {
-            Effect::Znodes(_) | Effect::Restore { .. } => true,
+            Effect::Znodes(_) | Effect::Restore { .. } | Effect::Tenant(_) => true,
             Effect::Move { source, source_uid, .. } => self.status_of(source)?.uid == *source_uid,
             Effect::RemoveVolumes { claims } => {
                 *claims == self.fleet().identify_claims(name, self.fleet().affected_objects(name, ObjectAction::Remove)).await?

@@ -8,6 +8,7 @@ use std::collections::HashMap;
 
 use menagerie_core::error::{Error, LogError, Result};
 use menagerie_model::{
+    EnsembleName,
     access::Scope,
     plan::Plan,
     self_service::{
@@ -19,21 +20,24 @@ use menagerie_model::{
 use super::PolicyService;
 
 impl PolicyService {
-    /// Checks a plan against the ceilings of the policies that cover it.
-    pub(crate) async fn ceiling_checks(&self, plan: &Plan, policies: &[Policy]) -> Result<Vec<CeilingCheck>> {
-        let Some(claim) = self.grown_allocation(plan).and_then(|target| self.claim_under(plan, target, policies)) else {
-            return Ok(Vec::new());
-        };
+    /// Checks an ensemble's growth to `target` against the ceilings of the policies that cover it.
+    pub(super) async fn ceiling_checks(&self, name: &EnsembleName, target: Allocation, policies: &[Policy]) -> Result<Vec<CeilingCheck>> {
+        let Some(claim) = self.claim_under(name, target, policies) else { return Ok(Vec::new()) };
         Ok(claim.check(self.store.reservations(claim.observed_at).await?))
     }
 
     /// Returns what must be reserved for a plan, or `None` if nothing grows or no ceiling applies.
     pub(crate) async fn capacity_claim(&self, plan: &Plan) -> Result<Option<CapacityClaim>> {
         let Some(target) = self.grown_allocation(plan) else { return Ok(None) };
-        Ok(self.claim_under(plan, target, &self.covering_policies(&plan.ensemble).await?))
+        Ok(self.claim_under(&plan.ensemble, target, &self.covering_policies(&plan.ensemble).await?))
     }
 
-    fn claim_under(&self, plan: &Plan, target: Allocation, policies: &[Policy]) -> Option<CapacityClaim> {
+    /// Like [`Self::capacity_claim`], for a new tenant.
+    pub(crate) async fn tenant_claim(&self, name: &EnsembleName) -> Result<Option<CapacityClaim>> {
+        Ok(self.claim_under(name, Allocation::TENANT, &self.covering_policies(name).await?))
+    }
+
+    fn claim_under(&self, name: &EnsembleName, target: Allocation, policies: &[Policy]) -> Option<CapacityClaim> {
         let limited = policies.iter().filter(|policy| !policy.ceilings.is_empty());
         let ceilings: Vec<_> = limited.map(|policy| (policy.scope.clone(), policy.ceilings)).collect();
         let scopes = ceilings.iter().map(|(scope, _)| scope);
@@ -42,7 +46,7 @@ impl PolicyService {
         let observed_at = self.clock.now();
         let unknown = scopes.filter(|scope| !self.is_usage_current(scope)).cloned().collect();
         let observed = self.observed_allocations(widest);
-        Some(CapacityClaim { ensemble: plan.ensemble.clone(), target, ceilings, observed, observed_at, unknown })
+        Some(CapacityClaim { ensemble: name.clone(), target, ceilings, observed, observed_at, unknown })
     }
 
     /// Converts a refused reservation to the error that the plan would have shown.

@@ -50,6 +50,7 @@ use serde_json::Value;
 use self::inverse::Inverse;
 use super::{ZnodeAccessError, ZnodeService, counters};
 
+pub(super) use prepare::quota_writes;
 pub use prepare::{is_client_znode, is_forbidden};
 
 /// The maximum number of znodes in one change.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, Role, Verb,
     access::Rights,
     znodes::{Acl, ZnodePath},
 };
@@ -74,9 +74,10 @@ impl Export {
         }
     }
 
-    /// Returns the next batch of a backup, using all available credentials.
+    /// Returns the next batch of a backup, using all available credentials. A tenant's editors can read its backups, so those use only theirs.
     pub(crate) async fn next_backup_batch(&mut self, services: &Services) -> Result<Option<Batch>> {
-        self.read_with_retry(services, &global_rights(BACKUP_ROLES)).await
+        let roles = if self.name.is_tenant() { &[Role::Editor] } else { BACKUP_ROLES };
+        self.read_with_retry(services, &global_rights(roles)).await
     }
 
     async fn read_with_retry(&mut self, services: &Services, rights: &Rights) -> Result<Option<Batch>> {

@@ -19,7 +19,7 @@ use menagerie_model::{
 use menagerie_store::EncryptedCredential;
 use menagerie_zookeeper::{
     login,
-    session::{Host, Hosts, SaslLogin, Session, SessionError, SessionParams, Sessions},
+    session::{Host, Hosts, SaslLogin, Session, SessionError, SessionParams, Sessions, TenantAccess},
 };
 use moka::future::Cache;
 use secrecy::SecretString;
@@ -170,6 +170,10 @@ impl ZnodeService {
         extra: Option<&Login>,
         pod: Option<&str>,
     ) -> Result<Session, SessionError> {
+        let tenant = self.tenant_of(name);
+        if tenant.is_some() {
+            selected.retain(|encrypted| encrypted.credential.scheme == Scheme::Digest);
+        }
         let tls_policy = self.tls_policy(name, &selected);
         if !tls_policy.is_used() {
             selected.retain(|encrypted| encrypted.credential.scheme != Scheme::Tls);
@@ -183,6 +187,10 @@ impl ZnodeService {
         let open = async || {
             let mut logins = self.logins(name, &selected).await;
             logins.extend(extra.cloned());
+            if let Some(tenant) = &tenant {
+                let access = TenantAccess { chroot: tenant.chroot.clone(), user: tenant.user.clone() };
+                return SessionParams { hosts: Box::pin(self.tenant_hosts(tenant)).await, logins, tenant: Some(access) };
+            }
             let hosts = self.hosts(name, &tls_policy, pod).await;
             let platform_user =
                 selected.iter().map(|encrypted| &encrypted.credential).find(|credential| self.is_platform_user(name, credential));
@@ -194,7 +202,8 @@ impl ZnodeService {
             SessionParams { hosts, logins, tenant: None }
         };
         let session = sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))?;
-        self.znodes.own_sessions.pooled.get_with((name.clone(), session.id()), async {}).await;
+        let host = tenant.as_ref().map_or(name, |tenant| &tenant.host);
+        self.znodes.own_sessions.pooled.get_with((host.clone(), session.id()), async {}).await;
         Ok(session)
     }
 

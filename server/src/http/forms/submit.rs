@@ -20,6 +20,13 @@ use menagerie_model::{
 use menagerie_routes::SubmitForm;
 use serde::de::DeserializeOwned;
 
+/// The body of a form whose change is in its URL.
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+pub struct ReasonForm {
+    pub reason: String,
+}
+
 /// Extracts a form and its [`SubmitForm`] fields from one body.
 pub struct WithSubmit<T>(pub T, pub SubmitForm);
 

@@ -95,6 +95,7 @@ use menagerie_view::{
         team::{TeamPage, TeamQuery, TeamsPage, TeamsQuery},
     },
     shared::Shared,
+    tenants::{NewTenantForm, NewTenantPage, SharingPage, TenantChangeForm, TenantPage},
     timeline::{TimelinePage, TimelineQuery, range::TimeQuery},
     znodes::{
         ChildrenPage, ZnodeQuery,
@@ -306,6 +307,18 @@ impl Backend for UserBackend {
 
     async fn get_move(&self, name: EnsembleName, form: MoveForm) -> Result<MovePage, AppError> {
         self.map_error(Box::pin(self.services.moves().get_move_page(&self.cx, &name, &form)).await)
+    }
+
+    async fn get_new_tenant(&self, form: NewTenantForm) -> Result<NewTenantPage, AppError> {
+        self.map_error(self.services.tenants().get_new_tenant_page(&self.cx, &form).await)
+    }
+
+    async fn get_tenant(&self, name: EnsembleName, form: TenantChangeForm) -> Result<TenantPage, AppError> {
+        self.map_error(self.services.tenants().get_tenant_page(&self.cx, &name, &form).await)
+    }
+
+    async fn get_sharing(&self, name: EnsembleName) -> Result<SharingPage, AppError> {
+        self.map_error(Box::pin(self.services.tenants().get_sharing(&self.cx, &name)).await)
     }
 
     async fn get_addresses(&self) -> Result<AddressesPage, AppError> {

@@ -6,8 +6,11 @@ use menagerie_model::{
     EnsembleStatus, Health, MemberState, Timestamp,
     alerts::{Evidence, Rule, RuleSettings},
     clusters::ClusterState,
+    ensemble::client_problem::ClientProblem,
     ensemble::{finding::Finding, gauge::Gauge},
 };
+
+use crate::projection::tenant::fullest_quota;
 
 /// The result of evaluating a rule once.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,9 +75,11 @@ fn evaluate_health(rule: Rule, status: &EnsembleStatus) -> Evaluation {
 
 fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timestamp) -> Evaluation {
     let clear_limit = f64::from(limit) * if gauge.is_lower_worse() { 1.0 + HYSTERESIS } else { 1.0 - HYSTERESIS };
-    match gauge.worst(&status.members, now) {
-        Some((member, value)) if gauge.is_worse(value, limit.into()) => {
-            Evaluation::Active(Evidence::Number { pod: member.pod.clone(), value: gauge.round(value), limit })
+    let of_tenant = fullest_quota(status).and_then(ClientProblem::measure).filter(|(measured, _)| *measured == gauge);
+    let of_members = || gauge.worst(&status.members, now).map(|(member, value)| (&member.pod, value));
+    match of_tenant.map(|(_, value)| (&status.name.name, value)).or_else(of_members) {
+        Some((pod, value)) if gauge.is_worse(value, limit.into()) => {
+            Evaluation::Active(Evidence::Number { pod: pod.clone(), value: gauge.round(value), limit })
         }
         Some((_, value)) if gauge.is_worse(value, clear_limit) => Evaluation::Undecided,
         // A value over the limit hasn't recovered just because its member stopped reporting.

@@ -77,6 +77,7 @@ pub fn ensemble(name: &str) -> EnsembleFixture {
             formed: Some(true),
             super_secret: None,
             addresses: None,
+            tenant: None,
             events: vec![],
             seen_at: NOON,
         },
@@ -415,7 +416,7 @@ impl EnsembleFixture {
     fn reported(&self) -> ReportedConfig {
         let participants = self.observed.members.iter().filter(|m| m.is_desired && m.peer_type == PeerType::Participant).map(|m| m.myid);
         let view = self.view.clone().unwrap_or_else(|| participants.collect());
-        ReportedConfig { config: self.config.clone(), voting_view: Some((NOON, view)), listed_ensemble: None, clients: Vec::new() }
+        ReportedConfig { config: self.config.clone(), voting_view: Some((NOON, view)), ..ReportedConfig::default() }
     }
 
     fn pod(&self, myid: MyId) -> String {

@@ -84,7 +84,7 @@ pub(crate) async fn append_done(tx: &mut PgConnection, intent: &AuditIntent) -> 
 }
 
 /// Appends an outcome within a transaction, unless the intent already has one.
-async fn append_outcome(tx: &mut PgConnection, intent: i64, outcome: &AuditOutcome) -> sqlx::Result<()> {
+pub(crate) async fn append_outcome(tx: &mut PgConnection, intent: i64, outcome: &AuditOutcome) -> sqlx::Result<()> {
     lock(tx).await?;
     let existing = sqlx::query!("select number from audit_event where intent = $1 and kind = 'outcome'", intent);
     if existing.fetch_optional(&mut *tx).await?.is_some() {

@@ -39,8 +39,7 @@ impl Store {
 ///
 /// To avoid deadlocks, call this after writing the holder's row and before appending to the audit.
 pub(crate) async fn reserve(tx: &mut PgConnection, claim: &CapacityClaim, holder: Holder) -> sqlx::Result<Result<(), CeilingExceeded>> {
-    sqlx::query!("select pg_advisory_xact_lock($1)", LOCK_KEY).execute(&mut *tx).await?;
-    if let Err(exceeded) = claim.admit(list_live(&mut *tx, claim.observed_at).await?) {
+    if let Err(exceeded) = lock_and_admit(tx, claim).await? {
         return Ok(Err(exceeded));
     }
     let (request, operation) = match holder {
@@ -75,17 +74,29 @@ pub(crate) async fn reserve(tx: &mut PgConnection, claim: &CapacityClaim, holder
     Ok(Ok(()))
 }
 
+/// Checks a claim, and keeps other replicas from doing so until the transaction ends.
+pub(crate) async fn lock_and_admit(tx: &mut PgConnection, claim: &CapacityClaim) -> sqlx::Result<Result<(), CeilingExceeded>> {
+    sqlx::query!("select pg_advisory_xact_lock($1)", LOCK_KEY).execute(&mut *tx).await?;
+    Ok(claim.admit(list_live(tx, claim.observed_at).await?))
+}
+
+/// Each tenant's row is its own reservation.
+///
 /// An operation gets no grace if it never started, or if its ensemble has been deleted since.
 async fn list_live(db: impl PgExecutor<'_>, observed_at: Timestamp) -> sqlx::Result<Vec<Reservation>> {
     let query = sqlx::query!(
-        "select cluster, namespace, ensemble, members, member_cpu_milli, member_memory_bytes, storage_bytes
+        r#"select cluster as "cluster!", namespace as "namespace!", name as "ensemble!", 0 as "members!", 0::bigint as "member_cpu_milli!",
+                0::bigint as "member_memory_bytes!", 0::bigint as "storage_bytes!"
+         from tenant
+         union all
+         select cluster, namespace, ensemble, members, member_cpu_milli, member_memory_bytes, storage_bytes
          from capacity_reservation r
          where (select state = 'approved' from change_request where id = r.request)
             or (select o.ended_at is null or o.ended_at > $1 and o.started_at is not null and not exists (
                     select from operation later
                     where (later.cluster, later.namespace, later.ensemble) = (o.cluster, o.namespace, o.ensemble)
                       and later.asked_at > o.asked_at and later.action = 'delete' and later.state = 'succeeded')
-                from operation o where o.id = r.operation)",
+                from operation o where o.id = r.operation)"#,
         observed_at.plus_ms(-GRACE_MS).to_datetime(),
     );
     let reservations = query.fetch_all(db).await?.into_iter().map(|row| {

@@ -13,10 +13,9 @@ use menagerie_model::{
     MyId, Timestamp,
     addresses::AddressProblem,
     ensemble::{
-        driver::{DriverKind, ScalingMethod},
+        driver::DriverKind,
         member::{PeerType, PodFacts},
     },
-    kubernetes::update_strategy::UpdateStrategy,
 };
 use menagerie_store::StoredAddress;
 use menagerie_zookeeper::config::{ConfigServer, EnsembleConfig};

@@ -16,7 +16,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     tracker.update(&Scope::Everything, [with_settings(&Scope::Everything, (Rule::Database, Evaluation::from_bool(is_database_down)))], now);
     let rules = || Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule());
     let mut by_cluster = HashMap::<&str, Vec<_>>::new();
-    for status in statuses.iter() {
+    for status in statuses.iter().filter(|status| status.tenant.is_none()) {
         by_cluster.entry(&status.name.cluster).or_default().push(status);
     }
     let mut with_cluster_alert = Vec::new();
@@ -45,7 +45,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         tracker.update(&scope, Rule::ALL.map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
     }
     // An ensemble is known to be gone only while its cluster is reachable.
-    let is_gone = |scope: &Scope| matches!(scope, Scope::Ensemble(name) if services.is_listing_current(&name.cluster) && services.status_of(name).is_err());
+    let is_gone = |scope: &Scope| matches!(scope, Scope::Ensemble(name) if services.would_list(name) && services.status_of(name).is_err());
     for scope in tracker.subjects().into_iter().filter(is_gone) {
         tracker.update(&scope, rules().map(|rule| with_settings(&scope, (rule, Evaluation::Clear))), now);
     }

@@ -1,4 +1,4 @@
-//! Runs the survey of each ensemble's clients and its canary, a few ensembles at a time.
+//! Runs the survey of each ensemble's clients, its canary, and the check of each tenant, a few ensembles at a time.
 
 use std::{
     collections::{HashMap, HashSet, VecDeque},
@@ -10,6 +10,7 @@ use menagerie_model::{EnsembleName, EnsembleStatus, Uid};
 use menagerie_service::{
     Services,
     ensemble::{canary::Canary, clients::survey::Survey},
+    tenants::TenantCheck,
 };
 use tokio::time::{MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
@@ -51,6 +52,23 @@ impl Check for Canary {
     async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
         services.ensembles().run_canary(self, status).await;
     }
+}
+
+impl Check for TenantCheck {
+    const MAX_CONCURRENT_RUNS: usize = 8;
+
+    fn update(&mut self, services: &Services, status: &EnsembleStatus) -> bool {
+        services.tenants().is_check_due(self, status)
+    }
+
+    async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
+        services.tenants().run_check(self, status).await;
+    }
+}
+
+/// A tenant's health depends on these, so they can't be turned off.
+pub(crate) async fn run_tenant_checks(services: Services, stop: CancellationToken) {
+    stop.run_until_cancelled(repeat::<TenantCheck>(&services, UPDATE_INTERVAL.as_secs())).await;
 }
 
 pub(crate) async fn run_surveys(services: Services, stop: CancellationToken) {

@@ -115,7 +115,7 @@ fn is_due(status: &EnsembleStatus, last_read: Option<&LastRead>) -> bool {
     let is_serving = status.members.iter().any(|member| member.state.is_serving());
     // `addresses` reads those of the ensembles outside Kubernetes, because it finds their members there.
     is_serving
-        && !status.name.is_by_address()
+        && status.name.has_pods()
         && match last_read {
             None => true,
             Some(LastRead::Succeeded(previous)) => *previous != fingerprint(status),

@@ -10,7 +10,7 @@ mod policies;
 mod requests;
 mod walk;
 
-use Dependency::{Independent, Policy, PolicyOfTarget, RequestState};
+use Dependency::{Independent, Policy, PolicyOnPods, RequestState};
 use Requirement::{Anywhere, Global, OnCluster, OnEnsemble, SignedIn};
 use menagerie_model::{access::Verb, self_service::policy::PolicyAction as Action};
 
@@ -35,8 +35,8 @@ enum Dependency {
     Independent,
     /// The route plans or submits a change under the rule for this action. If the input selects the action, this is one of them.
     Policy(Action),
-    /// The route begins a move, under the rules of a second ensemble. That must run on real pods, so `cluster::moves` tests them.
-    PolicyOfTarget,
+    /// The route begins a move or changes a tenant, under rules that take real pods to reach. `cluster::{moves, tenants}` test them.
+    PolicyOnPods,
     /// The route lists, shows or decides requests.
     RequestState,
 }
@@ -164,6 +164,15 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ui/get_timeline?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/get_backups?{n}", OnEnsemble(Verb::View), Independent),
     ("GET", "/ui/get_move?{n}", OnEnsemble(Verb::Admin), Independent),
+    ("GET", "/create/tenant", Anywhere(Verb::Create), PolicyOnPods),
+    ("GET", "/ui/get_new_tenant", Anywhere(Verb::Create), PolicyOnPods),
+    ("POST", "/create/tenant", Anywhere(Verb::Create), PolicyOnPods),
+    ("GET", "/ensembles/{e}/tenant", OnEnsemble(Verb::View), PolicyOnPods),
+    ("GET", "/ui/get_tenant?{n}", OnEnsemble(Verb::View), PolicyOnPods),
+    ("POST", "/ensembles/{e}/tenant", OnEnsemble(Verb::View), PolicyOnPods),
+    ("GET", "/ensembles/{e}/sharing", OnEnsemble(Verb::Admin), Independent),
+    ("GET", "/ui/get_sharing?{n}", OnEnsemble(Verb::Admin), Independent),
+    ("POST", "/ensembles/{e}/sharing", OnEnsemble(Verb::Admin), Independent),
     ("GET", "/ui/compare_znodes?{n}&query%5Bother%5D=%2Fzookeeper", OnEnsemble(Verb::ZnodeRead), Policy(Action::ZnodeWrite)),
     ("GET", "/ui/find_znodes?{n}&query%5Btext%5D=x", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ui/get_znode_change?{n}&deed=write&form%5Bpath%5D=%2F", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite)),
@@ -265,7 +274,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("POST", "/ensembles/{e}/backups/delete-earlier", OnCluster(Verb::Admin), Independent),
     ("POST", "/objects/scan", Global, Independent),
     ("POST", "/ensembles/{e}/backups/rehearse", OnEnsemble(Verb::Admin), Independent),
-    ("POST", "/ensembles/{e}/move", OnEnsemble(Verb::Admin), PolicyOfTarget),
+    ("POST", "/ensembles/{e}/move", OnEnsemble(Verb::Admin), PolicyOnPods),
     ("POST", "/ensembles/{e}/move/finish", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/backups/rehearsal-schedule", OnEnsemble(Verb::Admin), Independent),
     ("POST", "/ensembles/{e}/security", OnEnsemble(Verb::Admin), Policy(Action::Configure)),
@@ -438,11 +447,19 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("resetBackupSchedule", OnEnsemble(Verb::Admin), Independent, ""),
     ("listMoves", OnEnsemble(Verb::Admin), Independent, ""),
     ("checkMove", OnEnsemble(Verb::Admin), Independent, r#"{"into":""}"#),
-    ("beginMove", OnEnsemble(Verb::Admin), PolicyOfTarget, r#"{"into":""}"#),
+    ("beginMove", OnEnsemble(Verb::Admin), PolicyOnPods, r#"{"into":""}"#),
     ("rehearseMove", OnEnsemble(Verb::Admin), Independent, ""),
     ("copyMove", OnEnsemble(Verb::Admin), Independent, ""),
     ("finishMove", OnEnsemble(Verb::Admin), Independent, ""),
     ("cancelMove", OnEnsemble(Verb::Admin), Independent, ""),
+    ("listTenants", SignedIn, Independent, ""),
+    ("listSharedEnsembles", SignedIn, Independent, ""),
+    ("createTenant", OnEnsemble(Verb::Create), PolicyOnPods, r#"{"sharedEnsemble":"test/other/zk","namespace":"{ns}","name":"cart"}"#),
+    ("getTenant", OnEnsemble(Verb::View), Independent, ""),
+    ("resizeTenant", OnEnsemble(Verb::Scale), PolicyOnPods, "{}"),
+    ("deleteTenant", OnEnsemble(Verb::Delete), PolicyOnPods, "{}"),
+    ("getSharing", OnEnsemble(Verb::Admin), Independent, ""),
+    ("saveSharing", OnEnsemble(Verb::Admin), Independent, r#"{"teams":[]}"#),
     ("listRestores", OnEnsemble(Verb::View), Independent, ""),
     ("restoreBackup", OnEnsemble(Verb::Admin), Policy(Action::Restore), r#"{"into":"test/{ns}/zk","reason":"x"}"#),
     ("takeSnapshot", OnEnsemble(Verb::Admin), Independent, ""),

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 79] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -55,6 +55,9 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 79] = [
     ("POST", "/policies/delete"),
     ("POST", "/teams/new"),
     ("POST", "/create"),
+    ("POST", "/create/tenant"),
+    ("POST", "/ensembles/nothing/nothing/nothing/tenant"),
+    ("POST", "/ensembles/nothing/nothing/nothing/sharing"),
     ("POST", "/packages/nothing/publish"),
     ("POST", "/packages/nothing/operator"),
     ("POST", "/packages/nothing/operators/nothing/nothing/nothing"),

@@ -182,6 +182,7 @@ fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
         formed: None,
         super_secret: None,
         addresses: None,
+        tenant: None,
         events: vec![],
         seen_at: Clock.now(),
     }

@@ -5,6 +5,7 @@ use std::fmt;
 use menagerie_model::{
     plan::DiffLine,
     requests::direct_change::{self, Effect},
+    tenants::TenantChange,
     znodes::{change::ZnodeMode, escape_invisible},
 };
 use menagerie_view::requests::{
@@ -23,12 +24,15 @@ pub struct DirectChange {
     pub action: String,
     /// The selected znode, which is the source of a copy or a move.
     pub path: Option<String>,
-    /// The volume claims to delete, the StatefulSets to hide, or the source of a move.
+    /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared ensemble that gets a tenant or keeps its znodes.
     pub objects: Vec<String>,
     /// The time of the backup to restore.
     pub backup_at: Option<String>,
     /// The package to update to.
     pub package: Option<String>,
+    /// The quota that a tenant gets.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub quota: Option<crate::TenantQuota>,
 }
 
 impl From<direct_change::DirectChange> for DirectChange {
@@ -38,6 +42,11 @@ impl From<direct_change::DirectChange> for DirectChange {
             Effect::Znodes(znodes) => Self { path: Some(znodes.path.into()), ..base },
             Effect::Restore { backup_at, .. } => Self { backup_at: Some(backup_at.rfc3339()), ..base },
             Effect::Move { source, .. } => Self { objects: vec![source.to_string()], ..base },
+            Effect::Tenant(TenantChange::Create { host, path, quota, .. }) => {
+                Self { path: path.map(Into::into), objects: vec![host.to_string()], quota: Some(quota.into()), ..base }
+            }
+            Effect::Tenant(TenantChange::Resize { quota }) => Self { quota: Some(quota.into()), ..base },
+            Effect::Tenant(TenantChange::Delete { left_to }) => Self { objects: left_to.iter().map(ToString::to_string).collect(), ..base },
             Effect::RemoveVolumes { claims } => Self { objects: claims.into_iter().map(|claim| claim.name).collect(), ..base },
             Effect::Hide { stateful_sets } => Self { objects: stateful_sets, ..base },
             Effect::UpdatePackage { to, .. } => Self { package: Some(to), ..base },
@@ -51,7 +60,7 @@ impl From<direct_change::DirectChange> for DirectChange {
 #[schema(example = json!({"objects": ["data-zk-0"], "writes": [], "omitted": 0, "counters": 0, "noUndo": null, "backupOf": null,
     "backupZnodes": null, "substituteAcl": []}))]
 pub struct DirectPreview {
-    /// The volume claims to delete, the StatefulSets to hide, or the source of a move.
+    /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared ensemble that gets a tenant or keeps its znodes.
     pub objects: Vec<String>,
     /// The writes to znodes, in order. Includes all that set data.
     pub writes: Vec<RequestedWrite>,

@@ -35,7 +35,7 @@ const fn owner(driver: DriverKind) -> &'static str {
     match driver {
         DriverKind::Pravega => text!("The pravega operator", "pravega 的 Operator"),
         DriverKind::OpenSaola => text!("OpenSaola's restart action", "OpenSaola 的重启动作"),
-        DriverKind::Stackable | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => {
+        DriverKind::Stackable | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {
             text!("Kubernetes rollout", "Kubernetes 的滚动发布")
         }
     }
@@ -53,7 +53,7 @@ const fn owner_hint(driver: DriverKind) -> &'static str {
                 "只有谐云自己的 Operator 会处理。一分钟内无人处理时，该步骤失败并清理。"
             )
         }
-        DriverKind::Stackable | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => {
+        DriverKind::Stackable | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {
             text!(
                 "Same as kubectl rollout restart. Highest number first, regardless of the leader; can't be paused.",
                 "与 kubectl rollout restart 相同。从编号最大的开始，不考虑谁是 Leader；不能暂停。"

@@ -9,7 +9,7 @@ const fn ensemble_kind(driver: DriverKind) -> &'static str {
         DriverKind::Pravega => text!("ensembles of the pravega operator", " pravega Operator 的集群"),
         DriverKind::OpenSaola => text!("OpenSaola Middlewares", " OpenSaola 的 Middleware"),
         DriverKind::Stackable => text!("Stackable ZookeeperClusters", " Stackable 的 ZookeeperCluster"),
-        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => {
+        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {
             text!("StatefulSets that it didn't create", "并非由它创建的 StatefulSet")
         }
     }

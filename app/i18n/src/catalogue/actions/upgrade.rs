@@ -80,7 +80,7 @@ const fn managed_elsewhere(driver: DriverKind) -> &'static str {
             "The image comes from the Stackable operator. Change spec.image.productVersion in its ZookeeperCluster.",
             "镜像由 Stackable 的 Operator 决定。请在其对象中修改 spec.image.productVersion。"
         ),
-        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => {
+        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {
             text!(
                 "Menagerie didn't create this ensemble. Upgrade it where it is defined (Helm, Git, kubectl).",
                 "此集群不是由 Menagerie 创建的。请在其定义处（Helm、Git、kubectl）升级。"
@@ -97,7 +97,7 @@ pub const fn pull_advice(driver: DriverKind) -> &'static str {
                 "其他成员没有被触碰。请修复集群以恢复之前的镜像。"
             )
         }
-        DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address => text!(
+        DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => text!(
             "The other members were not touched. Correct the image where it is defined.",
             "其他成员没有被触碰。请在定义镜像的地方更正它。"
         ),

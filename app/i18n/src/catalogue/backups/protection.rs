@@ -132,7 +132,7 @@ fn describe_choice(coverage: &Coverage) -> String {
                 "Menagerie 有权读取成员的文件，因此创建精确备份。"
             );
         }
-        _ if coverage.is_by_address => text!("it can't read files outside Kubernetes", "它无法读取 Kubernetes 之外的文件"),
+        _ if coverage.lacks_pods => text!("this ensemble has no pods whose files it could read", "此集群没有可供它读取文件的 Pod"),
         Some(false) => text!("it lacks the role menagerie-files in this namespace", "它在此命名空间中没有角色 menagerie-files"),
         None => text!("it doesn't know yet whether it may read the members' files", "它尚不清楚自己是否有权读取成员的文件"),
     };

@@ -38,6 +38,7 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
         ),
         Finding::ForeignServerList { .. } => text!("correct the server list of these members.", "修正这些成员的服务器列表。"),
         Finding::Address { problem, .. } => super::address_problem::advice(*problem),
+        Finding::Tenant { problem } => super::tenant::advice(*problem),
         Finding::TlsOnly { .. } => {
             text!(
                 "add a TLS credential with a client certificate and allow srvr, or open the AdminServer's port to Menagerie.",

@@ -114,6 +114,10 @@ fn kind(key: &str) -> &'static str {
         "member_slow" => text!("Member slow", "成员缓慢"),
         "server_list_too_long" => text!("Server list doesn't match the replicas", "服务器列表与副本数不符"),
         "members_not_visible" => text!("Members not visible", "部分成员不可见"),
+        "shared_ensemble" => text!("Trouble with the shared ensemble", "共享集群异常"),
+        "tenant_refused" => text!("Tenant refused", "租户被拒绝"),
+        "tenant_change_fails" => text!("Change of a tenant fails", "租户变更失败"),
+        "open_znodes" => text!("Znodes that everyone may change", "任何人都可修改的 znode"),
         "tls_only" => text!("TLS-only client port", "客户端端口仅支持 TLS"),
         "members_elsewhere" => text!("Members outside the namespace", "成员在命名空间之外"),
         "server_lists_differ" => text!("Different server lists", "服务器列表不一致"),
@@ -216,6 +220,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             )
         }
         Finding::Address { members, problem } => super::address_problem::fact(&member_list(members), *problem),
+        Finding::Tenant { problem } => super::tenant::fact(*problem),
         Finding::TlsOnly { members } => {
             plural!(
                 members.len(),

@@ -45,6 +45,7 @@ pub const HEALTH: HealthMessages = HealthMessages {
         DriverKind::Stackable => text!("Stackable ZookeeperCluster", "Stackable 的 ZookeeperCluster"),
         DriverKind::StatefulSet => text!("StatefulSet", "StatefulSet"),
         DriverKind::Address => text!("Outside Kubernetes", "Kubernetes 之外"),
+        DriverKind::Tenant => text!("Tenant", "租户"),
         DriverKind::Foreign => text!("Other controller", "其他控制器"),
     },
 };

@@ -16,6 +16,9 @@ use crate::{
 };
 
 pub fn verdict(status: &EnsembleStatus, now: Timestamp) -> Verdict {
+    if status.tenant.is_some() {
+        return super::tenant::verdict(status);
+    }
     Verdict { headline: headline(status, now), detail: detail(status), advice: advice(status, now), avoid: avoid(status) }
 }
 

@@ -219,6 +219,7 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
         ),
         AppError::ZnodeBlocked { path, blocker } => change::blocker(path, *blocker),
         AppError::MoveBlocked { blocker } => moves::blocker(blocker),
+        AppError::TenantBlocked { blocker } => super::super::tenants::blocker(blocker),
         AppError::BackupBlocked { blocker } => backups::blocker(*blocker),
         AppError::PackageBlocked { blocker } => {
             (message!("This can't be done to the package now.", "没有写入：现在不能对该软件包这样做。"), publish::blocker(blocker))

@@ -13,6 +13,7 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
         Effect::Znodes(znodes) => znode_title(znodes),
         Effect::Restore { backup_at, .. } => message!("Restore the backup of {}", "恢复 {} 的备份", backup_at.format_utc()),
         Effect::Move { .. } => message!("Move another ensemble's znodes here", "将另一个集群的 znode 迁移到此处"),
+        Effect::Tenant(change) => super::super::tenants::title(change).to_owned(),
         Effect::RemoveVolumes { claims } => {
             message!("Delete {}", "删除 {}", count!(claims.len() as u64, ["kept volume", "kept volumes"], ["个保留的卷"]))
         }

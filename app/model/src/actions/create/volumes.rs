@@ -38,7 +38,7 @@ impl VolumePolicy {
         match driver {
             DriverKind::Pravega => &Self::ALL,
             DriverKind::StatefulSet | DriverKind::OpenSaola => &[VolumePolicy::Retain, VolumePolicy::Delete],
-            DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address => &[VolumePolicy::Retain],
+            DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => &[VolumePolicy::Retain],
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::Finding;
 use crate::ensemble::client_problem::ClientProblem;
+use crate::tenants::TenantProblem;
 
 impl Finding {
     /// Returns the key of this kind of finding.
@@ -53,6 +54,7 @@ impl Finding {
             Finding::AclsSkipped { .. } => "acls_not_enforced",
             Finding::SnapshotsOpen { .. } => "snapshots_open",
             Finding::Unprotected => "unprotected",
+            Finding::Tenant { problem } => problem.kind(),
             Finding::ServiceShared { .. } => "service_shared",
             Finding::KubernetesUnreachable { .. } => "kubernetes_silent",
             Finding::Stopped { .. } => "stopped",
@@ -90,6 +92,7 @@ impl Finding {
                 | Finding::AclsSkipped { .. }
                 | Finding::SnapshotsOpen { .. }
                 | Finding::Address { .. }
+                | Finding::Tenant { problem: TenantProblem::OpenZnodes { .. } }
                 | Finding::ExternalMembers { in_sync: true, .. }
         )
     }

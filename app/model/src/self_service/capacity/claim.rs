@@ -26,6 +26,9 @@ pub struct Allocation {
 }
 
 impl Allocation {
+    /// A tenant counts as an ensemble without members.
+    pub const TENANT: Self = Self { members: Some(0), member_cpu_milli: 0, member_memory_bytes: 0, storage_bytes: 0 };
+
     /// Returns the size of `members` pods. A request that isn't set counts as zero, as it does for the scheduler.
     pub fn new(members: u16, pod: &PodRequirements, storage_bytes: u64) -> Self {
         let cpu = pod.cpu.as_deref().and_then(Quantity::parse);

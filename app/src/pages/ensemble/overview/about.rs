@@ -18,7 +18,7 @@ pub fn About(state: PageState) -> impl IntoView {
     let facts = reactive(move || {
         state.with(|page| {
             let status = &page.status;
-            let has_objects = !status.name.is_by_address();
+            let has_objects = status.name.has_pods();
             let hide = routes::object(&status.name, ObjectAction::Hide).to_string();
             let hide = page.can_hide.then(|| view! { <br/> <a href=hide>{messages().objects.hide_link}</a> });
             let replaced = status.members.iter().filter_map(|member| member.facts.as_ref()?.replaced_at).min();

@@ -49,7 +49,7 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
                         <h1><EnsembleTitle name=name.clone()/></h1>
                         <span class="row pulse">
                             <Badge shape=Shape::for_health(status.health, status.maintenance) label=messages().health.status_label(status.health, status.maintenance)/>
-                            <QuorumBarView bar=status.quorum_bar.clone()/>
+                            {status.tenant.is_none().then(|| view! { <QuorumBarView bar=status.quorum_bar.clone()/> })}
                         </span>
                         {(!name.is_by_address()).then(|| view! { <span class="tag">{name.cluster.clone()}</span> })}
                         <span class="tag">{driver}</span>

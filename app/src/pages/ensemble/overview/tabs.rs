@@ -87,6 +87,7 @@ fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery, explore
         (is_offered || is_current)
             .then(|| erased(view! { <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>{label}{count.map(count_view)}</a> }))
     };
+    let settings = if name.is_tenant() { routes::tenants::settings(name, &Default::default()) } else { routes::ensemble_settings(name) };
     let tabs = [
         tab(EnsembleTab::Overview, messages().ensemble.overview, routes::ensemble(name), true),
         tab(EnsembleTab::Znodes, messages().shell.znodes, routes::znodes(name, explorer), offer.can_read_znodes),
@@ -94,7 +95,7 @@ fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery, explore
         tab(EnsembleTab::Monitoring, messages().ensemble.monitoring, routes::timeline_in(name, time), true),
         tab(EnsembleTab::Backups, messages().excerpts.backups, routes::backups(name), true),
         tab(EnsembleTab::Changes, messages().shell.changes, routes::changes(Some(name), &Default::default()), true),
-        tab(EnsembleTab::Settings, messages().shell.settings, routes::ensemble_settings(name), offer.exists && !name.is_by_address()),
+        tab(EnsembleTab::Settings, messages().shell.settings, settings, offer.exists && !name.is_by_address()),
     ];
     tabs.into_iter().flatten().collect()
 }

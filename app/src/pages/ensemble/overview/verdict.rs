@@ -26,7 +26,7 @@ pub fn Verdict(state: PageState) -> impl IntoView {
             (
                 Shape::for_health(status.health, status.maintenance),
                 (messages().verdict)(status, page.now).headline,
-                status.quorum_bar.clone(),
+                status.tenant.is_none().then(|| status.quorum_bar.clone()),
             )
         })
     });
@@ -45,7 +45,7 @@ pub fn Verdict(state: PageState) -> impl IntoView {
                 {reactive(move || state.with(blocked_actions))}
             }
         };
-        view! { <VerdictPanel shape headline bar=Some(bar) explanation/> }
+        view! { <VerdictPanel shape headline bar explanation/> }
     })
 }
 
@@ -91,7 +91,8 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
         BlockerKind::Temporary => (messages().ensemble.blocked)(&actions, language().select(&blocker.reasons).as_str()),
     });
     let by_address = page.status.name.is_by_address().then(|| messages().ensemble.by_address.to_owned());
-    let blocked = punctuation().join(&blocked.chain(by_address).collect::<Vec<String>>());
+    let tenant = page.status.tenant.as_ref().map(|_| messages().ensemble.tenant.no_actions.to_owned());
+    let blocked = punctuation().join(&blocked.chain(by_address).chain(tenant).collect::<Vec<String>>());
     let explain_link = page.missing_verbs().next().map(|verb| {
         let href = routes::explain_access(verb, &page.status.name.to_string()).to_string();
         view! { {punctuation().space} <a href=href>{messages().excerpts.explain_access}</a> }

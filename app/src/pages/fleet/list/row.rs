@@ -76,7 +76,7 @@ fn cells(row: &FleetRow, is_gone: bool, is_compact: bool, is_selectable: bool, n
                 <a class="go" href=routes::ensemble(&row.name).to_string()><span class="ns">{row.name.namespace.clone()} "/"</span>{row.name.name.clone()}</a>
                 {reason}
             </th>
-            <td><QuorumBarView bar=row.quorum_bar.clone()/></td>
+            <td>{(!row.name.is_tenant()).then(|| view! { <QuorumBarView bar=row.quorum_bar.clone()/> })}</td>
             <td class="n opt" data-s=if needs_attention { margin_tone(row.health) } else { None }>{margin(row)}</td>
             <td class="n opt" data-lag=lag><Number value=row.lag.map(u64::from)/></td>
             <td class="opt soft">{row.name.cluster.clone()}</td>
@@ -103,6 +103,7 @@ const fn margin_tone(health: Health) -> Option<&'static str> {
 fn margin(row: &FleetRow) -> impl IntoView + use<> {
     let text = &messages().fleet;
     match (row.health, row.survives) {
+        _ if row.name.is_tenant() => EitherOf3::A(view! { <Dash/> }),
         (Health::Stopped, _) => EitherOf3::A(view! { <Dash/> }),
         (Health::NoQuorum, _) => {
             let quorum = row.quorum_bar.quorum();

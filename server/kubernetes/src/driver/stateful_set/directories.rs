@@ -87,7 +87,7 @@ pub(super) fn infer(container: &Container, driver: DriverKind, is_managed: bool)
             let data = variable(container, flags::DATA_DIR_VAR).unwrap_or("/data");
             return Some(Directories::new(data, variable(container, flags::LOG_DIR_VAR).unwrap_or(data)));
         }
-        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address => {}
+        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {}
     }
     resolve_dirs(container, known_image(container).filter(|image| !has_custom_config(container, image))?)
 }

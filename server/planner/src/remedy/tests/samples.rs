@@ -37,6 +37,7 @@ pub fn findings() -> Vec<Finding> {
         Finding::ServerListTooLong { myid: 3, object: text() },
         Finding::TlsOnly { members: vec![3] },
         Finding::Address { members: vec![3], problem: menagerie_model::addresses::AddressProblem::NotAllowed },
+        Finding::Tenant { problem: menagerie_model::tenants::TenantProblem::HostDown },
         Finding::ExternalMembers { members: vec![3], hosts: vec![], in_sync: false },
         Finding::ListsDiffer { counts: vec![] },
         Finding::ForeignServerList { ensemble: text() },

@@ -25,7 +25,7 @@ impl ActionService {
     }
 
     fn abilities_among(&self, status: &EnsembleStatus, actions: &[ActionKind]) -> Vec<ActionAvailability> {
-        let Some(observed) = self.state.observed(&status.name).filter(|observed| observed.addresses.is_none()) else { return Vec::new() };
+        let Some(observed) = self.state.observed(&status.name).filter(|observed| observed.name.has_pods()) else { return Vec::new() };
         let running = self.running_operation(&status.name);
         let stopped = observed.stopped.is_some();
         let context = self.plan_context(status, &observed, None, &[]);

@@ -79,14 +79,20 @@ impl ActionService {
         }
     }
 
-    /// Warns about the Stackable chroots whose data a deletion destroys.
+    /// Warns about the tenants and the Stackable chroots whose data a deletion destroys.
     async fn lost_chroots_guard(&self, observed: &ObservedEnsemble, intent: &Intent) -> Option<Guard> {
-        let cluster = self.clusters.find(&observed.name.cluster)?;
-        let size = observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable)?;
         if !matches!(intent, Intent::Delete { .. }) {
             return None;
         }
-        let objects = cluster.chroots(&observed.name.namespace, &size.name).await;
+        let objects = match observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable) {
+            Some(size) => self.clusters.find(&observed.name.cluster)?.chroots(&observed.name.namespace, &size.name).await,
+            None => self
+                .tenants()
+                .rows_on(&observed.uid)
+                .iter()
+                .map(|row| format!("{}/{}", row.tenant.name.namespace, row.tenant.name.name))
+                .collect(),
+        };
         (!objects.is_empty()).then(|| Guard::warns(DeleteFact::ChrootsLost { objects }))
     }
 

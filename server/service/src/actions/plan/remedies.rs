@@ -77,7 +77,7 @@ impl ActionService {
             may(intent.action().descriptor().verb) && self.compute_plan(name, &intent, &inputs).is_ok_and(|plan| plan.blocker().is_none())
         };
         let is_available = |remedy: &Remedy| match remedy {
-            _ if name.is_by_address() && remedy.needs_kubernetes() => false,
+            _ if !name.has_pods() && remedy.needs_kubernetes() => false,
             Remedy::Addresses => rights.is_none_or(|rights| rights.may_everywhere(Verb::Admin)),
             Remedy::Action(action) => {
                 may(action.descriptor().verb) && self.ability(&status, *action).is_some_and(|ability| ability.blocked_by.is_none())
@@ -99,7 +99,7 @@ impl ActionService {
         };
         let running = self.running_operation(name);
         let mut remedies = choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available);
-        remedies.retain(|remedy| !(name.is_by_address() && remedy.needs_kubernetes()));
+        remedies.retain(|remedy| name.has_pods() || !remedy.needs_kubernetes());
         remedies
     }
 }

@@ -20,7 +20,7 @@ impl ActionService {
     /// Loads the upgrade page, with the offered versions and the implications of each.
     pub fn get_upgrade(&self, cx: &RequestContext, name: &EnsembleName) -> Result<UpgradePage> {
         cx.authorize(Verb::View, name)?;
-        crate::lookup::require_kubernetes(&name.cluster)?;
+        crate::lookup::require_pods(name)?;
         let (status, observed) = self.ensemble_state(name)?;
         let from = upgrade::current_version(&status, &observed.last_known_good);
         let running = self.running_operation(name);

@@ -9,6 +9,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName,
     backups::Restore,
+    tenants::is_tenant_user,
     znodes::{Acl, ZnodePath},
 };
 use sha2::{Digest, Sha256};
@@ -41,7 +42,7 @@ pub(crate) async fn run(
 ) -> Result<()> {
     let into = restore.into.clone();
     let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
-    let mut passes = Passes { services, name, substitute, restore, reported_at: Instant::now() };
+    let mut passes = Passes { services, name, substitute, restore, earlier_user: None, reported_at: Instant::now() };
     let CheckResult { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
 
@@ -90,6 +91,8 @@ struct Passes<'a> {
     name: &'a EnsembleName,
     substitute: &'a [Acl],
     restore: &'a mut Restore,
+    /// The user of the tenant that was backed up, as the ACL of its chroot names it.
+    earlier_user: Option<String>,
     reported_at: Instant,
 }
 
@@ -177,7 +180,22 @@ impl Passes<'_> {
         self.report_progress().await?;
         let Some(mut records) = file.next().await.map_err(unreadable)? else { return Ok(None) };
         records.retain(|record| is_client_znode(&record.path));
+        self.replace_tenant_user(&mut records);
         Ok(Some(records))
+    }
+
+    /// Gives a tenant what the ACLs granted to the one that was backed up. Each has a user of its own.
+    fn replace_tenant_user(&mut self, records: &mut [Record]) {
+        let Some(tenant) = self.services.tenant_of(&self.restore.into) else { return };
+        if let Some(root) = records.first().filter(|record| is_root(record)) {
+            let is_owner = |entry: &&Acl| entry.scheme == "sasl" && entry.admin && is_tenant_user(&entry.id);
+            self.earlier_user = root.acl.iter().rfind(is_owner).map(|entry| entry.id.clone());
+        }
+        for entry in records.iter_mut().flat_map(|record| &mut record.acl) {
+            if entry.scheme == "sasl" && Some(&entry.id) == self.earlier_user.as_ref() {
+                entry.id.clone_from(&tenant.user);
+            }
+        }
     }
 
     async fn report_progress(&mut self) -> Result<()> {

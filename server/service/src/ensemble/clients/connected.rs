@@ -5,7 +5,7 @@ use std::time::Duration;
 use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_model::{EnsembleName, MemberState};
 use menagerie_view::ensemble::{
-    client::{Clients, Connected, ConnectedClient},
+    client::{ClientSession, Clients, Connected, ConnectedClient},
     client_load::{ClientOwner, LoadQuery},
 };
 
@@ -14,10 +14,15 @@ use super::{EnsembleService, MAX_AGE, workloads};
 impl EnsembleService {
     /// Lists the workloads and addresses of the connected clients, without Menagerie.
     pub(crate) async fn list_connected(&self, cx: &RequestContext, name: &EnsembleName) -> Connected {
-        let clients = Box::pin(self.connected_clients(cx, name, MAX_AGE)).await;
-        let Some(mut clients) = clients.ok_or_debug("could not list the connected clients") else { return Connected::default() };
-        self.describe_sessions(name, &mut clients.sessions).await;
-        let is_complete = self.has_all_sessions(name, &clients);
+        let Some(readable) = self.readable(cx, name).ok_or_debug("could not list the connected clients") else {
+            return Connected::default();
+        };
+        let mut clients = Box::pin(self.connected_clients(&readable, MAX_AGE)).await;
+        self.describe_sessions(&readable.host, &mut clients.sessions).await;
+        // A session whose user is unknown may be the tenant's.
+        let is_undecided = |session: &ClientSession| session.user.is_none() && !session.is_own && !readable.includes(session);
+        let is_complete = self.has_all_sessions(&readable.host, &clients) && !clients.sessions.iter().any(is_undecided);
+        clients.sessions.retain(|session| readable.includes(session));
         let (workloads, more) = workloads::group(clients.sessions, &LoadQuery::default());
         let others = workloads.iter().filter(|workload| workload.owner != ClientOwner::Menagerie);
         let clients = others.map(|workload| ConnectedClient {

@@ -31,11 +31,12 @@ impl EnsembleService {
     ) -> SessionOwner {
         let Some(owner) = &stat.ephemeral_owner else { return SessionOwner::Unknown };
         let requested_at = Instant::now();
-        let Ok(mut clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return SessionOwner::Unknown };
+        let Ok(readable) = self.readable(cx, name) else { return SessionOwner::Unknown };
+        let name = &readable.host;
+        let mut clients = self.connected_clients(&readable, accepted_age(is_refresh)).await;
         // The owner may have connected since.
         if clients.sessions.iter().all(|session| session.session != *owner) {
-            let Ok(newer) = self.connected_clients(cx, name, requested_at.elapsed()).await else { return SessionOwner::Unknown };
-            clients = newer;
+            clients = self.connected_clients(&readable, requested_at.elapsed()).await;
         }
         if let Some(mut client) = clients.sessions.iter().find(|session| session.session == *owner).cloned() {
             let same_host = clients.sessions.iter().filter(|session| session.host() == client.host());
@@ -55,7 +56,9 @@ impl EnsembleService {
         entries: &mut [QueueEntry],
         is_refresh: bool,
     ) {
-        let Ok(clients) = self.connected_clients(cx, name, accepted_age(is_refresh)).await else { return };
+        let Ok(readable) = self.readable(cx, name) else { return };
+        let name = &readable.host;
+        let clients = self.connected_clients(&readable, accepted_age(is_refresh)).await;
         let is_queued = |client: &ClientSession| entries.iter().any(|entry| entry.session == client.session);
         let mut queued: Vec<ClientSession> = clients.sessions.into_iter().filter(is_queued).collect();
         self.resolve_client_pods(name, &mut queued).await;

@@ -2,9 +2,12 @@
 
 use std::time::Duration;
 
+use futures::future::join_all;
 use menagerie_core::error::LogError;
 use menagerie_kubernetes::{MemberRoute, MemberStream, PodPort};
+use menagerie_model::EnsembleStatus;
 use menagerie_model::{EnsembleName, MemberState, ensemble::member::Mntr};
+use menagerie_zookeeper::admin_server::EnforcedRules;
 use menagerie_zookeeper::{
     admin_server,
     clients::{Connection, PathsBySession},
@@ -26,6 +29,13 @@ pub struct MemberSource {
 }
 
 impl EnsembleService {
+    /// Asks each member whether it enforces ACLs and quotas. The list has `None` for each that didn't answer.
+    pub(crate) async fn enforced_rules(&self, status: &EnsembleStatus) -> Vec<Option<EnforcedRules>> {
+        let mut rules = join_all(self.client_sources(&status.name).iter().map(MemberSource::enforced_rules)).await;
+        rules.resize(rules.len().max(status.members.len()), None);
+        rules
+    }
+
     /// Returns the serving members, with the leader last.
     pub(super) fn client_sources(&self, name: &EnsembleName) -> Vec<MemberSource> {
         let (Some(route), Some(row)) = (self.clusters.route(&name.cluster), self.state.statuses.find(name)) else { return Vec::new() };
@@ -63,6 +73,10 @@ impl MemberSource {
 
     pub async fn max_buffer(&self) -> Option<u64> {
         admin_server::max_buffer(self.open_admin().await?, QUERY_TIMEOUT).await.ok_or_debug("could not read `jute.maxbuffer`")
+    }
+
+    async fn enforced_rules(&self) -> Option<EnforcedRules> {
+        admin_server::enforced_rules(self.open_admin().await?, QUERY_TIMEOUT).await.ok_or_debug("could not read `skipACL`")
     }
 
     pub async fn counters(&self) -> Option<Mntr> {

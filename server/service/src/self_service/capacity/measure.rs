@@ -36,7 +36,7 @@ impl PolicyService {
     }
 
     /// Returns the ensemble's size after the plan, or `None` if nothing grows.
-    pub(super) fn grown_allocation(&self, plan: &Plan) -> Option<Allocation> {
+    pub(in crate::self_service) fn grown_allocation(&self, plan: &Plan) -> Option<Allocation> {
         let (members, changes) = match plan.intent.requirements().growth {
             Growth::None => return None,
             Growth::NewEnsemble(spec) => return Some(self.new_allocation(&plan.ensemble, spec)),

@@ -8,13 +8,15 @@ use menagerie_model::{
     access::Scope,
     error::AppError,
     plan::Plan,
+    requests::direct_change::Effect,
     self_service::{
-        capacity::CeilingCheck,
+        capacity::{Allocation, CeilingCheck},
         policy::{
             CheckResult, EnsembleSize, Policy, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing,
             check_granted, enclosing_scopes,
         },
     },
+    tenants::TenantChange,
 };
 use menagerie_store::{PolicyEntry, UnreadablePolicy};
 
@@ -43,7 +45,7 @@ impl PolicyService {
     /// Decides on a plan, whatever its guards say. Returns `None` if no policy covers the ensemble, and the plan needs none.
     pub(crate) async fn decide_plan(&self, plan: &Plan) -> Result<Option<PolicyDecision>> {
         let change = ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble));
-        or_unavailable(self.evaluate_policies(&plan.ensemble, &change, Some(plan)).await)
+        or_unavailable(self.evaluate_policies(&plan.ensemble, &change, self.grown_allocation(plan)).await)
     }
 
     /// Decides on a change that has no plan. Returns `None` if no policy covers the ensemble.
@@ -59,6 +61,21 @@ impl PolicyService {
     /// Like [`Self::policy_decision`], for a change that takes time.
     pub(crate) async fn decide_change(&self, name: &EnsembleName, change: &ProposedChange<'_>) -> Result<Option<PolicyDecision>> {
         or_unavailable(self.evaluate_policies(name, change, None).await)
+    }
+
+    /// Decides on a change of a tenant. Taking over existing znodes changes their ACLs, so that meets the shared ensemble's rule too.
+    pub(crate) async fn decide_tenant(&self, name: &EnsembleName, change: &TenantChange) -> Result<Option<PolicyDecision>> {
+        let growth = matches!(change, TenantChange::Create { .. }).then_some(Allocation::TENANT);
+        let proposed = ProposedChange::from_effect(&Effect::Tenant(change.clone()));
+        let own = or_unavailable(self.evaluate_policies(name, &proposed, growth).await)?;
+        let TenantChange::Create { host, path: Some(_), .. } = change else { return Ok(own) };
+        Ok(match (own, self.policy_decision(host, &[PolicyAction::ZnodeWrite], None).await?) {
+            (Some(own), Some(of_host)) => {
+                let timing = if own.timing() == Timing::Open { of_host.timing() } else { own.timing() };
+                Some(PolicyDecision::new([own.checks, of_host.checks].concat(), timing))
+            }
+            (own, of_host) => own.or(of_host),
+        })
     }
 
     /// Returns when a change could start, from `at` on.
@@ -77,7 +94,7 @@ impl PolicyService {
         &self,
         name: &EnsembleName,
         change: &ProposedChange<'_>,
-        plan: Option<&Plan>,
+        growth: Option<Allocation>,
     ) -> Result<Option<PolicyDecision>> {
         let scopes = enclosing_scopes(&Scope::Ensemble(name.clone()));
         let policies = match all_readable(self.store.policies_of(&scopes).await?) {
@@ -90,8 +107,8 @@ impl PolicyService {
         let now = self.clock.now();
         let mut checks: Vec<PolicyCheck> = policies.iter().flat_map(|policy| checks_at(policy, change, now)).collect();
         checks.extend(check_granted(&policies, change));
-        if let Some(plan) = plan {
-            let ceilings = self.ceiling_checks(plan, &policies).await?;
+        if let Some(target) = growth {
+            let ceilings = self.ceiling_checks(name, target, &policies).await?;
             checks.extend(ceilings.into_iter().map(|ceiling| ceiling_check(ceiling, &policies)));
         }
         Ok(Some(PolicyDecision::new(checks, calendar::timing(&policies, change.time_limits(), change.estimate_s, now))))

@@ -48,6 +48,7 @@ impl ZnodeService {
         let can_write = !rights.paths(Verb::ZnodeWrite, name).is_empty();
         let is_allowed =
             |action: &ZnodeAction| can_write && rights.may_at(action.verb(), name, path) && !prepare::is_forbidden(*action, path);
-        ZnodeAction::ALL.into_iter().filter(is_allowed).collect()
+        let is_possible = |action: &ZnodeAction| *action != ZnodeAction::Quota || !name.is_tenant();
+        ZnodeAction::ALL.into_iter().filter(is_allowed).filter(is_possible).collect()
     }
 }

@@ -16,6 +16,7 @@ use menagerie_model::{
 };
 use menagerie_view::znodes::change::{
     ZnodeChange,
+    action::ZnodeAction,
     clear::{ClearFilter, ClearOutcome},
     summary::ObservedZxids,
 };
@@ -35,12 +36,12 @@ use super::{
     clear::{self, Selection},
 };
 
-pub(crate) use self::tree::read_tree;
 pub use self::{
     acl::unmask,
     owner::{is_client_znode, is_forbidden, operator_owner},
     tree::MAX_PATH_BYTES,
 };
+pub(crate) use self::{quota::writes as quota_writes, tree::read_tree};
 
 /// A change that is ready to be recorded and applied.
 pub struct Prepared {
@@ -61,7 +62,8 @@ pub(crate) async fn writes(
     now: Timestamp,
 ) -> Result<Prepared, ZnodeAccessError> {
     let path = change.path();
-    if is_reserved(change) {
+    // A quota within a chroot would replace the tenant's own for that subtree.
+    if is_reserved(change) || (session.has_chroot() && change.action() == ZnodeAction::Quota) {
         return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Reserved));
     }
     session.sync().await?;

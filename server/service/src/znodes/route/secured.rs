@@ -9,6 +9,7 @@ use menagerie_kubernetes::{Cluster, PodPort, Tls};
 use menagerie_model::{
     EnsembleName, Member, Timestamp,
     ensemble::security::{CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
+    tenants::Tenant,
 };
 use menagerie_zookeeper::{
     certificates::Certificates,
@@ -62,6 +63,21 @@ impl ZnodeService {
             by_pod.insert(member.pod.clone(), access);
         }
         SecuredAccess(by_pod)
+    }
+
+    /// Returns the members of a tenant's shared ensemble, with the tenant's login. Without that login, there are none.
+    pub(super) async fn tenant_hosts(&self, tenant: &Tenant) -> Hosts {
+        let login = async {
+            let host = self.state.observed(&tenant.host).filter(|host| host.uid == tenant.host_uid)?;
+            let generation = host.startup.security.as_ref()?.usable_password(&tenant.user)?;
+            sasl_login(&*self.clusters.find(&tenant.host.cluster)?, &tenant.host, &tenant.user, generation).await
+        };
+        let Some(login) = login.await else { return Hosts { hosts: Vec::new(), resources: Box::new(()) } };
+        let mut hosts = self.hosts_of(&tenant.host).await;
+        for host in &mut hosts.hosts {
+            host.sasl = Some(login.clone());
+        }
+        hosts
     }
 
     /// Returns the TLS port and its CA, if Menagerie has given the ensemble TLS.

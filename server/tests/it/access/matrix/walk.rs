@@ -162,7 +162,7 @@ fn dependent_routes_are_those_called_under_policies_and_states() {
     let called = [super::policies::called_routes(), super::requests::called_routes()].concat();
     for Route { method, url, dependency, .. } in all_routes() {
         let route = normalize_route(&method, &url);
-        if matches!(dependency, Dependency::Independent | Dependency::PolicyOfTarget) {
+        if matches!(dependency, Dependency::Independent | Dependency::PolicyOnPods) {
             assert!(called.iter().all(|(called, _)| *called != route), "{method} {url} isn't independent");
         } else {
             assert!(called.contains(&(route, dependency)), "add {method} {url} to policies.rs or requests.rs");
@@ -177,7 +177,7 @@ fn dependencies_match_rest_document() {
         for operation in item.as_object().unwrap().values() {
             let Some((id, _, dependency, _)) = REST_OPERATIONS.iter().find(|row| operation["operationId"] == row.0) else { continue };
             let can_wait = operation["parameters"].as_array().into_iter().flatten().any(|parameter| parameter["name"] == "emergency");
-            assert_eq!(matches!(dependency, Dependency::Policy(_) | Dependency::PolicyOfTarget), can_wait, "{id}");
+            assert_eq!(matches!(dependency, Dependency::Policy(_) | Dependency::PolicyOnPods), can_wait, "{id}");
             assert_eq!(*dependency == Dependency::RequestState, path.starts_with("/api/v1/requests"), "{id}");
         }
     }

@@ -1,11 +1,10 @@
 //! The restore form and Bring back, with either kind of backup.
 
 use super::*;
-use crate::support::users::grant_editor_role;
-
-fn unescape(html: &str) -> String {
-    html.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
-}
+use crate::support::{
+    preview::{confirm_preview, unescape},
+    users::grant_editor_role,
+};
 
 impl Fixture {
     async fn page(&self, url: &str) -> String {
@@ -17,18 +16,8 @@ impl Fixture {
         TestServer::location(&self.server.post(&format!("/ensembles/{}/backups/preview", self.name), form).await)
     }
 
-    /// Opens a preview, and confirms it.
     async fn bring_back(&self, url: &str) {
-        let page = self.page(url).await;
-        let lines = page.split_once("<textarea name=\"lines\"").unwrap_or_else(|| panic!("{page}")).1.split_once('>').unwrap().1;
-        let lines = unescape(lines.split_once("</textarea>").unwrap().0);
-        let body: String = [("lines", lines.as_str()), ("reason", "INC-1")]
-            .map(|(name, value)| format!("--part\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n"))
-            .concat();
-        let request =
-            self.server.client.post(format!("{}{url}", self.server.url)).header("content-type", "multipart/form-data; boundary=part");
-        let location = TestServer::location(&request.body(body + "--part--\r\n").send().await.unwrap());
-        assert!(location.contains("/znodes?path=") && !location.contains("problem"), "{location}");
+        confirm_preview(&self.server.client, &format!("{}{url}", self.server.url)).await;
     }
 
     async fn data(&self, path: &str) -> Option<Vec<u8>> {

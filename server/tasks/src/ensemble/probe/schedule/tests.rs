@@ -69,6 +69,7 @@ fn ensemble(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         formed: None,
         super_secret: None,
         addresses: None,
+        tenant: None,
         events: vec![],
         seen_at: Timestamp::from_ms(0),
     })

@@ -1,0 +1,19 @@
+//! URLs of tenants and of sharing. Each form posts to its own page.
+
+use menagerie_model::EnsembleName;
+use menagerie_view::tenants::{NewTenantForm, SharingForm, TenantChangeForm};
+
+use super::{Href, ensemble_path, query};
+
+pub fn new(form: &NewTenantForm) -> Href {
+    Href(format!("/create/tenant{}", query::suffix(form)))
+}
+
+pub fn settings(tenant: &EnsembleName, form: &TenantChangeForm) -> Href {
+    Href(ensemble_path(tenant, "/tenant") + &query::suffix(form))
+}
+
+/// `form` is the input of a rejected save.
+pub fn sharing(host: &EnsembleName, form: &SharingForm) -> Href {
+    Href(ensemble_path(host, "/sharing") + &query::suffix(form))
+}

@@ -1,0 +1,75 @@
+//! The review of a tenant's change, with the form that confirms it.
+
+use leptos::prelude::*;
+use menagerie_model::{
+    error::AppError,
+    tenants::{IsolationFact, TenantChange, secret_name},
+};
+use menagerie_routes::Href;
+use menagerie_view::tenants::TenantPlan;
+
+use crate::{
+    adaptations::erased,
+    components::{PolicyChecks, ReasonField, SubmitFields, check_row, connected_clients, submit_label},
+    i18n::messages,
+    ui::{Note, Panel, Shape},
+};
+
+/// The form posts to `action`, and `cancel` leads back to the input.
+pub fn render_plan(plan: &TenantPlan, action: &Href, cancel: &Href) -> AnyView {
+    let text = &messages().tenants;
+    let labels = &messages().ensemble.tenant;
+    let title = (text.title)(&plan.change);
+    let facts = [
+        (labels.title, Some(plan.name.to_string())),
+        (labels.host, Some(plan.host.to_string())),
+        (labels.chroot, Some(plan.chroot.to_string())),
+        (labels.secret, Some(format!("{}/{}", plan.name.namespace, secret_name(&plan.name)))),
+        (labels.quota, Some((text.quota)(plan.quota))),
+        (text.existing, plan.used.map(text.quota)),
+    ];
+    let facts: Vec<_> = facts.into_iter().filter_map(|(label, value)| Some(view! { <dt>{label}</dt><dd>{value?}</dd> })).collect();
+    let effect = (text.effect)(&plan.change);
+    let connected = plan.connected.as_ref().map(|connected| connected_clients(text.still_connected, connected));
+    let isolation = (!plan.isolation.is_empty()).then(|| render_isolation(&plan.isolation, None));
+    let checks = view! { <PolicyChecks decision=plan.policy.clone()/> };
+    let is_refused = plan.policy.as_ref().is_some_and(|decision| decision.blocker().is_some());
+    let class = if matches!(plan.change, TenantChange::Delete { .. }) { "btn danger primary" } else { "btn primary" };
+    let cancel = view! { <a class="btn plain" data-key="Escape" href=cancel.to_string()>{messages().plan.cancel}</a> };
+    let confirm = if is_refused {
+        erased(view! { <div class="row">{cancel}</div> })
+    } else {
+        let (decision, label) = (plan.policy.clone(), submit_label(plan.policy.as_ref(), title));
+        erased(view! {
+            <form class="panel" method="post" action=action.to_string() aria-label=title>
+                <div class="body stack tight"><ReasonField/><SubmitFields decision/><div class="row"><button class=class>{label}</button>{cancel}</div></div>
+            </form>
+        })
+    };
+    erased(view! {
+        <Panel id="tenant-plan" title><div class="body stack tight"><p>{effect}</p><dl class="kv">{facts}</dl>{connected}</div></Panel>
+        {isolation}
+        {checks}
+        {confirm}
+    })
+}
+
+/// Says why there is no plan, unless a field of the form does.
+pub fn render_refusal(plan: Option<&Result<TenantPlan, AppError>>) -> Option<AnyView> {
+    let error = plan?.as_ref().err().filter(|error| !matches!(error, AppError::Invalid { .. }))?;
+    let description = (messages().problem.describe)(error);
+    Some(erased(view! { <Note shape=Shape::Down title=description.message detail=description.advice/> }))
+}
+
+/// `configure` links to the change that enforces quotas, for those who can make it.
+pub fn render_isolation(facts: &[IsolationFact], configure: Option<&Href>) -> AnyView {
+    let text = &messages().tenants;
+    let render_fact = |fact: &IsolationFact| {
+        let shape = fact.is_protective().map_or(Shape::Unknown, |is_protective| if is_protective { Shape::Ok } else { Shape::Warn });
+        let link =
+            if *fact == IsolationFact::Quotas(Some(false)) { configure.map(|href| (href.to_string(), text.enforce_quota)) } else { None };
+        check_row(shape, (text.isolation_fact)(fact), link)
+    };
+    let rows: Vec<_> = facts.iter().map(render_fact).collect();
+    erased(view! { <Panel id="isolation" title=text.isolation><ul class="guards">{rows}</ul></Panel> })
+}

@@ -1,0 +1,372 @@
+//! The `tenants` subcommand: shares an ensemble, and creates and changes tenants.
+
+use clap::{Args, Subcommand};
+use menagerie_model::EnsembleName;
+use menagerie_wire::{
+    ChangeSecurity, DeleteTenant, IsolationCheck, NewTenant, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange,
+    TenantQuota,
+};
+use serde::Serialize;
+
+use crate::{
+    Confirm, Failure, Output,
+    actions::submit::Submitter,
+    client::{ApiClient, Reply},
+    requests::{Schedule, submit},
+    run::{ensemble_path, fetch_all, show, show_list, split_name},
+    table::{connected_clients, or_dash, policy_checks, table},
+};
+
+/// Share an ensemble, and create and change tenants. Other commands take a tenant as `cluster/namespace/tenant_NAME`.
+#[derive(Subcommand, Debug)]
+pub enum Tenants {
+    /// List the tenants.
+    List,
+    /// List the ensembles on which you can create one.
+    Offers,
+    /// Show one tenant.
+    Get(Name),
+    /// Create a tenant: its chroot, its quota and its Secret.
+    Create {
+        #[command(flatten)]
+        name: Name,
+        /// The shared ensemble, as `cluster/namespace/name`.
+        #[arg(long)]
+        on: String,
+        #[command(flatten)]
+        limits: Limits,
+        /// The chroot, for administrators of the shared ensemble. If it exists, its znodes become the tenant's.
+        #[arg(long)]
+        path: Option<String>,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Change a tenant's quota.
+    Resize {
+        #[command(flatten)]
+        name: Name,
+        #[command(flatten)]
+        limits: Limits,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Save a tenant's znodes as a backup, and delete them, its quota and its Secret.
+    Delete {
+        #[command(flatten)]
+        name: Name,
+        /// Leave the znodes and the quota, as an administrator of the shared ensemble.
+        #[arg(long)]
+        keep_znodes: bool,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Give a tenant a second password, which its Secret gets. Restarts the shared ensemble's members.
+    Rotate(Restart),
+    /// End a tenant's older password. Restarts the shared ensemble's members.
+    Retire(Restart),
+    /// Show an ensemble's terms, spare logins, tenants and isolation.
+    Sharing {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+    },
+    /// Let teams create tenants on an ensemble, or change the terms. Restarts its members if they have no spare login.
+    Share(Share),
+    /// Add spare logins, and remove those of deleted tenants. Restarts the members.
+    Refill {
+        /// `cluster/namespace/name`.
+        ensemble: String,
+        #[command(flatten)]
+        confirm: Confirm,
+    },
+}
+
+#[derive(Args, Debug)]
+pub struct Name {
+    /// `cluster/namespace/name`, with or without `tenant_` before the name.
+    tenant: String,
+}
+
+#[derive(Args, Debug)]
+pub struct Limits {
+    /// The limit on znodes.
+    #[arg(long)]
+    znodes: Option<u64>,
+    /// The limit on data, such as 64Mi.
+    #[arg(long)]
+    bytes: Option<String>,
+}
+
+#[derive(Args, Debug)]
+pub struct Options {
+    /// The reason for the audit log.
+    #[arg(long, default_value = "")]
+    reason: String,
+    /// Show the plan, without changing anything.
+    #[arg(long)]
+    dry_run: bool,
+    #[command(flatten)]
+    schedule: Schedule,
+    /// Wait for an approval and the start time.
+    #[arg(long)]
+    wait: bool,
+}
+
+#[derive(Args, Debug)]
+pub struct Restart {
+    #[command(flatten)]
+    name: Name,
+    #[command(flatten)]
+    confirm: Confirm,
+}
+
+/// Terms that are left out stay as they are.
+#[derive(Args, Debug)]
+pub struct Share {
+    /// `cluster/namespace/name`.
+    ensemble: String,
+    /// The namespaces, separated by commas. `*` stands for all, and an empty value for none.
+    #[arg(long, value_delimiter = ',')]
+    teams: Option<Vec<String>>,
+    /// The limit on znodes that a tenant gets unless it asks for another.
+    #[arg(long)]
+    default_znodes: Option<u64>,
+    /// The same for its data, such as 16Mi.
+    #[arg(long)]
+    default_bytes: Option<String>,
+    /// The most znodes that a tenant can ask for.
+    #[arg(long)]
+    max_znodes: Option<u64>,
+    /// The most data that a tenant can ask for.
+    #[arg(long)]
+    max_bytes: Option<String>,
+    /// The number of unused logins that a refill provides.
+    #[arg(long)]
+    spare_logins: Option<u16>,
+    #[command(flatten)]
+    confirm: Confirm,
+}
+
+impl Tenants {
+    pub(super) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
+        match self {
+            Self::List => show_list(output, fetch_all(client, &["tenants"], &[]).await?, tenants_table),
+            Self::Offers => show_list(output, fetch_all(client, &["shared-ensembles"], &[]).await?, offers_table),
+            Self::Get(name) => show(output, &fetch_tenant(client, &name.tenant).await?, describe_tenant),
+            Self::Create { name, on, limits, path, options } => {
+                let body = new_tenant(&name.tenant, on, (limits.znodes, limits.bytes.clone()), path.clone(), &options.reason)?;
+                change(client, output, &["tenants"], &body, options).await
+            }
+            Self::Resize { name, limits, options } => {
+                let body = ResizeTenant { znodes: limits.znodes, bytes: limits.bytes.clone(), reason: options.reason.clone() };
+                change(client, output, &ensemble_path(&full_name(&name.tenant)?, &["tenant", "resize"])?, &body, options).await
+            }
+            Self::Delete { name, keep_znodes, options } => {
+                let body = DeleteTenant { keep_znodes: *keep_znodes, reason: options.reason.clone() };
+                change(client, output, &ensemble_path(&full_name(&name.tenant)?, &["tenant", "delete"])?, &body, options).await
+            }
+            Self::Rotate(Restart { name, confirm }) => {
+                let tenant = fetch_tenant(client, &name.tenant).await?.body;
+                change_logins(
+                    client,
+                    output,
+                    &tenant.shared_ensemble,
+                    ChangeSecurity { rotate: vec![tenant.user], ..Default::default() },
+                    confirm,
+                )
+                .await
+            }
+            Self::Retire(Restart { name, confirm }) => {
+                let tenant = fetch_tenant(client, &name.tenant).await?.body;
+                change_logins(
+                    client,
+                    output,
+                    &tenant.shared_ensemble,
+                    ChangeSecurity { retire: vec![tenant.user], ..Default::default() },
+                    confirm,
+                )
+                .await
+            }
+            Self::Sharing { ensemble } => show(output, &fetch_sharing(client, ensemble).await?, describe_sharing),
+            Self::Share(share) => share.run(client, output).await,
+            Self::Refill { ensemble, confirm } => {
+                let sharing = fetch_sharing(client, ensemble).await?;
+                if sharing.body.add_users.is_empty() && sharing.body.remove_users.is_empty() {
+                    return show(output, &sharing, describe_sharing);
+                }
+                change_logins(client, output, ensemble, refill(sharing.body), confirm).await
+            }
+        }
+    }
+}
+
+impl Share {
+    async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
+        let before = fetch_sharing(client, &self.ensemble).await?.body;
+        let stored = before.terms.unwrap_or_default();
+        let terms = SharingTerms {
+            teams: self.teams.clone().unwrap_or(stored.teams),
+            default_znodes: self.default_znodes.or(stored.default_znodes),
+            default_bytes: self.default_bytes.clone().or(stored.default_bytes),
+            max_znodes: self.max_znodes.or(stored.max_znodes),
+            max_bytes: self.max_bytes.clone().or(stored.max_bytes),
+            spare_logins: self.spare_logins.or(stored.spare_logins),
+        };
+        let needs_restart = before.ready_logins == 0 && terms.teams.iter().any(|team| !team.is_empty());
+        if needs_restart && self.confirm.reason.trim().is_empty() {
+            return Err(Failure::Usage("adding spare logins restarts the members: give a --reason".into()));
+        }
+        let saved: Reply<Sharing> = client.put(&ensemble_path(&self.ensemble, &["sharing"])?, &[], &terms).await?;
+        if needs_logins(&saved.body) {
+            change_logins(client, output, &self.ensemble, refill(saved.body), &self.confirm).await
+        } else {
+            show(output, &saved, describe_sharing)
+        }
+    }
+}
+
+/// Returns whether no tenant can be created before a refill.
+pub(crate) const fn needs_logins(sharing: &Sharing) -> bool {
+    sharing.ready_logins == 0 && !sharing.add_users.is_empty()
+}
+
+pub(crate) fn refill(sharing: Sharing) -> ChangeSecurity {
+    ChangeSecurity { add_users: sharing.add_users, remove_users: sharing.remove_users, ..ChangeSecurity::default() }
+}
+
+pub(crate) fn full_name(tenant: &str) -> Result<String, Failure> {
+    let [cluster, namespace, name] = split_name(tenant, "cluster/namespace/name")?;
+    Ok(EnsembleName::tenant(cluster, namespace, name).to_string())
+}
+
+pub(crate) fn new_tenant(
+    tenant: &str,
+    host: &str,
+    (znodes, bytes): (Option<u64>, Option<String>),
+    path: Option<String>,
+    reason: &str,
+) -> Result<NewTenant, Failure> {
+    let [cluster, namespace, name] = split_name(tenant, "cluster/namespace/name")?;
+    if host.split('/').next() != Some(cluster) {
+        return Err(Failure::Usage(format!("`{tenant}` must be in the cluster of its shared ensemble, `{host}`")));
+    }
+    Ok(NewTenant {
+        shared_ensemble: host.into(),
+        namespace: namespace.into(),
+        name: name.into(),
+        znodes,
+        bytes,
+        path,
+        reason: reason.into(),
+    })
+}
+
+pub(crate) async fn fetch_tenant(client: &ApiClient, tenant: &str) -> Result<Reply<Tenant>, Failure> {
+    client.get(&ensemble_path(&full_name(tenant)?, &["tenant"])?, &[]).await
+}
+
+pub(crate) async fn fetch_sharing(client: &ApiClient, ensemble: &str) -> Result<Reply<Sharing>, Failure> {
+    client.get(&ensemble_path(ensemble, &["sharing"])?, &[]).await
+}
+
+/// Fails if a change that has started isn't done, although the server has waited for it.
+pub(crate) fn ensure_done(change: &TenantChange) -> Result<(), Failure> {
+    match &change.tenant {
+        Some(Tenant { failure: Some(failure), .. }) => Err(Failure::Unfinished(format!("{failure} The server keeps trying"))),
+        Some(Tenant { ensemble, stage, .. }) if stage != "ready" => {
+            Err(Failure::Unfinished(format!("the tenant is still {stage}. Follow it with: menagerie tenants get {ensemble}")))
+        }
+        _ => Ok(()),
+    }
+}
+
+async fn change(client: &ApiClient, output: Output, path: &[&str], body: &impl Serialize, options: &Options) -> Result<(), Failure> {
+    let describe = |change: &TenantChange| describe_change(change).join("\n");
+    if options.dry_run {
+        let plan: Reply<TenantChange> = client.post(path, &[("dryRun", "true")], body).await?;
+        show(output, &plan, |plan| format!("{}{}", describe(plan), policy_checks(plan.policy.as_ref())))?;
+        return ensure_allowed(&plan.body);
+    }
+    let Some(reply) = submit::<TenantChange>(client, output, path, &[], body, &options.schedule, options.wait).await? else {
+        return Ok(());
+    };
+    show(output, &reply, describe)?;
+    ensure_done(&reply.body)
+}
+
+pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
+    let mut checks = plan.policy.iter().flat_map(|policy| &policy.checks);
+    checks.find(|check| check.result == "refuses").map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
+}
+
+async fn change_logins(client: &ApiClient, output: Output, host: &str, change: ChangeSecurity, confirm: &Confirm) -> Result<(), Failure> {
+    Submitter { client, output, is_dry_run: false }
+        .submit(host, "security", confirm, |reason, plan| ChangeSecurity { reason, plan, ..change })
+        .await
+}
+
+fn describe_quota(quota: &TenantQuota) -> String {
+    format!("{} znodes, {}", quota.znodes, quota.bytes)
+}
+
+fn describe_check(check: &IsolationCheck) -> String {
+    format!("{}: {}", check.outcome, check.message)
+}
+
+pub(crate) fn describe_change(change: &TenantChange) -> Vec<String> {
+    let mut lines =
+        vec![format!("{} at {}, with {}", change.ensemble, change.chroot, describe_quota(&change.quota)), change.effect.clone()];
+    lines.extend(change.used.iter().map(|used| format!("znodes in the chroot: {}, with {} bytes", used.znodes, used.bytes)));
+    lines.extend(change.isolation.iter().map(describe_check));
+    lines.extend(change.connected.iter().map(|connected| format!("connected: {}", connected_clients(connected))));
+    lines.extend(change.tenant.iter().map(|tenant| format!("Secret: {}", tenant.secret)));
+    lines
+}
+
+fn describe_tenant(tenant: &Tenant) -> String {
+    let mut lines = vec![
+        format!("{} on {}: {}, {}", tenant.ensemble, tenant.shared_ensemble, tenant.stage, tenant.health),
+        format!("connect string: {}", or_dash(tenant.connect_string.as_ref())),
+        format!("Secret: {}", tenant.secret),
+        format!("user in ACLs: sasl:{}", tenant.user),
+        format!("quota: {}", describe_quota(&tenant.quota)),
+    ];
+    lines.extend(tenant.used.iter().map(|used| format!("used: {} znodes, {} bytes", used.znodes, used.bytes)));
+    lines.extend(tenant.rotating.then(|| "An older password is still valid.".to_owned()));
+    lines.extend(tenant.failure.clone());
+    lines.join("\n")
+}
+
+fn describe_sharing(sharing: &Sharing) -> String {
+    let teams = sharing.terms.as_ref().map(|terms| terms.teams.join(", ")).filter(|teams| !teams.is_empty());
+    let mut lines = vec![format!("shared with: {}", teams.as_deref().unwrap_or("nobody"))];
+    if let Some(terms) = &sharing.terms {
+        lines.push(format!("default quota: {} znodes, {}", or_dash(terms.default_znodes), or_dash(terms.default_bytes.as_ref())));
+        lines.push(format!("maximum quota: {} znodes, {}", or_dash(terms.max_znodes), or_dash(terms.max_bytes.as_ref())));
+        lines.push(format!(
+            "spare logins: {}; a refill adds {} and removes {}",
+            sharing.ready_logins,
+            sharing.add_users.len(),
+            sharing.remove_users.len()
+        ));
+    }
+    lines.extend(sharing.isolation.iter().map(describe_check));
+    lines.extend((!sharing.tenants.is_empty()).then(|| tenants_table(&sharing.tenants)));
+    lines.join("\n")
+}
+
+fn tenants_table(tenants: &[Tenant]) -> String {
+    let mut table = table(&["TENANT", "ON", "STAGE", "HEALTH", "ZNODES", "QUOTA"]);
+    for Tenant { ensemble, shared_ensemble, stage, health, used, quota, .. } in tenants {
+        table.add_row([ensemble, shared_ensemble, stage, health, &or_dash(used.as_ref().map(|used| used.znodes)), &describe_quota(quota)]);
+    }
+    table.trim_fmt()
+}
+
+fn offers_table(offers: &[SharedEnsemble]) -> String {
+    let mut table = table(&["ENSEMBLE", "NAMESPACES", "DEFAULT", "MAXIMUM"]);
+    for offer in offers {
+        let namespaces = if offer.namespaces.is_empty() { "*".to_owned() } else { offer.namespaces.join(", ") };
+        table.add_row([&offer.ensemble, &namespaces, &describe_quota(&offer.default_quota), &describe_quota(&offer.max_quota)]);
+    }
+    table.trim_fmt()
+}

@@ -1,0 +1,157 @@
+//! Shows tenants, and keeps them in the fleet. [`change`] plans and records their changes, and [`provision`] makes them.
+//!
+//! # Invariants
+//!
+//! - A team needs no role on the shared ensemble, and gets nothing from it that depends on its neighbours.
+//! - No login serves two tenants, and creating a tenant restarts nothing.
+//! - A deletion deletes only znodes that were the tenant's, and only after it has saved them.
+
+mod change;
+mod check;
+mod logins;
+mod provision;
+mod sharing;
+
+use std::{collections::HashSet, sync::Arc};
+
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+    observed::ObservedEnsemble,
+};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Uid, Verb,
+    access::Scope,
+    ensemble::driver::DriverKind,
+    error::AppError,
+    tenants::{Tenant, TenantBlocker, TenantQuota},
+};
+use menagerie_store::StoredTenant;
+use menagerie_view::tenants::{TenantChangeForm, TenantPage, TenantRow};
+use parking_lot::RwLock;
+use tokio::sync::{Mutex, Notify};
+
+pub use self::check::TenantCheck;
+
+subject! {
+    /// The use cases of tenants and shared ensembles.
+    TenantService, tenants
+}
+
+/// The state that only this subject may touch.
+#[derive(Default)]
+pub(crate) struct State {
+    changed: Notify,
+    /// The tenants that are in the fleet. The lock keeps an older list from replacing a newer one.
+    shown: Mutex<Vec<Arc<Tenant>>>,
+    /// The clusters whose tenants those are.
+    listed: RwLock<HashSet<String>>,
+}
+
+impl TenantService {
+    pub fn list_tenants(&self, cx: &RequestContext) -> Vec<TenantRow> {
+        let rights = cx.rights();
+        let mut statuses = self.state.statuses.statuses();
+        statuses.retain(|status| status.tenant.is_some() && rights.may(Verb::View, &status.name));
+        statuses.iter().filter_map(|status| self.to_row(status)).collect()
+    }
+
+    pub fn get_tenant(&self, cx: &RequestContext, name: &EnsembleName) -> Result<TenantRow> {
+        cx.authorize(Verb::View, name)?;
+        self.to_row(&*self.status_of(name)?).ok_or_else(|| blocked(TenantBlocker::NotATenant))
+    }
+
+    /// Loads a tenant's settings, with the plan of the change that the form has.
+    pub async fn get_tenant_page(&self, cx: &RequestContext, name: &EnsembleName, form: &TenantChangeForm) -> Result<TenantPage> {
+        let row = self.get_tenant(cx, name)?;
+        let stored = self.store.sharings(Some(&row.tenant.host_uid)).await?.pop();
+        let plan = match form.action {
+            Some(action) => Some(Box::pin(self.plan_form(cx, name, action, form)).await.map_err(|error| error.kind)),
+            None => None,
+        };
+        let has_host = self.host_of(name).is_some();
+        Ok(TenantPage {
+            max_quota: if has_host { stored.map(|stored| stored.sharing.max_quota) } else { None },
+            can_resize: cx.rights().may(Verb::Scale, name),
+            can_delete: cx.rights().may(Verb::Delete, name),
+            administers_host: has_host && cx.rights().may_within(Verb::Admin, &Scope::Ensemble(row.tenant.host.clone())),
+            row,
+            plan,
+            now: self.clock.now(),
+        })
+    }
+
+    /// Brings the fleet's tenants up to date, and returns those with a change to claim. Without Postgres, only their health changes.
+    pub async fn refresh_tenants(&self) -> Result<Vec<Uid>> {
+        let mut shown = self.tenants.shown.lock().await;
+        let clusters: HashSet<String> = self.state.listed_clusters().into_iter().collect();
+        let mut stored = match self.store.tenants(None).await {
+            Ok(stored) => stored,
+            Err(error) => {
+                shown.iter().for_each(|tenant| self.state.refresh(&tenant.name, self.clock.now()));
+                return Err(error.into());
+            }
+        };
+        stored.retain(|stored| clusters.contains(&stored.tenant.name.cluster));
+        let now = self.clock.now();
+        let uids: HashSet<&Uid> = stored.iter().map(|stored| &stored.tenant.uid).collect();
+        for gone in shown.iter().filter(|tenant| !uids.contains(&tenant.uid)) {
+            self.state.remove(&gone.name, now);
+            self.znodes().close_sessions(&gone.name);
+        }
+        *shown = stored.iter().map(|stored| Arc::new(stored.tenant.clone())).collect();
+        for tenant in shown.iter() {
+            self.state.observe(self.to_observed(tenant), None, now);
+        }
+        *self.tenants.listed.write() = clusters;
+        let is_due = |stored: &&StoredTenant| stored.open_change.is_some() && stored.claimed_until.is_none_or(|until| until <= now);
+        Ok(stored.iter().filter(is_due).map(|stored| stored.tenant.uid.clone()).collect())
+    }
+
+    /// Completes when this replica has recorded or ended a change.
+    pub async fn changed(&self) {
+        self.tenants.changed.notified().await;
+    }
+
+    pub(crate) fn are_listed(&self, cluster: &str) -> bool {
+        self.tenants.listed.read().contains(cluster)
+    }
+
+    /// Lists the tenants of a shared ensemble. The caller must have authorized that.
+    pub(crate) fn rows_on(&self, host_uid: &Uid) -> Vec<TenantRow> {
+        let mut statuses = self.state.statuses.statuses();
+        statuses.retain(|status| status.tenant.as_ref().is_some_and(|tenant| tenant.host_uid == *host_uid));
+        statuses.iter().filter_map(|status| self.to_row(status)).collect()
+    }
+
+    fn to_observed(&self, tenant: &Arc<Tenant>) -> ObservedEnsemble {
+        let mut observed = ObservedEnsemble::new(tenant.name.clone(), tenant.uid.clone(), DriverKind::Tenant, tenant.created_at);
+        observed.created_at = Some(tenant.created_at);
+        observed.tenant = Some(tenant.clone());
+        observed.startup.acls_skipped = self.observed_host(tenant).and_then(|host| host.startup.acls_skipped);
+        observed
+    }
+
+    fn to_row(&self, status: &EnsembleStatus) -> Option<TenantRow> {
+        let tenant = status.tenant.as_deref()?;
+        let passwords =
+            self.observed_host(tenant).and_then(|host| host.startup.security.as_ref()?.template.users.get(&tenant.user).cloned());
+        Some(TenantRow {
+            tenant: tenant.clone(),
+            health: status.health,
+            used: status.znodes.zip(status.data_size).map(|(znodes, bytes)| TenantQuota { znodes, bytes }),
+            connect_string: status.client_endpoint.clone(),
+            is_rotating: passwords.is_some_and(|passwords| passwords.other.is_some()),
+        })
+    }
+
+    /// Returns `None` if the shared ensemble is gone, even if another has its name.
+    fn observed_host(&self, tenant: &Tenant) -> Option<Arc<ObservedEnsemble>> {
+        self.state.observed(&tenant.host).filter(|host| host.uid == tenant.host_uid)
+    }
+}
+
+fn blocked(blocker: TenantBlocker) -> Error {
+    let message = format!("could not change a tenant: {blocker:?}");
+    Error::new(AppError::TenantBlocked { blocker }, message)
+}

@@ -1,0 +1,192 @@
+//! Makes the recorded change of a tenant.
+//!
+//! Every step looks first, and writes only what is missing. So another replica can start over once the claim of a dead one has expired.
+
+use std::time::Duration;
+
+use menagerie_core::{
+    error::{Error, LogError, Result},
+    observed::TenantReport,
+};
+use menagerie_kubernetes::{TenantSecret, WriteError};
+use menagerie_model::{
+    Uid,
+    ensemble::security::{TLS_PORT, tls_service},
+    error::AppError,
+    tenants::{Tenant, TenantBlocker, TenantFailure, TenantStage},
+};
+use menagerie_store::StoredTenant;
+use tokio::time::{Instant, sleep, timeout_at};
+use tracing::warn;
+use uuid::Uuid;
+
+use super::{TenantService, blocked};
+use crate::znodes::Export;
+
+const CLAIM_MS: i64 = 15_000;
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
+/// A replica that can't renew its claim for this long stops, before another takes over.
+const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
+const RETRY_DELAY_MS: i64 = 10_000;
+
+/// This replica's hold on one change.
+#[derive(Clone, Copy)]
+struct Claim {
+    id: Uuid,
+    /// The change's audit row.
+    change: i64,
+}
+
+type StepResult = Result<(), (TenantFailure, Error)>;
+
+impl TenantService {
+    /// Claims a tenant, makes its open change, and records the result. Does nothing if another replica has it.
+    pub async fn run_change(&self, uid: &Uid) -> Result<()> {
+        let (id, now) = (Uuid::now_v7(), self.clock.now());
+        let Some(stored) = self.store.claim_tenant(uid, id, now, now.plus_ms(CLAIM_MS)).await? else { return Ok(()) };
+        let Some(claim) = stored.open_change.map(|change| Claim { id, change }) else { return Ok(()) };
+        let work = async {
+            if stored.tenant.stage == TenantStage::Deleting {
+                self.remove(&stored, claim).await
+            } else {
+                self.provide(&stored, claim).await
+            }
+        };
+        let result = tokio::select! {
+            result = Box::pin(work) => Some(result),
+            () = self.renew_claim(claim) => None,
+        };
+        let failure = match result {
+            Some(Ok(())) if self.store.finish_tenant_change(id, claim.change, self.clock.now()).await? => {
+                self.tenants.changed.notify_one();
+                return Ok(());
+            }
+            Some(Err((failure, error))) => {
+                warn!(ensemble = %stored.tenant.name, error = error.chain(), "could not change a tenant, and will try again");
+                Some(failure)
+            }
+            Some(Ok(())) | None => None,
+        };
+        self.store.release_tenant(id, claim.change, failure, self.clock.now().plus_ms(RETRY_DELAY_MS)).await?;
+        self.tenants.changed.notify_one();
+        Ok(())
+    }
+
+    /// Returns whether the chroot, the quota or the Secret is missing or outdated, as after a restore or a rotation.
+    pub(super) async fn needs_refresh(&self, tenant: &Tenant) -> Result<bool> {
+        let tree = self.znodes().open_shared_tree(&tenant.host).await?;
+        Ok(!tree.missing_writes(tenant).await?.is_empty() || self.outdated_secret(tenant).await?.is_some())
+    }
+
+    /// Returns once the claim has ended, or another change has replaced this one.
+    async fn renew_claim(&self, claim: Claim) {
+        let mut deadline = Instant::now() + RENEWAL_TIMEOUT;
+        loop {
+            sleep(RENEWAL_INTERVAL).await;
+            let asked_at = Instant::now();
+            let renewal = self.store.renew_tenant_claim(claim.id, claim.change, self.clock.now().plus_ms(CLAIM_MS));
+            match timeout_at(deadline, renewal).await.map(|renewed| renewed.ok_or_warn("could not renew the claim of a tenant")) {
+                Ok(Some(true)) => deadline = asked_at + RENEWAL_TIMEOUT,
+                Ok(None) if Instant::now() < deadline => {}
+                _ => return,
+            }
+        }
+    }
+
+    async fn provide(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
+        let tenant = &stored.tenant;
+        self.provide_znodes(stored, claim).await.map_err(|error| match error.kind {
+            AppError::TenantBlocked { blocker: TenantBlocker::PathTaken } => (TenantFailure::PathTaken, error),
+            _ => (TenantFailure::Znodes, error),
+        })?;
+        self.provide_secret(tenant).await.map_err(|error| (TenantFailure::Secret, error))?;
+        // Later, a tenant may have locked itself out, which must not hold up a new quota or password.
+        if tenant.stage == TenantStage::Creating {
+            let read = self.znodes().read_as_tenant(&tenant.name).await;
+            let used = read.map_err(|error| (TenantFailure::Znodes, error.into_error(&tenant.name, &tenant.chroot)))?;
+            self.state.set_tenant_report(&tenant.name, &tenant.uid, TenantReport { used, ..TenantReport::default() }, self.clock.now());
+        }
+        Ok(())
+    }
+
+    async fn provide_znodes(&self, stored: &StoredTenant, claim: Claim) -> Result<()> {
+        let tenant = &stored.tenant;
+        self.observed_host(tenant).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
+        let tree = self.znodes().open_shared_tree(&tenant.host).await?;
+        let writes = tree.missing_writes(tenant).await?;
+        if stored.owns_znodes {
+            return tree.write(&writes).await;
+        }
+        // Only Menagerie knows the user yet, so an ACL that names it is from an earlier attempt. A chroot that appears later fails the writes.
+        if !stored.adopts && tree.acl(&tenant.chroot).await?.is_some_and(|acl| !acl.contains(&tenant.acl_entry())) {
+            return Err(blocked(TenantBlocker::PathTaken));
+        }
+        tree.write(&writes).await?;
+        if stored.adopts {
+            tree.grant_existing_znodes(tenant).await?;
+        }
+        self.advance(claim).await
+    }
+
+    async fn provide_secret(&self, tenant: &Tenant) -> Result<()> {
+        let Some(content) = self.outdated_secret(tenant).await? else { return Ok(()) };
+        self.cluster(&tenant.name.cluster)?.write_tenant_secret(tenant, &content).await.map_err(secret_error)
+    }
+
+    /// Returns what the Secret should hold, unless it does. That is the newest password that every member accepts.
+    async fn outdated_secret(&self, tenant: &Tenant) -> Result<Option<TenantSecret>> {
+        let host = &tenant.host;
+        let cluster = self.cluster(&host.cluster)?;
+        let security = self.security_of(host);
+        let (Some(generation), Some(endpoint)) = (security.usable_password(&tenant.user), self.status_of(host)?.client_endpoint.clone())
+        else {
+            return Err(Error::internal(format!("could not find the login of `{}`, or the Service of `{host}`", tenant.name)));
+        };
+        let ca = match security.template.certificate_source() {
+            Some(source) if security.all().all(|each| each.tls.is_some()) => cluster.read_ca(host, source).await.map_err(secret_error)?,
+            _ => None,
+        };
+        let content = TenantSecret {
+            connect_string: format!("{endpoint}{}", tenant.chroot),
+            login: generation.login(&tenant.user),
+            password: cluster.read_sasl_password(host, &tenant.user, generation).await.map_err(secret_error)?,
+            tls: ca.map(|ca| (format!("{}.{}.svc:{TLS_PORT}{}", tls_service(&host.name), host.namespace, tenant.chroot), ca)),
+        };
+        Ok((!cluster.has_tenant_secret(tenant, &content).await.map_err(secret_error)?).then_some(content))
+    }
+
+    async fn remove(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
+        let tenant = &stored.tenant;
+        let is_host_gone = self.observed_host(tenant).is_none() && self.would_list(&tenant.host);
+        if stored.owns_znodes && !is_host_gone {
+            let of_znodes = |error| (TenantFailure::Znodes, error);
+            self.observed_host(tenant).ok_or_else(|| of_znodes(blocked(TenantBlocker::NotShared)))?;
+            let tree = self.znodes().open_shared_tree(&tenant.host).await.map_err(of_znodes)?;
+            // A second backup would lack what has been deleted since the first.
+            if !stored.is_saved && !tree.is_empty(&tenant.chroot).await.map_err(of_znodes)? {
+                self.save(tenant, tree.export(tenant).map_err(of_znodes)?).await.map_err(|error| (TenantFailure::Backup, error))?;
+                self.advance(claim).await.map_err(of_znodes)?;
+            }
+            tree.delete(&tenant.chroot).await.map_err(of_znodes)?;
+        }
+        let deletion = async { self.cluster(&tenant.name.cluster)?.delete_tenant_secret(tenant).await.map_err(secret_error) };
+        deletion.await.map_err(|error| (TenantFailure::Secret, error))
+    }
+
+    async fn save(&self, tenant: &Tenant, export: Export) -> Result<()> {
+        if !self.backups().can_save(&tenant.name) {
+            return Err(blocked(TenantBlocker::CannotSave));
+        }
+        let backup = Box::pin(self.backups().save_export(&tenant.name, export)).await?;
+        if backup.is_complete() { Ok(()) } else { Err(Error::internal("could not save all znodes of a tenant")) }
+    }
+
+    async fn advance(&self, claim: Claim) -> Result<()> {
+        if self.store.advance_tenant(claim.id, claim.change).await? { Ok(()) } else { Err(blocked(TenantBlocker::WrongStage)) }
+    }
+}
+
+fn secret_error(error: WriteError) -> Error {
+    Error::new(AppError::KubernetesRefused { message: error.to_string() }, "could not read or write the Secret of a tenant")
+        .with_source(error)
+}

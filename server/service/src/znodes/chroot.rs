@@ -1,0 +1,267 @@
+//! Creates, checks and deletes the chroots of tenants, with their quotas. Nothing here authorizes.
+//!
+//! Each write can be repeated after an interruption.
+
+use menagerie_core::error::{Error, Result};
+use menagerie_model::{
+    EnsembleName, Role, Timestamp,
+    error::AppError,
+    tenants::{IsolationFact, Tenant, TenantQuota, is_open_to_writes},
+    znodes::{
+        Acl, Stat, ZnodePath,
+        change::{QuotaLimit, QuotaLimits, ZnodeMode},
+    },
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{ReadError, StatResult, Walk, Write, quota},
+};
+
+use super::{Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes, join_limited, route::global_rights};
+
+const ANY_VERSION: i32 = -1;
+const DELETES_PER_BATCH: usize = 500;
+/// The search for open znodes ends after this many.
+const MAX_SCANNED_ZNODES: usize = 100_000;
+
+/// A shared ensemble's tree, through a session of its super-user.
+pub(crate) struct SharedTree {
+    name: EnsembleName,
+    session: Session,
+}
+
+/// The znodes of a tenant that everyone may write.
+pub(crate) struct OpenZnodes {
+    pub count: u64,
+    pub first: Vec<ZnodePath>,
+}
+
+impl ZnodeService {
+    pub(crate) async fn open_shared_tree(&self, host: &EnsembleName) -> Result<SharedTree> {
+        let session = async {
+            let session = self.privileged_session(host, None).await?;
+            session.sync().await?;
+            Ok(session)
+        };
+        let session = session.await.map_err(|error: ZnodeAccessError| error.into_error(host, &ZnodePath::root()))?;
+        Ok(SharedTree { name: host.clone(), session })
+    }
+
+    /// Signs in as a tenant, reads its chroot, and returns what counts against its quota, if that exists.
+    pub(crate) async fn read_as_tenant(&self, name: &EnsembleName) -> Result<Option<TenantQuota>, ZnodeAccessError> {
+        let root = ZnodePath::root();
+        let read = || async {
+            let session = self.tenant_session(name).await?;
+            session.sync().await?;
+            session.acl(&root).await?;
+            Ok(session.quota(std::slice::from_ref(&root)).await?)
+        };
+        let quota = self.retry_if_lost(name, read).await?;
+        Ok(quota.and_then(|quota| Some(TenantQuota { znodes: quota.znodes?, bytes: quota.bytes? })))
+    }
+
+    pub(crate) async fn find_open_znodes(&self, name: &EnsembleName, max_listed: usize) -> Result<OpenZnodes, ZnodeAccessError> {
+        let session = self.tenant_session(name).await?;
+        let mut walk = Walk::new(&ZnodePath::root());
+        let mut open = OpenZnodes { count: 0, first: Vec::new() };
+        for _ in 0..MAX_SCANNED_ZNODES / MAX_CONCURRENT_READS {
+            let Some(znodes) = read_acls(&session, &mut walk).await? else { break };
+            for znode in znodes.into_iter().filter(|znode| is_open_to_writes(&znode.acl)) {
+                open.count += 1;
+                if open.first.len() < max_listed {
+                    open.first.push(znode.path);
+                }
+            }
+        }
+        Ok(open)
+    }
+
+    async fn tenant_session(&self, name: &EnsembleName) -> Result<Session, ZnodeAccessError> {
+        Ok(self.session_for(&global_rights(&[Role::Viewer]), name, &ZnodePath::root()).await?)
+    }
+}
+
+impl SharedTree {
+    /// Checks the ACLs above a chroot, and that of the quotas. An ancestor that is missing will be created closed.
+    pub async fn check_acls(&self, chroot: &ZnodePath) -> Result<Vec<IsolationFact>> {
+        let mut facts = Vec::new();
+        for path in std::iter::successors(chroot.parent(), ZnodePath::parent) {
+            if self.acl(&path).await?.is_some_and(|acl| is_open_to_writes(&acl)) {
+                facts.push(IsolationFact::AncestorOpen { is_parent: path.depth() + 1 == chroot.depth(), path });
+            }
+        }
+        if facts.is_empty() {
+            facts.push(IsolationFact::AncestorsClosed);
+        }
+        let quotas = self.acl(&quota::storage_path(&ZnodePath::root())).await?;
+        facts.push(IsolationFact::QuotaTree { is_open: quotas.is_some_and(|acl| is_open_to_writes(&acl)) });
+        Ok(facts)
+    }
+
+    /// Returns `None` if the znode doesn't exist.
+    pub async fn acl(&self, path: &ZnodePath) -> Result<Option<Vec<Acl>>> {
+        match self.session.acl(path).await {
+            Err(ReadError::NoNode) => Ok(None),
+            result => result.map(Some).map_err(|error| self.to_error(error, path)),
+        }
+    }
+
+    /// Returns whether a chroot has neither children nor data, or doesn't exist.
+    pub async fn is_empty(&self, chroot: &ZnodePath) -> Result<bool> {
+        match self.session.stat(chroot).await {
+            Ok(stat) => Ok(stat.num_children == 0 && stat.data_length <= 0),
+            Err(ReadError::NoNode) => Ok(true),
+            Err(error) => Err(self.to_error(error, chroot)),
+        }
+    }
+
+    /// Measures a subtree. Returns `None` if it doesn't exist.
+    pub async fn measure(&self, path: &ZnodePath, now: Timestamp) -> Result<Option<TenantQuota>> {
+        match self.session.usage(path, now).await {
+            Ok((usage, _)) => Ok(Some(TenantQuota { znodes: usage.total.znodes, bytes: usage.total.bytes })),
+            Err(ReadError::NoNode) => Ok(None),
+            Err(error) => Err(self.to_error(error, path)),
+        }
+    }
+
+    /// Returns whether a chroot could get a quota: none is above or below it, and it isn't ephemeral.
+    pub async fn can_have_quota(&self, chroot: &ZnodePath, quota: TenantQuota) -> Result<bool> {
+        let stats = self.session.stats(&chroot.ancestry()).await.map_err(|error| self.to_error(error, chroot))?;
+        match quota_writes(&self.session, chroot, &to_limits(quota), None).await {
+            Ok(_) => Ok(!stats.into_iter().filter_map(StatResult::ok).any(|stat| stat.is_ephemeral())),
+            Err(ZnodeAccessError::Blocked(..)) => Ok(false),
+            Err(error) => Err(self.to_error(error, chroot)),
+        }
+    }
+
+    /// Returns the writes that give a tenant its chroot and its quota. The ACL of a chroot that exists is the tenant's own business.
+    pub async fn missing_writes(&self, tenant: &Tenant) -> Result<Vec<Write>> {
+        let chroot = &tenant.chroot;
+        let mut writes = Vec::new();
+        for path in chroot.ancestry() {
+            if self.acl(&path).await?.is_none() {
+                let acl = if path == *chroot { vec![tenant.acl_entry()] } else { closed_acl() };
+                writes.push(Write::Create { path, data: None, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
+            }
+        }
+        // The tenant can read its quota, and nobody can change or list any.
+        let readable = vec![Acl { write: false, create: false, delete: false, admin: false, ..tenant.acl_entry() }];
+        let own_paths = [quota::storage_path(chroot)].into_iter().chain(quota::record_paths(chroot)).collect::<Vec<_>>();
+        for path in &own_paths {
+            if self.acl(path).await?.is_some_and(|acl| acl != readable) {
+                writes.push(Write::Acl { path: path.clone(), acl: readable.clone().into(), version: ANY_VERSION, czxid: None });
+            }
+        }
+        let limits = to_limits(tenant.quota);
+        let current = self.session.quota(std::slice::from_ref(chroot)).await.map_err(|error| self.to_error(error, chroot))?;
+        if current.is_none_or(|current| current.limits != limits) {
+            for mut write in quota_writes(&self.session, chroot, &limits, None).await.map_err(|error| self.to_error(error, chroot))? {
+                if let Write::Create { path, acl, .. } = &mut write {
+                    *acl = if own_paths.contains(path) { readable.clone() } else { closed_acl() };
+                }
+                writes.push(write);
+            }
+        }
+        Ok(writes)
+    }
+
+    pub async fn write(&self, writes: &[Write]) -> Result<()> {
+        self.session.write(writes, &mut Vec::new()).await.map_err(|error| {
+            let kind = AppError::EnsembleUnreachable { name: self.name.clone() };
+            Error::new(kind, format!("could not write the znodes of a tenant to `{}`", self.name)).with_source(error)
+        })
+    }
+
+    /// Adds the tenant to the ACL of its chroot, and of each persistent znode below that would refuse it something. Others keep their access.
+    pub async fn grant_existing_znodes(&self, tenant: &Tenant) -> Result<()> {
+        let entry = tenant.acl_entry();
+        let everyone = Acl { scheme: "world".into(), id: "anyone".into(), ..entry.clone() };
+        let mut walk = Walk::new(&tenant.chroot);
+        while let Some(znodes) = read_acls(&self.session, &mut walk).await.map_err(|error| self.to_error(error, &tenant.chroot))? {
+            let mut writes = Vec::new();
+            for ZnodeAcl { path, mut acl, stat } in znodes {
+                let is_granted = acl.contains(&entry) || (acl.contains(&everyone) && path != tenant.chroot);
+                if !is_granted && !stat.is_ephemeral() {
+                    acl.push(entry.clone());
+                    writes.push(Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: None });
+                }
+            }
+            self.write(&writes).await?;
+        }
+        Ok(())
+    }
+
+    /// Starts an export of all that is in a tenant's chroot, whatever its ACLs.
+    pub fn export(&self, tenant: &Tenant) -> Result<Export> {
+        let session = self.session.confined_to(&tenant.chroot).ok_or_else(|| Error::internal("could not use a tenant's chroot"))?;
+        Ok(Export::of_member(tenant.name.clone(), session))
+    }
+
+    /// Deletes a chroot with its znodes and its quota. It is closed first, so that clients can't bring a deleted branch back.
+    pub async fn delete(&self, chroot: &ZnodePath) -> Result<()> {
+        if self.acl(chroot).await?.is_some() {
+            self.write(&[Write::Acl { path: chroot.clone(), acl: closed_acl().into(), version: ANY_VERSION, czxid: None }]).await?;
+        }
+        self.delete_subtree(chroot).await?;
+        self.delete_subtree(&quota::storage_path(chroot)).await
+    }
+
+    async fn delete_subtree(&self, root: &ZnodePath) -> Result<()> {
+        let mut walk = Walk::new(root);
+        let mut ancestors: Vec<ZnodePath> = Vec::new();
+        let mut deletes = Vec::new();
+        loop {
+            let next = walk.next(&self.session).await.map_err(|error| self.to_error(error, root))?;
+            while let Some(path) = ancestors.pop_if(|ancestor| next.as_ref().is_none_or(|next| !ancestor.contains(next.path()))) {
+                deletes.push(Write::Delete { path, version: ANY_VERSION, czxid: None });
+            }
+            if next.is_none() || deletes.len() >= DELETES_PER_BATCH {
+                self.write(&std::mem::take(&mut deletes)).await?;
+            }
+            match next {
+                Some(step) => ancestors.push(step.path().clone()),
+                None => return Ok(()),
+            }
+        }
+    }
+
+    fn to_error(&self, error: impl Into<ZnodeAccessError>, path: &ZnodePath) -> Error {
+        error.into().into_error(&self.name, path)
+    }
+}
+
+struct ZnodeAcl {
+    path: ZnodePath,
+    acl: Vec<Acl>,
+    stat: Stat,
+}
+
+/// Reads the ACLs of a walk's next znodes, without those that are hidden or gone. Returns `None` at its end.
+async fn read_acls(session: &Session, walk: &mut Walk) -> Result<Option<Vec<ZnodeAcl>>, ReadError> {
+    let mut paths = Vec::new();
+    while paths.len() < MAX_CONCURRENT_READS
+        && let Some(step) = walk.next(session).await?
+    {
+        paths.push(step.path().clone());
+    }
+    if paths.is_empty() {
+        return Ok(None);
+    }
+    let read = |path: ZnodePath| async move {
+        match session.acl_and_stat(&path).await {
+            Ok((acl, stat)) => Ok(Some(ZnodeAcl { path, acl, stat })),
+            Err(ReadError::NoNode | ReadError::NoAuth) => Ok(None),
+            Err(error) => Err(error),
+        }
+    };
+    Ok(Some(join_limited(paths.into_iter().map(read).collect()).await?.into_iter().flatten().collect()))
+}
+
+/// Returns an ACL that admits only the super-user. ZooKeeper refuses an empty one.
+fn closed_acl() -> Vec<Acl> {
+    vec![Acl { scheme: "world".into(), id: "anyone".into(), read: false, write: false, create: false, delete: false, admin: false }]
+}
+
+fn to_limits(quota: TenantQuota) -> QuotaLimits {
+    [(QuotaLimit::HardZnodes, quota.znodes), (QuotaLimit::HardBytes, quota.bytes)].into()
+}
