@@ -19,6 +19,7 @@ mod opensaola;
 mod operations;
 mod requests;
 mod rest;
+mod tenants;
 
 /// Create, scale, restart, secure and delete: the tests of this binary that `.ci/run` runs.
 mod smoke {

@@ -17,13 +17,18 @@ pub struct JavaProgram {
 impl JavaProgram {
     /// Takes the folder of a `pom.xml` and the source file, both relative to the repository.
     pub async fn start(project: &str, source: &str, arguments: &[&OsStr]) -> Self {
+        Self::start_with_options(project, source, &[], arguments).await
+    }
+
+    /// Works like [`Self::start`], with options for the JVM.
+    pub async fn start_with_options(project: &str, source: &str, options: &[String], arguments: &[&OsStr]) -> Self {
         let class_path = tempfile::NamedTempFile::new().unwrap();
         let mut maven = Command::new(program_path("mvn"));
         maven.args(["-q", "-B", "dependency:build-classpath"]).arg(format!("-Dmdep.outputFile={}", class_path.path().display()));
         assert!(maven.current_dir(repository(project)).status().await.unwrap().success());
         let mut java = Command::new(program_path("java"));
         java.args(["-XX:TieredStopAtLevel=1", "-Xmx512m", "-cp", &std::fs::read_to_string(class_path).unwrap()]);
-        java.arg(repository(source)).args(arguments);
+        java.args(options).arg(repository(source)).args(arguments);
         let mut process = java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
         let output = BufReader::new(process.stdout.take().unwrap()).lines();
         Self { process, output }
@@ -40,7 +45,12 @@ impl JavaProgram {
     }
 
     pub async fn run_next_part(&mut self) -> String {
-        self.process.stdin.as_mut().unwrap().write_all(b"\n").await.unwrap();
+        self.ask("").await
+    }
+
+    /// Sends a line, and returns the next report.
+    pub async fn ask(&mut self, line: &str) -> String {
+        self.process.stdin.as_mut().unwrap().write_all(format!("{line}\n").as_bytes()).await.unwrap();
         self.report().await
     }
 }

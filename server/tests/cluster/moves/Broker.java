@@ -14,7 +14,8 @@ import org.apache.kafka.common.utils.Time;
 public class Broker {
     public static void main(String[] args) throws Exception {
         var settings = Map.of("zookeeper.connect", args[0], "log.dirs", args[1], "listeners", "PLAINTEXT://127.0.0.1:0",
-            "log.cleaner.enable", "false", "zookeeper.connection.timeout.ms", "60000");
+            "log.cleaner.enable", "false", "zookeeper.connection.timeout.ms", "60000",
+            "zookeeper.set.acl", String.valueOf(System.getProperty("java.security.auth.login.config") != null));
         var broker = new KafkaServer(new KafkaConfig(settings), Time.SYSTEM, scala.Option.empty(), false);
         broker.startup();
         Map<String, Object> client = Map.of("bootstrap.servers", "127.0.0.1:" + broker.boundPort(new ListenerName("PLAINTEXT")));

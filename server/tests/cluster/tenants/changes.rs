@@ -1,0 +1,103 @@
+//! Rotating a password, deleting a tenant, taking over a chroot, and declaring all that.
+
+use zookeeper_client::{Acls, CreateMode, Error};
+
+use super::{Fixture, chroot, put, read};
+use crate::support::{kazoo::kazoo, operations::wait_until, users::api_client};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn both_passwords_work_until_the_older_one_is_retired() {
+    let fixture = Fixture::new(1).await;
+    let cart = fixture.cart();
+    fixture.create(&cart, &[]).await;
+    put(&fixture.connect(&cart).await, "/items", "precious").await;
+    let old = fixture.credentials(&cart).await.unwrap();
+
+    fixture.restart_for(&["tenants", "rotate", &cart.to_string()]).await;
+    let is_replaced = async || fixture.credentials(&cart).await.is_some_and(|new| new["password"] != old["password"]);
+    wait_until("the Secret has the new password", 90, is_replaced).await;
+    let new = fixture.credentials(&cart).await.unwrap();
+    for credentials in [&old, &new] {
+        assert_eq!(read(&fixture.sign_in(credentials).await.unwrap(), "/items").await, "precious");
+    }
+
+    fixture.restart_for(&["tenants", "retire", &cart.to_string()]).await;
+    assert!(fixture.sign_in(&old).await.is_err());
+    assert_eq!(read(&fixture.connect(&cart).await, "/items").await, "precious");
+    fixture.wait_for_health(&cart).await;
+    let audit = fixture.admin.get("/audit").await.1.to_string();
+    assert!(audit.contains("refresh_tenant") && !audit.contains(&new["password"]), "{audit}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() {
+    let fixture = Fixture::new(1).await;
+    let (cart, kafka) = (fixture.cart(), fixture.kafka());
+    fixture.create(&cart, &[]).await;
+    fixture.create(&kafka, &[]).await;
+    let credentials = fixture.credentials(&cart).await.unwrap();
+    let client = fixture.connect(&cart).await;
+    put(&client, "/订单 a", "precious").await;
+
+    let name = cart.to_string();
+    let deletion = ["tenants", "delete", &name, "--reason", "a test"];
+    let dry_run = [&deletion[..], &["--dry-run"]].concat();
+    wait_until("the plan names the client", 30, async || fixture.succeed(&dry_run).await.contains("connected: 10.")).await;
+    assert!(fixture.succeed(&["plan", "delete", &fixture.host()]).await.contains("tenant_cart"));
+    fixture.shell.run(&deletion).await;
+    wait_until("the tenant is gone", 60, async || fixture.get(&cart).await["kind"] == "no_ensemble").await;
+    assert_eq!(fixture.credentials(&cart).await, None);
+    let paths = ["result = [zk.exists(root), zk.exists('/zookeeper/quota' + root)]"];
+    assert_eq!(kazoo(&fixture.host.client_address().await, chroot(&credentials), &paths).await, serde_json::json!([null, null]));
+
+    let backup = fixture.admin.get(&format!("/ensembles/{cart}/backups")).await.1["items"][0].take();
+    let body = serde_json::json!({"into": kafka.to_string(), "at": backup["at"], "reason": "a test"});
+    let (status, started) = fixture.admin.post(&format!("/ensembles/{cart}/restores"), &body).await;
+    assert!(status < 300, "{started}");
+    let heir = fixture.connect(&kafka).await;
+    wait_until("the znode is back", 60, async || heir.get_data("/订单 a").await.is_ok_and(|(data, _)| data == b"precious")).await;
+
+    // The same name gets another login, which the first one's can't stand in for.
+    fixture.create(&cart, &[]).await;
+    assert_eq!(client.list_children("/").await, Err(Error::NoAuth));
+    fixture.restart_for(&["tenants", "refill", &fixture.host()]).await;
+    assert!(fixture.sign_in(&credentials).await.is_err());
+    assert_eq!(fixture.admin.get(&format!("/ensembles/{}/sharing", fixture.host())).await.1["readyLogins"], 4);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
+    let fixture = Fixture::new(1).await;
+    let (cart, address) = (fixture.cart(), fixture.host.client_address().await);
+    let sign_in = "zk.add_auth('digest', 'ann:secret')";
+    let own = "zk.create(root + '/own', b'precious', acl=[make_digest_acl('ann', 'secret', all=True)])";
+    kazoo(&address, "/apps/cart", &[sign_in, "zk.create(root, makepath=True)", own]).await;
+
+    let team = api_client(&fixture.server, "admin", &format!("test/{}", cart.namespace)).await;
+    let body = serde_json::json!({"sharedEnsemble": fixture.host(), "namespace": cart.namespace, "name": "cart", "path": "/apps/cart", "reason": "a test"});
+    assert_eq!(team.post("/tenants", &body).await.0, 403);
+
+    let file = fixture.folder.path().join("tenants.yaml");
+    let apply = async |znodes: u64| {
+        let declared = format!("tenants:\n  - {{name: {cart}, sharedEnsemble: {}, path: /apps/cart, znodes: {znodes}}}\n", fixture.host());
+        std::fs::write(&file, declared).unwrap();
+        fixture.shell.run(&["apply", "-f", file.to_str().unwrap(), "--reason", "a test"]).await
+    };
+    let (code, output) = apply(1).await;
+    assert!(code != 0 && output.contains("2 znodes"), "{output}");
+    for (znodes, outcome) in [(2, ": applied"), (2, ": unchanged"), (3, ": applied")] {
+        let (code, output) = apply(znodes).await;
+        assert!(code == 0 && output.contains(outcome), "{output}");
+    }
+    let client = fixture.connect(&cart).await;
+    assert_eq!(read(&client, "/own").await, "precious");
+    put(&client, "/third", "").await;
+    assert_eq!(client.create("/fourth", b"", &CreateMode::Persistent.with_acls(Acls::creator_all())).await, Err(Error::QuotaExceeded));
+    let lines = [sign_in, "result = zk.get(root + '/own')[0].decode()"];
+    assert_eq!(kazoo(&address, "/apps/cart", &lines).await, "precious");
+
+    std::fs::write(&file, fixture.succeed(&["get", "tenants", "-o", "yaml"]).await).unwrap();
+    assert!(!fixture.succeed(&["apply", "-f", file.to_str().unwrap()]).await.contains(": applied"));
+    fixture.succeed(&["tenants", "delete", &cart.to_string(), "--keep-znodes", "--reason", "a test"]).await;
+    assert_eq!(kazoo(&address, "/apps/cart", &lines).await, "precious");
+}
