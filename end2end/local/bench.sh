@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups,restores,clients,writes] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
+# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups,restores,clients,writes,addresses,moves,tenants] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
 # beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
 # it away again; `up`, `measure` (as often as wanted) and `down` are its parts. `smoke` is a small run with a development build, which only shows that every measurement works.
 set -euo pipefail
@@ -16,7 +16,7 @@ SIZE=() LOG_LINES=99000
 kube() { "$LOCAL/node.sh" kubectl bench "$@"; }
 bench() { "$(binary menagerie-bench)" "${SIZE[@]}" "$@"; }
 
-# All that `measure --only trees,backups,restores,clients,writes` needs: no fleet.
+# All that `measure --only trees,backups,restores,clients,writes,moves,tenants` needs: no fleet.
 up_for_trees() {
   mkdir -p "$RUN"
   LOGS=$RUN/log

@@ -23,6 +23,15 @@ impl Ensemble {
         (0..size().ensembles).map(Self)
     }
 
+    /// Returns those that only the farm has, outside Kubernetes.
+    pub fn by_address() -> impl Iterator<Item = Self> {
+        (0..size().ensembles_by_address).map(|index| Self(size().ensembles + index))
+    }
+
+    pub fn is_by_address(self) -> bool {
+        self.0 >= size().ensembles
+    }
+
     /// Returns the member count. It cycles through 5, 3 and 7, so 1,000 ensembles have 5,000 members.
     pub const fn size(self) -> u8 {
         [5, 3, 7][self.0 as usize % 3]
@@ -84,7 +93,7 @@ impl Member {
         let [127, network, index, ordinal] = address.octets() else { return None };
         let number = u16::from(network).checked_sub(FIRST_NETWORK)? * ENSEMBLES_PER_NETWORK + u16::from(index);
         let ensemble = Ensemble(number);
-        (number < size().ensembles && ordinal < ensemble.size()).then_some(Self { ensemble, ordinal })
+        (number < size().ensembles + size().ensembles_by_address && ordinal < ensemble.size()).then_some(Self { ensemble, ordinal })
     }
 
     pub fn role(self) -> Role {

@@ -1,5 +1,6 @@
 //! Runs the measurements and their baselines together, on one machine.
 
+mod addresses;
 mod backups;
 mod changes;
 mod clients;
@@ -9,11 +10,14 @@ mod idle;
 mod lists;
 mod load;
 mod logs;
+mod moves;
+mod own_ensemble;
 mod process;
 mod report;
 mod self_service;
 mod server;
 mod startup;
+mod tenants;
 mod trees;
 mod wide;
 
@@ -86,6 +90,15 @@ enum Suite {
     Restores,
     Clients,
     Writes,
+    Addresses,
+    Moves,
+    Tenants,
+}
+
+impl Suite {
+    const fn needs_fleet(self) -> bool {
+        !matches!(self, Self::Trees | Self::Backups | Self::Restores | Self::Clients | Self::Writes | Self::Moves | Self::Tenants)
+    }
 }
 
 /// Runs the selected measurements in order and prints the report.
@@ -98,12 +111,7 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     if arguments.selects(Suite::Start) {
         server = startup::measure(server, &arguments, &api, &mut report).await?;
     }
-    if !arguments.only.is_empty()
-        && arguments
-            .only
-            .iter()
-            .all(|suite| matches!(suite, Suite::Trees | Suite::Backups | Suite::Restores | Suite::Clients | Suite::Writes))
-    {
+    if !arguments.only.is_empty() && !arguments.only.iter().any(|suite| suite.needs_fleet()) {
         startup::wait_for_total(&api, "&health=serves", |total| total > 0).await
     } else {
         startup::wait_for_health(&api).await
@@ -154,6 +162,15 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     }
     if arguments.selects(Suite::Clients) || arguments.selects(Suite::Writes) {
         clients::measure(&arguments, &api, &mut report).await?;
+    }
+    if arguments.selects(Suite::Addresses) {
+        addresses::measure(&arguments, &api, &mut report).await?;
+    }
+    if arguments.selects(Suite::Moves) {
+        moves::measure(&arguments, &api, &mut report).await?;
+    }
+    if arguments.selects(Suite::Tenants) {
+        tenants::measure(&arguments, &api, &mut report).await?;
     }
     println!("\n{report}");
     Ok(())

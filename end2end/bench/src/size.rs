@@ -6,6 +6,8 @@ use std::{sync::OnceLock, time::Duration};
 #[derive(Debug)]
 pub struct Size {
     pub ensembles: u16,
+    pub ensembles_by_address: u16,
+    pub tenants: usize,
     /// The number of children of each of the two wide znodes.
     pub wide_znodes: [usize; 2],
     /// The fan-out at each depth of the tree. It has many small subtrees, like Kafka's topics.
@@ -35,6 +37,8 @@ pub struct Size {
 
 const FULL: Size = Size {
     ensembles: 1_000,
+    ensembles_by_address: 200,
+    tenants: 50,
     wide_znodes: [20_000, 300_000],
     tree: [500, 57, 6],
     imported_znodes: 100_000,
@@ -55,6 +59,8 @@ const FULL: Size = Size {
 /// Just enough to show that every measurement still works.
 const SMOKE: Size = Size {
     ensembles: 12,
+    ensembles_by_address: 3,
+    tenants: 3,
     wide_znodes: [300, 2_000],
     tree: [4, 57, 6],
     imported_znodes: 1_500,

@@ -98,10 +98,12 @@ pub fn config(ensemble: Ensemble) -> String {
     let name = ensemble.name();
     let namespace = ensemble.namespace();
     let server = |ordinal: u8| {
-        format!(
-            "server.{}={name}-{ordinal}.{name}.{namespace}.svc.cluster.local:2888:3888:participant;0.0.0.0:{CLIENT_PORT}\n",
-            ordinal + 1
-        )
+        let host = if ensemble.is_by_address() {
+            format!("{}.{ordinal}", ensemble.network())
+        } else {
+            format!("{name}-{ordinal}.{name}.{namespace}.svc.cluster.local")
+        };
+        format!("server.{}={host}:2888:3888:participant;0.0.0.0:{CLIENT_PORT}\n", ordinal + 1)
     };
     (0..ensemble.size()).map(server).chain(["version=100000000".into()]).collect()
 }

@@ -255,7 +255,7 @@ pub(super) async fn connect(arguments: &Arguments) -> BenchResult<Client> {
 pub(super) async fn wait_for(api: &ApiClient, path: &str, is_reached: impl Fn(&Value) -> bool) -> BenchResult<Value> {
     let started = Instant::now();
     while started.elapsed() < 3 * START_TIMEOUT {
-        if let Ok(response) = api.get_with_token(&format!("/api/v1{path}")).await
+        if let Ok(response) = api.get_with_cookie(&format!("/api/v1{path}")).await
             && let Ok(body) = response.json().await
             && is_reached(&body)
         {

@@ -56,6 +56,12 @@ impl Report {
         self.add_row([label, &time, &baseline, &format!("{ratio:.2}"), &format!("at most {target}"), yes_no(ratio <= target)]);
     }
 
+    /// Adds a cost and its baseline, which it should not exceed.
+    pub fn add_cost(&mut self, label: &str, value: f64, baseline: f64, unit: &str) {
+        let [cost, other] = [value, baseline].map(|value| format!("{value:.1} {unit}"));
+        self.add_row([label, &cost, &other, &format!("{:.2}", value / baseline), "at most 1", yes_no(value <= baseline)]);
+    }
+
     fn add_row(&mut self, cells: [&str; 6]) {
         eprintln!("{}", cells.join("  "));
         self.0.push(cells.map(str::to_owned));

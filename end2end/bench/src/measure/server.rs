@@ -6,7 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use reqwest::{Client, Method, Response, header, redirect::Policy};
+use reqwest::{Client, Method, Response, StatusCode, header, redirect::Policy};
 use serde_json::{Value, json};
 
 use super::Arguments;
@@ -40,6 +40,13 @@ impl Server {
             .stderr(log)
             .spawn()?;
         Ok(Self { process, url: arguments.url.clone(), started })
+    }
+
+    /// Starts a server that sees only one namespace, and waits until it answers.
+    pub async fn start_within(arguments: &Arguments, namespace: &str, api: &ApiClient) -> BenchResult<Self> {
+        let server = Self::start(arguments, &[("MENAGERIE_CLUSTERS__0__NAMESPACE", namespace)])?;
+        super::startup::wait_for_total(api, "", |_| true).await?;
+        Ok(server)
     }
 
     pub fn pid(&self) -> u32 {
@@ -106,7 +113,7 @@ impl ApiClient {
         if !response.status().is_success() {
             return Err(format!("{path} was refused: {}", response.text().await?).into());
         }
-        Ok(response.json().await?)
+        Ok(if response.status() == StatusCode::NO_CONTENT { Value::Null } else { response.json().await? })
     }
 
     async fn get(&self, path: &str, header: header::HeaderName, value: &str) -> BenchResult<Response> {

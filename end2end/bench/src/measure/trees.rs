@@ -50,7 +50,7 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
         usage_ms.push(elapsed_ms(started));
         let (duration_ms, export_peak) = with_peak_memory(server.pid(), export(api)).await?;
         export_ms.push(duration_ms);
-        kazoo_ms.push(run_kazoo(arguments, &["walk", root, &tree_size.to_string()]).await?);
+        kazoo_ms.push(run_kazoo(arguments, &arguments.zookeeper, &["walk", root, &tree_size.to_string()]).await?);
         java_ms.push(run_java(arguments, root).await?);
         let (duration_ms, import_peak) = with_peak_memory(server.pid(), import(api)).await?;
         import_ms.push(duration_ms);
@@ -60,7 +60,7 @@ pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, re
             return Err(format!("the import created {created} znodes of {import_size}").into());
         }
         remove(&client, "/imported").await?;
-        create_ms.push(run_kazoo(arguments, &["create", "/created", &import_size.to_string()]).await?);
+        create_ms.push(run_kazoo(arguments, &arguments.zookeeper, &["create", "/created", &import_size.to_string()]).await?);
         remove(&client, "/created").await?;
     }
     let mut medians = [0.0; 8];
@@ -122,8 +122,8 @@ async fn import(api: &ApiClient) -> BenchResult<f64> {
     Ok(elapsed_ms(started))
 }
 
-async fn run_kazoo(arguments: &Arguments, args: &[&str]) -> BenchResult<f64> {
-    run_timed(Command::new(&arguments.python).arg(crate_file("clients.py")).arg(&arguments.zookeeper).args(args)).await
+pub(super) async fn run_kazoo(arguments: &Arguments, address: &str, args: &[&str]) -> BenchResult<f64> {
+    run_timed(Command::new(&arguments.python).arg(crate_file("clients.py")).arg(address).args(args)).await
 }
 
 async fn run_java(arguments: &Arguments, root: &str) -> BenchResult<f64> {

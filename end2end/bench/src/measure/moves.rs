@@ -1,0 +1,66 @@
+//! Measures the copy of a move with counters beside kazoo's transactions, and the length of its stop.
+
+use std::time::Instant;
+
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use super::{
+    Arguments,
+    backups::{self, ENSEMBLE, elapsed_ms, wait_for},
+    own_ensemble, process,
+    report::Report,
+    server::{ApiClient, Server},
+    trees::run_kazoo,
+};
+use crate::{BenchResult, size::size};
+
+/// The znodes that are written between the rehearsal and the stop.
+const CHANGED_ZNODES: usize = 500;
+
+pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
+    backups::create_server(arguments).await?;
+    let source = backups::connect(arguments).await?;
+    let znodes = size().backed_up_znodes[0];
+    let create = async |address: &str, parent: &str| run_kazoo(arguments, address, &["create", parent, &znodes.to_string()]).await;
+    create(&backups::address(arguments).await?, "/moved").await?;
+    let server = Server::start_within(arguments, own_ensemble::NAMESPACE, api).await?;
+    let target = own_ensemble::create(arguments, api, 1).await?;
+
+    let resident_mb = process::resident_mb(server.pid())?;
+    process::reset_peak(server.pid())?;
+    let moves = format!("{ENSEMBLE}/moves");
+    api.send_json(Method::POST, &moves, &json!({"into": own_ensemble::NAME, "withCounters": true, "reason": "a benchmark"})).await?;
+    let started = Instant::now();
+    let unchanged_ms = wait_for_copy(api, &moves, "rehearsal", znodes).await?;
+    let copy_ms = elapsed_ms(started) - unchanged_ms;
+    for index in 0..CHANGED_ZNODES {
+        source.set_data(&format!("/moved/item-{:06}", index * znodes / CHANGED_ZNODES), b"changed", None).await?;
+    }
+    api.send_json(Method::POST, &format!("{moves}/copy"), &json!({})).await?;
+    let stop_ms = wait_for_copy(api, &moves, "copy", znodes).await?;
+    let growth_mb = process::peak_mb(server.pid())? - resident_mb;
+    api.send_json(Method::POST, &format!("{moves}/finish"), &json!({})).await?;
+
+    report.add_time_limit(
+        &format!("copy of {znodes} znodes, against kazoo's transactions"),
+        copy_ms,
+        create(&target, "/kazoo").await?,
+        1.2,
+    );
+    report.add_value("the stop that the rehearsal reports", unchanged_ms / 1_000.0, "s");
+    report.add_value(&format!("the stop after {CHANGED_ZNODES} writes"), stop_ms / 1_000.0, "s");
+    report.add_value("growth of memory meanwhile", growth_mb, "MB");
+    own_ensemble::remove(arguments).await
+}
+
+/// Returns the milliseconds that the move reports for its `rehearsal` or its `copy`.
+async fn wait_for_copy(api: &ApiClient, moves: &str, key: &str, znodes: usize) -> BenchResult<f64> {
+    let has_ended = |listed: &Value| [key, "failure"].iter().any(|key| !listed["items"][0][key].is_null());
+    let listed = wait_for(api, moves, has_ended).await?;
+    let copy = &listed["items"][0][key];
+    match copy["durationMs"].as_f64() {
+        Some(ms) if copy["znodes"].as_u64() > Some(znodes as u64) => Ok(ms),
+        _ => Err(format!("the copy isn't whole: {listed}").into()),
+    }
+}
