@@ -30,6 +30,7 @@ use menagerie_model::{
     access::{Rights, Scope},
     backups::{Backup, BackupBlocker, BackupState, Restore},
     error::AppError,
+    tenants::TenantStage,
     znodes::ZnodePath,
 };
 use menagerie_state::metrics::LastBackup;
@@ -172,7 +173,7 @@ impl BackupService {
         let LatestBackups { last, failed, .. } = self.backups.cache.latest.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
-        let can_download = may_read_backups(rights, name);
+        let can_download = self.may_read_backups(rights, name);
         let needs_schedule = self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
         (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download, needs_schedule })
     }
@@ -229,7 +230,7 @@ impl BackupService {
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),
             can_manage: rights.may(Verb::Admin, name),
-            can_restore: may_read_backups(&rights, name),
+            can_restore: self.may_read_backups(&rights, name),
             has_snapshots: self.snapshot_target(name).is_some(),
             read_at: self.clock.now(),
         })
@@ -249,7 +250,7 @@ impl BackupService {
 
     /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty.
     pub async fn download_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
-        authorize_reading(cx, name)?;
+        self.authorize_reading(cx, name)?;
         let backup = self.find_backup(cx, name, at).await?;
         let content = self.backup_content(name, backup.at).await?;
         Ok(Download { name: format!("{}-{}", name.name, Backup::file_name(backup.at)), bytes: Some(backup.bytes), content })
@@ -283,14 +284,16 @@ impl BackupService {
     pub(crate) fn is_backed_up(&self, name: &EnsembleName) -> bool {
         self.coverage(name).kinds().portable
     }
-}
 
-fn may_read_backups(rights: &Rights, name: &EnsembleName) -> bool {
-    rights.may(Verb::Admin, name) || (name.is_tenant() && rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root()))
-}
+    /// The backup before a tenant's deletion also holds what its editors can't read.
+    fn may_read_backups(&self, rights: &Rights, name: &EnsembleName) -> bool {
+        let is_live_tenant = self.tenant_of(name).is_some_and(|tenant| tenant.stage != TenantStage::Deleting);
+        rights.may(Verb::Admin, name) || (is_live_tenant && rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root()))
+    }
 
-fn authorize_reading(cx: &RequestContext, name: &EnsembleName) -> Result<()> {
-    if may_read_backups(&cx.rights(), name) { Ok(()) } else { cx.authorize(Verb::Admin, name) }
+    fn authorize_reading(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
+        if self.may_read_backups(&cx.rights(), name) { Ok(()) } else { cx.authorize(Verb::Admin, name) }
+    }
 }
 
 /// Returns the key of a backup's file in the archive.

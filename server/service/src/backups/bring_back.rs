@@ -60,7 +60,7 @@ impl BackupService {
             Ok(Scope::Ensemble(source)) => source,
             _ => return Err(blocked(BackupBlocker::NoBackup)),
         };
-        super::authorize_reading(cx, &source)?;
+        self.authorize_reading(cx, &source)?;
         let root = parse_path(&query.path)?;
         let missing_ancestors = if query.to.trim().is_empty() { self.missing_ancestors(cx, target, &root).await? } else { Vec::new() };
         let at: String = query.at.chars().take(MAX_AUDITED_CHARS).collect();

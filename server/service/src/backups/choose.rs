@@ -37,7 +37,7 @@ enum Moment {
 impl BackupService {
     /// Returns where a restore is previewed. It changes nothing, and each preview authorizes its own target again.
     pub async fn choose_restore(&self, cx: &RequestContext, name: &EnsembleName, choice: &RestoreChoice) -> Result<RestorePreview> {
-        super::authorize_reading(cx, name)?;
+        self.authorize_reading(cx, name)?;
         let target = match choice.target.trim().parse() {
             _ if choice.target.trim().is_empty() => name.clone(),
             Ok(Scope::Ensemble(target)) => target,

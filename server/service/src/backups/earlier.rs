@@ -115,7 +115,7 @@ impl BackupService {
     ) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Cluster(name.cluster.clone()))?;
         self.archive()?;
-        if self.watches(&name.cluster) && !self.is_listing_current(&name.cluster) {
+        if self.watches(&name.cluster) && !self.would_list(name) {
             return Err(blocked(BackupBlocker::ClusterUnlisted));
         }
         // A StatefulSet is briefly missing while an operation recreates it.
@@ -181,7 +181,7 @@ impl BackupService {
 
     fn knows_ensembles_of(&self, name: &EnsembleName) -> bool {
         if !name.has_pods() {
-            return self.state.is_listed(&name.cluster);
+            return if name.is_tenant() { self.tenants().are_listed(&name.cluster) } else { self.state.is_listed(&name.cluster) };
         }
         self.clusters.find(&name.cluster).is_none_or(|cluster| !self.is_pending(&cluster))
     }
@@ -195,6 +195,6 @@ impl BackupService {
     pub(super) fn may_run_unseen(&self, name: &EnsembleName) -> bool {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return true };
         let is_hidden = self.status_of(name).is_err() && cluster.has_stateful_set(&name.namespace, &name.name);
-        !self.is_listing_current(&name.cluster) || !cluster.watches(&name.namespace) || is_hidden
+        !self.would_list(name) || !cluster.watches(&name.namespace) || is_hidden
     }
 }

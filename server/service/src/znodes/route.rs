@@ -172,7 +172,10 @@ impl ZnodeService {
     ) -> Result<Session, SessionError> {
         let tenant = self.tenant_of(name);
         if tenant.is_some() {
-            selected.retain(|encrypted| encrypted.credential.scheme == Scheme::Digest);
+            // The ACL `auth` takes the hashes of a session's credentials, and whoever has the tenant's Secret can read them.
+            selected.retain(|encrypted| {
+                encrypted.credential.scheme == Scheme::Digest && matches!(encrypted.credential.scope.ensembles(), Scope::Ensemble(_))
+            });
         }
         let tls_policy = self.tls_policy(name, &selected);
         if !tls_policy.is_used() {
