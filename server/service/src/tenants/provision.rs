@@ -14,6 +14,7 @@ use menagerie_model::{
     ensemble::security::{TLS_PORT, tls_service},
     error::AppError,
     tenants::{Tenant, TenantBlocker, TenantFailure, TenantStage},
+    timestamp::MINUTE,
 };
 use menagerie_store::StoredTenant;
 use tokio::time::{Instant, sleep, timeout_at};
@@ -28,6 +29,8 @@ const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
 /// A replica that can't renew its claim for this long stops, before another takes over.
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
 const RETRY_DELAY_MS: i64 = 10_000;
+/// Each failed backup reads the tree again, and leaves a record.
+const BACKUP_RETRY_DELAY_MS: i64 = 10 * MINUTE;
 
 /// This replica's hold on one change.
 #[derive(Clone, Copy)]
@@ -67,7 +70,8 @@ impl TenantService {
             }
             Some(Ok(())) | None => None,
         };
-        self.store.release_tenant(id, claim.change, failure, self.clock.now().plus_ms(RETRY_DELAY_MS)).await?;
+        let delay_ms = if failure == Some(TenantFailure::Backup) { BACKUP_RETRY_DELAY_MS } else { RETRY_DELAY_MS };
+        self.store.release_tenant(id, claim.change, failure, self.clock.now().plus_ms(delay_ms)).await?;
         self.tenants.changed.notify_one();
         Ok(())
     }
@@ -178,7 +182,8 @@ impl TenantService {
             return Err(blocked(TenantBlocker::CannotSave));
         }
         let backup = Box::pin(self.backups().save_export(&tenant.name, export)).await?;
-        if backup.is_complete() { Ok(()) } else { Err(Error::internal("could not save all znodes of a tenant")) }
+        // No digest is hidden from the super-user, although an ACL may look like that.
+        if backup.denied == 0 { Ok(()) } else { Err(Error::internal("could not save all znodes of a tenant")) }
     }
 
     async fn advance(&self, claim: Claim) -> Result<()> {
