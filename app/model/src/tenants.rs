@@ -8,7 +8,7 @@ mod isolation;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use self::isolation::{IsolationFact, is_open_to_writes};
+pub use self::isolation::{IsolationFact, allows_changes, is_open_to_writes};
 use crate::{
     EnsembleName, Timestamp, Uid, Verb,
     access::Scope,

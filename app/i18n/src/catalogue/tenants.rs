@@ -186,9 +186,13 @@ fn isolation_fact(fact: &IsolationFact) -> [String; 2] {
         }
         IsolationFact::AncestorsClosed => [
             message!("The znodes above the chroot are closed to writes.", "chroot 路径的各级父节点禁止写入。"),
+            message!("Only the super-user can add or delete children there.", "只有超级用户才能在其中添加或删除子节点。"),
+        ],
+        IsolationFact::AncestorRestricted { path } => [
+            message!("Some clients may write to {}.", "部分客户端可以写入 {}。", escape_invisible(path.as_str())),
             message!(
-                "Only the clients that their ACLs name can add or delete children there.",
-                "只有其 ACL 中列出的客户端才能在其中添加或删除子节点。"
+                "Its ACL names them. They may be able to create znodes outside every quota, or replace an empty chroot.",
+                "其 ACL 列出了这些客户端。它们可能可以创建不受任何配额限制的 znode，或替换空的 chroot 路径。"
             ),
         ],
         IsolationFact::AncestorOpen { path, is_parent } => {

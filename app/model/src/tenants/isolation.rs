@@ -10,8 +10,12 @@ pub enum IsolationFact {
     Acls(Option<bool>),
     /// Whether every member rejects writes beyond a quota. `None` if one didn't say.
     Quotas(Option<bool>),
-    /// The ACLs above the chroot let no unknown client write.
+    /// The ACLs above the chroot let no client write.
     AncestorsClosed,
+    /// The ACL of this znode above the chroot lets some clients write. They aren't named, because they may be neighbours.
+    AncestorRestricted {
+        path: ZnodePath,
+    },
     /// Every client may write to this znode above the chroot, or add and delete its children.
     AncestorOpen {
         path: ZnodePath,
@@ -29,6 +33,7 @@ impl IsolationFact {
     pub const fn is_protective(&self) -> Option<bool> {
         match self {
             Self::Acls(is_enforced) | Self::Quotas(is_enforced) => *is_enforced,
+            Self::AncestorRestricted { .. } => None,
             Self::AncestorsClosed | Self::QuotaTree { is_open: false } => Some(true),
             Self::AncestorOpen { .. } | Self::QuotaTree { is_open: true } | Self::SharedResources => Some(false),
         }
@@ -38,7 +43,11 @@ impl IsolationFact {
 /// Returns whether every client may change the znode, its children or its ACL.
 pub fn is_open_to_writes(acl: &[Acl]) -> bool {
     let is_everyone = |entry: &Acl| entry.scheme == "world" || (entry.scheme == "ip" && entry.id.ends_with("/0"));
-    acl.iter().any(|entry| is_everyone(entry) && (entry.write || entry.create || entry.delete || entry.admin))
+    acl.iter().any(|entry| is_everyone(entry) && allows_changes(entry))
+}
+
+pub const fn allows_changes(entry: &Acl) -> bool {
+    entry.write || entry.create || entry.delete || entry.admin
 }
 
 #[cfg(test)]

@@ -126,6 +126,7 @@ impl TenantService {
             return Err(blocked(TenantBlocker::PathTaken));
         }
         tree.write(&writes).await?;
+        tree.clear_below_quota(&tenant.chroot).await?;
         if stored.adopts {
             tree.grant_existing_znodes(tenant).await?;
         }

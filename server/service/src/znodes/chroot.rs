@@ -6,7 +6,7 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Role, Timestamp,
     error::AppError,
-    tenants::{IsolationFact, Tenant, TenantQuota, is_open_to_writes},
+    tenants::{IsolationFact, Tenant, TenantQuota, allows_changes, is_open_to_writes},
     znodes::{
         Acl, Stat, ZnodePath,
         change::{QuotaLimit, QuotaLimits, ZnodeMode},
@@ -86,8 +86,11 @@ impl SharedTree {
     pub async fn check_acls(&self, chroot: &ZnodePath) -> Result<Vec<IsolationFact>> {
         let mut facts = Vec::new();
         for path in std::iter::successors(chroot.parent(), ZnodePath::parent) {
-            if self.acl(&path).await?.is_some_and(|acl| is_open_to_writes(&acl)) {
+            let acl = self.acl(&path).await?.unwrap_or_default();
+            if is_open_to_writes(&acl) {
                 facts.push(IsolationFact::AncestorOpen { is_parent: path.depth() + 1 == chroot.depth(), path });
+            } else if acl.iter().any(allows_changes) {
+                facts.push(IsolationFact::AncestorRestricted { path });
             }
         }
         if facts.is_empty() {
@@ -146,7 +149,7 @@ impl SharedTree {
         }
         // The tenant can read its quota, and nobody can change or list any.
         let readable = vec![Acl { write: false, create: false, delete: false, admin: false, ..tenant.acl_entry() }];
-        let own_paths = [quota::storage_path(chroot)].into_iter().chain(quota::record_paths(chroot)).collect::<Vec<_>>();
+        let own_paths = quota_paths(chroot);
         for path in &own_paths {
             if self.acl(path).await?.is_some_and(|acl| acl != readable) {
                 writes.push(Write::Acl { path: path.clone(), acl: readable.clone().into(), version: ANY_VERSION, czxid: None });
@@ -202,18 +205,25 @@ impl SharedTree {
         if self.acl(chroot).await?.is_some() {
             self.write(&[Write::Acl { path: chroot.clone(), acl: closed_acl().into(), version: ANY_VERSION, czxid: None }]).await?;
         }
-        self.delete_subtree(chroot).await?;
-        self.delete_subtree(&quota::storage_path(chroot)).await
+        self.delete_subtree(chroot, &[]).await?;
+        self.delete_subtree(&quota::storage_path(chroot), &[]).await
     }
 
-    async fn delete_subtree(&self, root: &ZnodePath) -> Result<()> {
+    /// Deletes what earlier quotas have left below a chroot's. A client could put a larger quota there, which would take precedence.
+    pub async fn clear_below_quota(&self, chroot: &ZnodePath) -> Result<()> {
+        self.delete_subtree(&quota::storage_path(chroot), &quota_paths(chroot)).await
+    }
+
+    async fn delete_subtree(&self, root: &ZnodePath, kept: &[ZnodePath]) -> Result<()> {
         let mut walk = Walk::new(root);
         let mut ancestors: Vec<ZnodePath> = Vec::new();
         let mut deletes = Vec::new();
         loop {
             let next = walk.next(&self.session).await.map_err(|error| self.to_error(error, root))?;
             while let Some(path) = ancestors.pop_if(|ancestor| next.as_ref().is_none_or(|next| !ancestor.contains(next.path()))) {
-                deletes.push(Write::Delete { path, version: ANY_VERSION, czxid: None });
+                if !kept.contains(&path) {
+                    deletes.push(Write::Delete { path, version: ANY_VERSION, czxid: None });
+                }
             }
             if next.is_none() || deletes.len() >= DELETES_PER_BATCH {
                 self.write(&std::mem::take(&mut deletes)).await?;
@@ -255,6 +265,12 @@ async fn read_acls(session: &Session, walk: &mut Walk) -> Result<Option<Vec<Znod
         }
     };
     Ok(Some(join_limited(paths.into_iter().map(read).collect()).await?.into_iter().flatten().collect()))
+}
+
+/// Returns the znodes that hold a chroot's quota.
+fn quota_paths(chroot: &ZnodePath) -> [ZnodePath; 3] {
+    let [limits, usage] = quota::record_paths(chroot);
+    [quota::storage_path(chroot), limits, usage]
 }
 
 /// Returns an ACL that admits only the super-user. ZooKeeper refuses an empty one.

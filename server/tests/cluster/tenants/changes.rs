@@ -71,7 +71,12 @@ async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
     let (cart, address) = (fixture.cart(), fixture.host.client_address().await);
     let sign_in = "zk.add_auth('digest', 'ann:secret')";
     let own = "zk.create(root + '/own', b'precious', acl=[make_digest_acl('ann', 'secret', all=True)])";
-    kazoo(&address, "/apps/cart", &[sign_in, "zk.create(root, makepath=True)", own]).await;
+    let left_by_quota = "zk.create('/zookeeper/quota' + root + '/own', makepath=True)";
+    let close_parent = "zk.set_acls('/apps', [make_digest_acl('ann', 'secret', all=True)])";
+    kazoo(&address, "/apps/cart", &[sign_in, "zk.create(root, makepath=True)", own, left_by_quota, close_parent]).await;
+    let plan =
+        fixture.succeed(&["tenants", "create", &cart.to_string(), "--on", &fixture.host(), "--path", "/apps/cart", "--dry-run"]).await;
+    assert!(plan.contains("Some clients may write to /apps.") && plan.contains("Every client may write to /."), "{plan}");
 
     let team = api_client(&fixture.server, "admin", &format!("test/{}", cart.namespace)).await;
     let body = serde_json::json!({"sharedEnsemble": fixture.host(), "namespace": cart.namespace, "name": "cart", "path": "/apps/cart", "reason": "a test"});
@@ -93,6 +98,7 @@ async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
     assert_eq!(read(&client, "/own").await, "precious");
     put(&client, "/third", "").await;
     assert_eq!(client.create("/fourth", b"", &CreateMode::Persistent.with_acls(Acls::creator_all())).await, Err(Error::QuotaExceeded));
+    assert!(kazoo(&address, "/apps/cart", &["result = zk.exists('/zookeeper/quota' + root + '/own')"]).await.is_null());
     let lines = [sign_in, "result = zk.get(root + '/own')[0].decode()"];
     assert_eq!(kazoo(&address, "/apps/cart", &lines).await, "precious");
 
