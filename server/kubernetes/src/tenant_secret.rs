@@ -20,6 +20,7 @@ use crate::{
 
 /// Holds the UID of the tenant that the Secret was written for.
 const TENANT: &str = "menagerie.dev/tenant";
+const TLS_KEYS: [&str; 2] = ["tlsConnectString", "ca.crt"];
 
 pub struct TenantSecret {
     pub connect_string: String,
@@ -30,15 +31,18 @@ pub struct TenantSecret {
 }
 
 impl TenantSecret {
-    fn to_data(&self) -> BTreeMap<String, ByteString> {
+    /// Returns a Secret's data with this content, and with the keys that the team has added.
+    fn merge_into(&self, mut data: BTreeMap<String, ByteString>) -> BTreeMap<String, ByteString> {
         let password = self.password.expose_secret();
         let jaas = jaas_config(&self.login, password);
         let mut entries =
             vec![("connectString", self.connect_string.as_str()), ("username", &self.login), ("password", password), ("jaas.conf", &jaas)];
         if let Some((connect_string, ca)) = &self.tls {
-            entries.extend([("tlsConnectString", connect_string.as_str()), ("ca.crt", ca)]);
+            entries.extend(TLS_KEYS.into_iter().zip([connect_string.as_str(), ca]));
         }
-        entries.into_iter().map(|(key, value)| (key.to_owned(), ByteString(value.into()))).collect()
+        data.retain(|key, _| !TLS_KEYS.contains(&key.as_str()));
+        data.extend(entries.into_iter().map(|(key, value)| (key.to_owned(), ByteString(value.into()))));
+        data
     }
 }
 
@@ -46,20 +50,31 @@ impl Cluster {
     /// Tries to create a new tenant's Secret in a dry run. Fails with a conflict if its name is taken.
     pub async fn check_tenant_secret(&self, tenant: &EnsembleName) -> Result<(), WriteError> {
         let secret = Secret { metadata: metadata(tenant, &Uid::default()), ..Secret::default() };
-        with_timeout(title(tenant), self.secrets_of(tenant).create(&post_params(true), &secret)).await.map(drop)
+        self.create_tenant_secret(tenant, &secret, true).await
     }
 
     /// Returns whether the Secret exists with this content. Keys that the team has added don't matter.
     pub async fn has_tenant_secret(&self, tenant: &Tenant, content: &TenantSecret) -> Result<bool, WriteError> {
         let data = self.find_tenant_secret(tenant).await?.and_then(|secret| secret.data).unwrap_or_default();
-        Ok(content.to_data().iter().all(|(key, value)| data.get(key) == Some(value)))
+        Ok(content.merge_into(data.clone()) == data)
     }
 
     /// Creates or replaces the Secret. One that was written for something else is left alone, and is a conflict.
     pub async fn write_tenant_secret(&self, tenant: &Tenant, content: &TenantSecret) -> Result<(), WriteError> {
-        self.delete_tenant_secret(tenant).await?;
-        let secret = Secret { metadata: metadata(&tenant.name, &tenant.uid), data: Some(content.to_data()), ..Secret::default() };
-        with_timeout(title(&tenant.name), self.secrets_of(&tenant.name).create(&post_params(false), &secret)).await.map(drop)
+        let mut secret = Secret { metadata: metadata(&tenant.name, &tenant.uid), ..Secret::default() };
+        let Some(old) = self.find_tenant_secret(tenant).await? else {
+            secret.data = Some(content.merge_into(BTreeMap::new()));
+            return self.create_tenant_secret(&tenant.name, &secret, false).await;
+        };
+        secret.metadata.labels = old.metadata.labels;
+        secret.metadata.annotations = old.metadata.annotations;
+        secret.data = Some(content.merge_into(old.data.unwrap_or_default()));
+        // The API server reports the taken name only after authorization and admission.
+        match self.create_tenant_secret(&tenant.name, &secret, true).await {
+            Ok(()) | Err(WriteError::Conflict { .. }) => self.delete_tenant_secret(tenant).await?,
+            Err(error) => return Err(error),
+        }
+        self.create_tenant_secret(&tenant.name, &secret, false).await
     }
 
     /// Deletes the Secret if it was written for this tenant.
@@ -67,6 +82,10 @@ impl Cluster {
         let Some(secret) = self.find_tenant_secret(tenant).await? else { return Ok(()) };
         let uid = secret.metadata.uid.unwrap_or_default();
         delete_by_uid(&self.secrets_of(&tenant.name), title(&tenant.name), &secret_name(&tenant.name), &uid, false, None).await.map(drop)
+    }
+
+    async fn create_tenant_secret(&self, tenant: &EnsembleName, secret: &Secret, is_dry_run: bool) -> Result<(), WriteError> {
+        with_timeout(title(tenant), self.secrets_of(tenant).create(&post_params(is_dry_run), secret)).await.map(drop)
     }
 
     async fn find_tenant_secret(&self, tenant: &Tenant) -> Result<Option<Secret>, WriteError> {
@@ -91,4 +110,18 @@ fn metadata(tenant: &EnsembleName, uid: &Uid) -> ObjectMeta {
 
 fn title(tenant: &EnsembleName) -> String {
     format!("Secret {}", secret_name(tenant))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn merge_keeps_the_keys_of_the_team_and_drops_those_of_tls() {
+        let content = |tls| TenantSecret { connect_string: "zk:2181/a".into(), login: "a".into(), password: "secret".into(), tls };
+        let with_tls = content(Some(("zk:2281/a".into(), "pem".into()))).merge_into([("own".into(), ByteString::default())].into());
+        assert_eq!(with_tls["ca.crt"].0, b"pem");
+        let without_tls = content(None).merge_into(with_tls);
+        assert_eq!(without_tls.keys().collect::<Vec<_>>(), ["connectString", "jaas.conf", "own", "password", "username"]);
+    }
 }
