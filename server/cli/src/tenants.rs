@@ -1,10 +1,12 @@
 //! The `tenants` subcommand: shares an ensemble, and creates and changes tenants.
 
+use std::time::{Duration, Instant};
+
 use clap::{Args, Subcommand};
 use menagerie_model::EnsembleName;
 use menagerie_wire::{
-    ChangeSecurity, DeleteTenant, IsolationCheck, NewTenant, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange,
-    TenantQuota,
+    ChangeSecurity, DeleteTenant, IsolationCheck, NewTenant, Plan, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant,
+    TenantChange, TenantQuota,
 };
 use serde::Serialize;
 
@@ -15,7 +17,10 @@ use crate::{
     requests::{Schedule, submit},
     run::{ensemble_path, fetch_all, show, show_list, split_name},
     table::{connected_clients, or_dash, policy_checks, table},
+    wait::POLL_INTERVAL,
 };
+
+const SECRET_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Share an ensemble, and create and change tenants. Other commands take a tenant as `cluster/namespace/tenant_NAME`.
 #[derive(Subcommand, Debug)]
@@ -166,25 +171,13 @@ impl Tenants {
             }
             Self::Rotate(Restart { name, confirm }) => {
                 let tenant = fetch_tenant(client, &name.tenant).await?.body;
-                change_logins(
-                    client,
-                    output,
-                    &tenant.shared_ensemble,
-                    ChangeSecurity { rotate: vec![tenant.user], ..Default::default() },
-                    confirm,
-                )
-                .await
+                let rotation = ChangeSecurity { rotate: vec![tenant.user.clone()], ..ChangeSecurity::default() };
+                change_logins(client, output, &tenant.shared_ensemble, rotation, confirm).await?;
+                if confirm.wait { wait_for_secret(client, &tenant).await } else { Ok(()) }
             }
             Self::Retire(Restart { name, confirm }) => {
                 let tenant = fetch_tenant(client, &name.tenant).await?.body;
-                change_logins(
-                    client,
-                    output,
-                    &tenant.shared_ensemble,
-                    ChangeSecurity { retire: vec![tenant.user], ..Default::default() },
-                    confirm,
-                )
-                .await
+                change_logins(client, output, &tenant.shared_ensemble, retirement(&tenant), confirm).await
             }
             Self::Sharing { ensemble } => show(output, &fetch_sharing(client, ensemble).await?, describe_sharing),
             Self::Share(share) => share.run(client, output).await,
@@ -296,6 +289,24 @@ async fn change(client: &ApiClient, output: Output, path: &[&str], body: &impl S
 pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
     let mut checks = plan.policy.iter().flat_map(|policy| &policy.checks);
     checks.find(|check| check.result == "refuses").map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
+}
+
+fn retirement(tenant: &Tenant) -> ChangeSecurity {
+    ChangeSecurity { retire: vec![tenant.user.clone()], ..ChangeSecurity::default() }
+}
+
+/// Waits until the older password could be retired, which shows that the Secret has the newer one.
+async fn wait_for_secret(client: &ApiClient, tenant: &Tenant) -> Result<(), Failure> {
+    let path = ensemble_path(&tenant.shared_ensemble, &["security"])?;
+    let deadline = Instant::now() + SECRET_TIMEOUT;
+    loop {
+        let plan: Reply<Plan> = client.post(&path, &[("dryRun", "true")], &retirement(tenant)).await?;
+        let Some(blocker) = plan.body.guards.into_iter().find(|guard| guard.outcome == "blocks") else { return Ok(()) };
+        if Instant::now() >= deadline {
+            return Err(Failure::Blocked(format!("the new password is valid, but the older one can't be retired yet: {}", blocker.fact)));
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
 }
 
 async fn change_logins(client: &ApiClient, output: Output, host: &str, change: ChangeSecurity, confirm: &Confirm) -> Result<(), Failure> {

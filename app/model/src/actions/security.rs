@@ -142,6 +142,10 @@ pub enum SecurityFact {
     RetireFirst {
         user: String,
     },
+    /// The Secret of this tenant may still have the password that would be retired.
+    TenantSecretOutdated {
+        tenant: String,
+    },
     /// Connected clients can't have moved to something that the ensemble doesn't offer yet.
     ClientsCannotHaveMoved,
     PlaintextCloses,

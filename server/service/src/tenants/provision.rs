@@ -10,7 +10,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{TenantSecret, WriteError};
 use menagerie_model::{
-    Uid,
+    EnsembleName, Uid,
     ensemble::security::{TLS_PORT, tls_service},
     error::AppError,
     tenants::{Tenant, TenantBlocker, TenantFailure, TenantStage},
@@ -80,6 +80,16 @@ impl TenantService {
     pub(super) async fn needs_refresh(&self, tenant: &Tenant) -> Result<bool> {
         let tree = self.znodes().open_shared_tree(&tenant.host).await?;
         Ok(!tree.missing_writes(tenant).await?.is_empty() || self.outdated_secret(tenant).await?.is_some())
+    }
+
+    /// Returns a tenant with one of these users whose Secret isn't known to have the newer of two passwords.
+    pub(crate) async fn find_outdated_secret(&self, host_uid: &Uid, users: &[String]) -> Option<EnsembleName> {
+        for row in self.rows_on(host_uid).into_iter().filter(|row| row.is_rotating && users.contains(&row.tenant.user)) {
+            if !matches!(self.outdated_secret(&row.tenant).await, Ok(None)) {
+                return Some(row.tenant.name);
+            }
+        }
+        None
     }
 
     /// Returns once the claim has ended, or another change has replaced this one.

@@ -1,5 +1,11 @@
 //! Rotating a password, deleting a tenant, taking over a chroot, and declaring all that.
 
+use k8s_openapi::api::core::v1::Secret;
+use kube::{
+    Api,
+    api::{Patch, PatchParams},
+};
+use serde_json::json;
 use zookeeper_client::{Acls, CreateMode, Error};
 
 use super::{Fixture, chroot, put, read};
@@ -12,15 +18,23 @@ async fn both_passwords_work_until_the_older_one_is_retired() {
     fixture.create(&cart, &[]).await;
     put(&fixture.connect(&cart).await, "/items", "precious").await;
     let old = fixture.credentials(&cart).await.unwrap();
+    let secrets = Api::<Secret>::namespaced(fixture.host.client.clone(), &cart.namespace);
+    let patch = async |patch| secrets.patch("cart-zookeeper", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
+    let annotations = patch(json!({"stringData": {"own": "kept"}})).await.metadata.annotations;
 
     fixture.restart_for(&["tenants", "rotate", &cart.to_string()]).await;
-    let is_replaced = async || fixture.credentials(&cart).await.is_some_and(|new| new["password"] != old["password"]);
-    wait_until("the Secret has the new password", 90, is_replaced).await;
     let new = fixture.credentials(&cart).await.unwrap();
+    assert_ne!(new["password"], old["password"]);
+    assert_eq!(new["own"], "kept");
     for credentials in [&old, &new] {
         assert_eq!(read(&fixture.sign_in(credentials).await.unwrap(), "/items").await, "precious");
     }
 
+    // Without its annotation, Menagerie neither trusts nor replaces the Secret.
+    patch(json!({"metadata": {"annotations": null}})).await;
+    let (code, output) = fixture.shell.run(&["tenants", "retire", &cart.to_string(), "--reason", "a test"]).await;
+    assert!(code != 0 && output.contains("may still have the older password"), "{output}");
+    patch(json!({"metadata": {"annotations": annotations}})).await;
     fixture.restart_for(&["tenants", "retire", &cart.to_string()]).await;
     assert!(fixture.sign_in(&old).await.is_err());
     assert_eq!(read(&fixture.connect(&cart).await, "/items").await, "precious");
@@ -48,10 +62,10 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
     wait_until("the tenant is gone", 60, async || fixture.get(&cart).await["kind"] == "no_ensemble").await;
     assert_eq!(fixture.credentials(&cart).await, None);
     let paths = ["result = [zk.exists(root), zk.exists('/zookeeper/quota' + root)]"];
-    assert_eq!(kazoo(&fixture.host.client_address().await, chroot(&credentials), &paths).await, serde_json::json!([null, null]));
+    assert_eq!(kazoo(&fixture.host.client_address().await, chroot(&credentials), &paths).await, json!([null, null]));
 
     let backup = fixture.admin.get(&format!("/ensembles/{cart}/backups")).await.1["items"][0].take();
-    let body = serde_json::json!({"into": kafka.to_string(), "at": backup["at"], "reason": "a test"});
+    let body = json!({"into": kafka.to_string(), "at": backup["at"], "reason": "a test"});
     let (status, started) = fixture.admin.post(&format!("/ensembles/{cart}/restores"), &body).await;
     assert!(status < 300, "{started}");
     let heir = fixture.connect(&kafka).await;
@@ -79,7 +93,8 @@ async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
     assert!(plan.contains("Some clients may write to /apps.") && plan.contains("Every client may write to /."), "{plan}");
 
     let team = api_client(&fixture.server, "admin", &format!("test/{}", cart.namespace)).await;
-    let body = serde_json::json!({"sharedEnsemble": fixture.host(), "namespace": cart.namespace, "name": "cart", "path": "/apps/cart", "reason": "a test"});
+    let body =
+        json!({"sharedEnsemble": fixture.host(), "namespace": cart.namespace, "name": "cart", "path": "/apps/cart", "reason": "a test"});
     assert_eq!(team.post("/tenants", &body).await.0, 403);
 
     let file = fixture.folder.path().join("tenants.yaml");

@@ -170,6 +170,9 @@ pub fn guard(fact: &SecurityFact) -> String {
         SecurityFact::TooManyUsers { limit } => message!("An ensemble can have at most {limit} users.", "一个集群最多有 {limit} 个用户。"),
         SecurityFact::UnknownUser { user } => message!("There is no user {user}.", "用户 {user} 不存在。"),
         SecurityFact::RetireFirst { user } => message!("{user} has two passwords already.", "{user} 已有两个密码。"),
+        SecurityFact::TenantSecretOutdated { tenant } => {
+            message!("The Secret of {tenant} may still have the older password.", "{tenant} 的 Secret 中可能仍是旧密码。")
+        }
         SecurityFact::ClientsCannotHaveMoved => {
             message!("Every connected client would be locked out.", "所有已连接的客户端都将无法访问。")
         }
@@ -256,6 +259,10 @@ pub const fn guard_note(fact: &SecurityFact) -> Option<&'static str> {
         SecurityFact::Rounds { .. } => text!(
             "Each restarts the leader last. After an abort you can finish or reverse the change.",
             "每一轮都最后重启 Leader。中止后可以继续完成或撤回变更。"
+        ),
+        SecurityFact::TenantSecretOutdated { .. } => text!(
+            "Menagerie replaces it soon after a rotation, or reports a finding. Restart the tenant's clients after that.",
+            "Menagerie 会在轮换后很快替换它，否则会报告问题。替换后请重启该租户的客户端。"
         ),
         SecurityFact::RetireFirst { .. } => {
             text!("Move its clients to the newer password, and retire the old one first.", "请先让其客户端改用新密码，并停用旧密码。")

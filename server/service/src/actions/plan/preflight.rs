@@ -6,7 +6,7 @@ use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
-    actions::{delete::DeleteFact, intent::Intent, pod_template::PodKey},
+    actions::{delete::DeleteFact, intent::Intent, pod_template::PodKey, security::SecurityFact},
     ensemble::driver::DriverKind,
     plan::{
         DiffLine, Guard, GuardFact, Plan, Step, Write,
@@ -24,6 +24,11 @@ impl ActionService {
         let Ok((status, observed)) = self.ensemble_state(&plan.ensemble) else { return };
         if let Some(lost) = self.lost_chroots_guard(&observed, &plan.intent).await {
             plan.add_guard(lost);
+        }
+        if let Intent::Security(change) = &plan.intent
+            && let Some(tenant) = Box::pin(self.tenants().find_outdated_secret(&observed.uid, &change.retire)).await
+        {
+            plan.add_guard(Guard::blocks(SecurityFact::TenantSecretOutdated { tenant: tenant.to_string() }));
         }
         if let Some(guard) = self.lease_guard(&plan.ensemble).await {
             plan.add_guard(guard);
