@@ -35,6 +35,7 @@ pub mod addresses;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
+mod claim;
 pub mod clusters;
 pub mod ensemble;
 pub mod fleet;

@@ -22,15 +22,14 @@ use menagerie_model::{
 };
 use menagerie_store::StoredMove;
 use menagerie_view::requests::page::Submitted;
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 use uuid::Uuid;
 
 use super::{MoveService, blocked, to_target_mark};
-use crate::{requests::to_cause, znodes::mirror::Tree};
+use crate::{claim::renew_until_lost, requests::to_cause, znodes::mirror::Tree};
 
 const CLAIM_MS: i64 = 30_000;
-/// A replica that can't renew its claim for this long stops, well before another takes over.
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const CLIENTS_TIMEOUT: Duration = Duration::from_secs(6);
@@ -102,17 +101,11 @@ impl MoveService {
 
     /// Returns once the claim has ended.
     async fn renew_claim(&self, revision: Uuid, progress: &AtomicU64) {
-        let mut deadline = Instant::now() + RENEWAL_TIMEOUT;
-        loop {
-            sleep(POLL_INTERVAL).await;
-            let asked_at = Instant::now();
+        let renew = || async {
             let renewal = self.store.renew_move(revision, self.clock.now().plus_ms(CLAIM_MS), progress.load(Ordering::Relaxed));
-            match timeout_at(deadline, renewal).await.map(|renewed| renewed.ok_or_warn("could not renew the claim of a move")) {
-                Ok(Some(true)) => deadline = asked_at + RENEWAL_TIMEOUT,
-                Ok(None) if Instant::now() < deadline => {}
-                _ => return,
-            }
-        }
+            renewal.await.ok_or_warn("could not renew the claim of a move")
+        };
+        renew_until_lost(RENEWAL_TIMEOUT, renew).await;
     }
 }
 

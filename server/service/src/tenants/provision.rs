@@ -17,16 +17,13 @@ use menagerie_model::{
     timestamp::MINUTE,
 };
 use menagerie_store::StoredTenant;
-use tokio::time::{Instant, sleep, timeout_at};
 use tracing::warn;
 use uuid::Uuid;
 
 use super::{TenantService, blocked};
-use crate::znodes::Export;
+use crate::{claim::renew_until_lost, znodes::Export};
 
 const CLAIM_MS: i64 = 15_000;
-const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
-/// A replica that can't renew its claim for this long stops, before another takes over.
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
 const RETRY_DELAY_MS: i64 = 10_000;
 /// Each failed backup reads the tree again, and leaves a record.
@@ -94,17 +91,11 @@ impl TenantService {
 
     /// Returns once the claim has ended, or another change has replaced this one.
     async fn renew_claim(&self, claim: Claim) {
-        let mut deadline = Instant::now() + RENEWAL_TIMEOUT;
-        loop {
-            sleep(RENEWAL_INTERVAL).await;
-            let asked_at = Instant::now();
+        let renew = || async {
             let renewal = self.store.renew_tenant_claim(claim.id, claim.change, self.clock.now().plus_ms(CLAIM_MS));
-            match timeout_at(deadline, renewal).await.map(|renewed| renewed.ok_or_warn("could not renew the claim of a tenant")) {
-                Ok(Some(true)) => deadline = asked_at + RENEWAL_TIMEOUT,
-                Ok(None) if Instant::now() < deadline => {}
-                _ => return,
-            }
-        }
+            renewal.await.ok_or_warn("could not renew the claim of a tenant")
+        };
+        renew_until_lost(RENEWAL_TIMEOUT, renew).await;
     }
 
     async fn provide(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
