@@ -15,7 +15,7 @@ pub use acl::{Acl, AclPermission, ParseAclError};
 pub use cesu8::join_surrogates;
 pub use format::DataFormat;
 
-pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, escape_invisible};
+pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, cmp_walk_order, escape_invisible};
 
 /// `Stat` of `zookeeper.jute`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -64,7 +64,7 @@ pub use import::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, parse_subs
 pub use login::AclLogin;
 pub use menagerie_zookeeper::znodes::Counter;
 
-pub(crate) use self::{compare::cmp_walk_order, error::ZnodeAccessError};
+pub(crate) use self::error::ZnodeAccessError;
 pub(super) use self::{restore::RestoreTarget, search::search_pattern};
 
 /// Beyond this depth, the znode's existence is checked before its ancestors are read, because each request carries a full path.

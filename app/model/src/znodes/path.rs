@@ -1,6 +1,6 @@
 //! A znode's absolute path, checked by the rules of ZooKeeper's `PathUtils.validatePath` (the same from 3.4 to 3.9).
 
-use std::fmt;
+use std::{cmp::Ordering, fmt};
 
 use serde::{Deserialize, Serialize};
 
@@ -180,6 +180,11 @@ impl fmt::Display for ZnodePath {
     }
 }
 
+/// Compares two absolute or two relative paths in walk order: a znode before its children, and siblings by name.
+pub fn cmp_walk_order(a: &str, b: &str) -> Ordering {
+    a.split('/').cmp(b.split('/'))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -232,5 +237,12 @@ mod tests {
         let contains = |parent: &str, other: &str| ZnodePath::parse(parent).unwrap().contains(&ZnodePath::parse(other).unwrap());
         assert!(contains("/", "/a") && contains("/a", "/a") && contains("/a", "/a/b"));
         assert!(!contains("/a", "/ab") && !contains("/a/b", "/a") && !contains("/a", "/"));
+    }
+
+    #[test]
+    fn paths_sort_in_walk_order() {
+        let mut paths = ["a-b", "b", "a/c", "", "a", "a/b/c"];
+        paths.sort_by(|a, b| cmp_walk_order(a, b));
+        assert_eq!(paths, ["", "a", "a/b/c", "a/c", "a-b", "b"]);
     }
 }

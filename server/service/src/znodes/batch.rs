@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znodes::{Acl, ZnodePath};
+use menagerie_model::znodes::{Acl, ZnodePath, cmp_walk_order};
 use menagerie_view::znodes::change::action::ZnodeAction;
 use menagerie_zookeeper::{
     decode::as_text,
@@ -12,7 +12,7 @@ use menagerie_zookeeper::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, compare::cmp_walk_order, join_within_bytes, mask_digests};
+use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, join_within_bytes, mask_digests};
 
 /// The limits for one batch.
 const MAX_BATCH_ZNODES: usize = 500;

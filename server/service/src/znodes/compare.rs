@@ -10,7 +10,7 @@ use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
     error::AppError,
-    znodes::{ZnodePath, change::ZnodeBlocker},
+    znodes::{ZnodePath, change::ZnodeBlocker, cmp_walk_order},
 };
 use menagerie_view::{
     requests::page::Submitted,
@@ -207,16 +207,6 @@ async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: 
     }
 }
 
-/// Compares paths in walk order: a znode before its children, and siblings by name.
-pub(crate) fn cmp_walk_order(a: &str, b: &str) -> Ordering {
-    match (a, b) {
-        ("", "") => Ordering::Equal,
-        ("", _) => Ordering::Less,
-        (_, "") => Ordering::Greater,
-        _ => a.split('/').cmp(b.split('/')),
-    }
-}
-
 fn parse_query(name: &EnsembleName, query: &CompareQuery) -> Result<(ZnodePath, EnsembleName, ZnodePath)> {
     let path = parse_path(&query.path)?;
     let target_name = match query.with.trim() {
@@ -238,16 +228,4 @@ fn parse_query(name: &EnsembleName, query: &CompareQuery) -> Result<(ZnodePath, 
 
 fn join(root: &ZnodePath, relative_path: &str) -> Result<ZnodePath> {
     if relative_path.is_empty() { Ok(root.clone()) } else { parse_path(root.child(relative_path).as_str()) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn paths_sort_in_walk_order() {
-        let mut paths = ["a-b", "b", "a/c", "", "a", "a/b/c"];
-        paths.sort_by(|a, b| cmp_walk_order(a, b));
-        assert_eq!(paths, ["", "a", "a/b/c", "a/c", "a-b", "b"]);
-    }
 }

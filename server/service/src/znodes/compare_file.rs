@@ -3,7 +3,10 @@
 use std::collections::HashSet;
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Verb,
+    znodes::{ZnodePath, cmp_walk_order},
+};
 use menagerie_view::{requests::page::Submitted, znodes::compare::Difference};
 use menagerie_zookeeper::{
     session::Session,
@@ -13,7 +16,7 @@ use tokio::time::Instant;
 
 use super::{
     ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService,
-    compare::{MAX_ROWS, PAGE_TIME_LIMIT, cmp_walk_order, is_compared},
+    compare::{MAX_ROWS, PAGE_TIME_LIMIT, is_compared},
 };
 
 impl ZnodeService {

@@ -15,7 +15,12 @@ use std::{
 };
 
 use menagerie_core::error::{Error, Result};
-use menagerie_model::{EnsembleName, Zxid, error::AppError, moves::MoveBlocker, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Zxid,
+    error::AppError,
+    moves::MoveBlocker,
+    znodes::{ZnodePath, cmp_walk_order},
+};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Step, Walk},
@@ -24,7 +29,7 @@ use sha2::{Digest, Sha256};
 use tokio::sync::mpsc;
 
 use self::diff::{Changes, Diff};
-use super::{Record, ZnodeAccessError, ZnodeService, batch::read_batch, cmp_walk_order, is_client_znode};
+use super::{Record, ZnodeAccessError, ZnodeService, batch::read_batch, is_client_znode};
 
 /// The batches that wait between a reader and the comparison, and between that and the writer.
 const QUEUED_BATCHES: usize = 2;

@@ -8,12 +8,10 @@
 //! - A difference is reported only if two rounds of reads, each after a `sync`, gave the same results.
 //! - Memory is that of one walk per member.
 
-use std::cmp::Ordering;
-
 use futures::future::try_join_all;
 use menagerie_model::{
     Timestamp, Zxid,
-    znodes::{Stat, ZnodePath},
+    znodes::{Stat, ZnodePath, cmp_walk_order},
 };
 
 use super::{ReadError, Step, Walk, with_timeout};
@@ -76,7 +74,7 @@ impl Reading {
 pub async fn compare_trees(sessions: &[Session], since: Zxid) -> Result<TreeComparison, ReadError> {
     let mut result = TreeComparison { classes: vec![0; sessions.len()], is_complete: true, first_difference: None, highest_zxid: Zxid(0) };
     let mut cursors = try_join_all(sessions.iter().map(Cursor::open)).await?;
-    while let Some(path) = cursors.iter().filter_map(Cursor::path).min_by(|a, b| cmp_walk_order(a, b)).cloned() {
+    while let Some(path) = cursors.iter().filter_map(Cursor::path).min_by(|a, b| cmp_walk_order(a.as_str(), b.as_str())).cloned() {
         let mut readings = Vec::with_capacity(cursors.len());
         for cursor in &mut cursors {
             readings.push(match cursor.take_at(&path).await? {
@@ -144,10 +142,6 @@ async fn sync(session: &Session) -> Result<(), ReadError> {
 /// Quota counts and the server list are maintained by each server, and may differ. ZooKeeper's digest leaves them out too.
 fn is_zookeepers_own(path: &ZnodePath) -> bool {
     ZnodePath::is_reserved(path.as_str())
-}
-
-fn cmp_walk_order(a: &ZnodePath, b: &ZnodePath) -> Ordering {
-    a.as_str().split('/').cmp(b.as_str().split('/'))
 }
 
 /// One member's walk, and its next step.

@@ -7,7 +7,10 @@ use std::{
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_datadir::Lifetime;
-use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Verb,
+    znodes::{ZnodePath, cmp_walk_order},
+};
 use menagerie_view::{
     backups::past::{PastComparison, PastQuery},
     znodes::compare::Difference,
@@ -23,7 +26,7 @@ use super::{blocking, past::in_time, point::read_error};
 use crate::{
     backups::BackupService,
     znodes::{
-        ZnodeAccessError, cmp_walk_order,
+        ZnodeAccessError,
         compare::{MAX_ROWS, is_selected},
         parse_path,
     },
