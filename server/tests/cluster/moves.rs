@@ -254,6 +254,36 @@ async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     assert!(audit.contains("move_ensemble") && audit.contains("control_move"), "{audit}");
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn move_needs_room_passes_a_freeze_as_an_emergency_and_ends_with_its_source() {
+    let (fixture, machines) = Fixture::with_machines("3.9.7", |_| {}).await;
+    let (source, target) = (machines.connect_string(), fixture.target.name());
+    let moves = format!("/ensembles/{MACHINES}/moves");
+    let body = json!({"into": target.to_string(), "reason": "a test"});
+    let has_size = async |is_large: bool| {
+        let checks = fixture.admin.post(&format!("{moves}/check"), &body).await.1["checks"].take();
+        checks.as_array().is_some_and(|checks| checks.iter().any(|check| check["outcome"] == "blocks") == is_large)
+    };
+    kazoo(&source, "/large", &["for i in range(60): zk.create('%s/%d' % (root, i), b'x' * 1000000, makepath=True)"]).await;
+    wait_until("the target is too small", 90, async || has_size(true).await).await;
+    assert_eq!(fixture.admin.post(&moves, &body).await.1["title"], "The target is too small for the source's tree.");
+    kazoo(&source, "/large", &["zk.delete(root, recursive=True)"]).await;
+    wait_until("the target has room", 90, async || has_size(false).await).await;
+
+    let frozen = Policy { freezes: vec!["2000-01-01..2999-01-01".parse().unwrap()], ..Policy::new(target.to_string().parse().unwrap()) };
+    fixture.server.app.services.self_service().save_policy(&admin(), frozen, None, "").await.unwrap();
+    assert_eq!(fixture.admin.post(&moves, &body).await.0, 409);
+    let emergency = format!("{moves}?emergency=INC-7");
+    assert_eq!(fixture.admin.post(&emergency, &body).await.0, 201);
+    wait_for_stage(&fixture.admin, MACHINES, "waiting").await;
+    assert!(fixture.succeed("copy", MACHINES).await.contains("switching"));
+
+    assert_eq!(fixture.admin.post(&emergency, &body).await.1["title"], "One of these ensembles is part of another move.");
+    assert_eq!(fixture.admin.request("DELETE", "/addresses/vm/zk").send().await.unwrap().status(), 204);
+    assert_eq!(save_address(&fixture.admin, "zk", &json!({"connectString": source})).await.0, 200);
+    wait_until("the target is free again", 60, async || fixture.admin.post(&emergency, &body).await.0 == 201).await;
+}
+
 /// Prints the length of the stop.
 #[tokio::test(flavor = "multi_thread")]
 async fn another_replica_resumes_the_move_of_200_000_znodes() {
