@@ -1,11 +1,15 @@
 //! Moves, which copy the znodes of any ensemble into one of Menagerie's own. The source is only read.
 
 mod check;
+mod compared;
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use self::check::{InexactReason, MoveCheck, MoveFact, MoveMethod, check_target};
+pub use self::{
+    check::{InexactReason, MoveCheck, MoveFact, MoveMethod, check_target},
+    compared::{ComparedZnodes, Creations},
+};
 pub use crate::move_blocker::MoveBlocker;
 use crate::{EnsembleName, OperationId, Timestamp, requests::Cause};
 
@@ -34,6 +38,9 @@ pub struct Move {
     /// Whether it began during a freeze, which only an emergency does.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_emergency: bool,
+    /// Unknown until a copy with counters has passed over a target that had znodes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compared: Option<ComparedZnodes>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -108,6 +108,7 @@ impl MoveService {
             failure: None,
             clients: Vec::new(),
             is_emergency: checked.plan.policy.is_some_and(|decision| decision.timing() != Timing::Open),
+            compared: None,
         };
         let intents = self.audit_intents(cx, AuditAction::MoveEnsemble, &state, json!({ "method": state.method.key() }));
         let stored = StoredMove {

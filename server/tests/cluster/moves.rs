@@ -146,7 +146,7 @@ async fn writer_on_the_source_fails_the_copy_and_the_next_one_catches_up() {
     let (source, target) = (machines.connect_string(), fixture.target.client_address().await);
     let lines = [
         "zk.create('/app/订单 a', b'\\x00\\xff', makepath=True); zk.create('/app/null', None); zk.create('/app/large', b'x' * 1000000)",
-        "zk.create('/app/old/deep', makepath=True); zk.create('/app-2')",
+        "zk.create('/app/old/deep', makepath=True); zk.create('/app-2'); zk.create('/app/replaced')",
         "for i in range(40): zk.delete(zk.create('/app/queue/item-', sequence=True, makepath=True))",
     ];
     kazoo(&source, "/", &lines).await;
@@ -163,6 +163,7 @@ async fn writer_on_the_source_fails_the_copy_and_the_next_one_catches_up() {
 
     let lines = [
         "zk.delete('/app/old', recursive=True); zk.set('/app/null', b''); zk.create('/app/queue/item-', b'new', sequence=True)",
+        "zk.delete('/app/replaced'); zk.create('/app/replaced', acl=[make_acl('world', 'anyone', read=True)])",
         "zk.set_acls('/app-2', [make_acl('world', 'anyone', read=True), make_digest_acl('ann', 'secret', all=True)])",
     ];
     kazoo(&source, "/", &lines).await;

@@ -16,7 +16,7 @@ use menagerie_model::{
     actions::intent::Intent,
     backups::BackupBlocker,
     error::AppError,
-    moves::{MoveBlocker, MoveMethod, MoveStage, TimedCopy},
+    moves::{ComparedZnodes, MoveBlocker, MoveMethod, MoveStage, TimedCopy},
     operations::OperationState,
     requests::Cause,
 };
@@ -27,7 +27,11 @@ use tracing::{info, warn};
 use uuid::Uuid;
 
 use super::{MoveService, blocked, to_target_mark};
-use crate::{claim::renew_until_lost, requests::to_cause, znodes::mirror::Tree};
+use crate::{
+    claim::renew_until_lost,
+    requests::to_cause,
+    znodes::mirror::{Mark, Tree},
+};
 
 const CLAIM_MS: i64 = 30_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
@@ -116,11 +120,11 @@ impl Run<'_> {
         self.wait_for_operation().await;
         let clients = self.moves.ensembles().list_connected(&self.cx, &self.stored.state.source).await.clients;
         self.stored.state.remember_clients(clients.into_iter().map(|client| client.name));
-        // The copy during the stop then has little left to write.
+        // The first pass leaves the stop little to write, and the second few ACLs to read.
         if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
             let (source, target) = self.open_trees().await?;
-            self.claim_target(&target).await?;
-            self.moves.znodes().mirror(&source, &target, self.progress).await?;
+            self.catch_up(&source, &target).await?;
+            self.catch_up(&source, &target).await?;
             self.note_own_writes().await?;
         }
 
@@ -133,10 +137,12 @@ impl Run<'_> {
             (source, target) = self.open_trees().await?;
             (before, true)
         } else {
-            let (before, ()) = tokio::try_join!(source.mark(), self.claim_target(&target))?;
-            (before, self.moves.znodes().mirror(&source, &target, self.progress).await?)
+            let (before, has_written) = self.catch_up(&source, &target).await?;
+            // A rehearsal times the longer case.
+            (before, has_written || is_rehearsal)
         };
-        let difference = if must_compare { source.find_difference(&target, self.progress).await? } else { None };
+        let compared = self.stored.state.compared;
+        let difference = if must_compare { source.find_difference(&target, compared, self.progress).await? } else { None };
         let (after, ()) = tokio::try_join!(source.mark(), self.note_own_writes())?;
         if !is_rehearsal {
             if after != before {
@@ -149,6 +155,16 @@ impl Run<'_> {
         }
         let duration_ms = u64::try_from(started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
         Ok(TimedCopy { ended_at: self.moves.clock.now(), duration_ms, znodes: after.znodes })
+    }
+
+    /// Writes what the target lacks. Returns the source's mark from before that, and whether anything differed.
+    async fn catch_up(&mut self, source: &Tree, target: &Tree) -> Result<(Mark, bool)> {
+        let (before, target_before) = tokio::try_join!(source.mark(), self.claim_target(target))?;
+        let present = before.creations.zip(target_before.creations).map(|(source, target)| ComparedZnodes { source, target });
+        let compared = self.stored.state.compared.filter(|earlier| present.is_some_and(|present| earlier.is_continued_by(&present)));
+        let has_written = self.moves.znodes().mirror(source, target, compared, self.progress).await?;
+        self.stored.state.compared = present;
+        Ok((before, has_written))
     }
 
     /// Fails if one of the ensembles is no longer the one that the move began with.
@@ -164,13 +180,13 @@ impl Run<'_> {
     }
 
     /// Checks that the target has no clients and only the move's own writes, and records that more of those will follow.
-    async fn claim_target(&mut self, target: &Tree) -> Result<()> {
+    async fn claim_target(&mut self, target: &Tree) -> Result<Mark> {
         let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
-        let mark = to_target_mark(&mark?);
+        let mark = mark?;
         let has_changed = self.stored.target_mark.is_some_and(|own| match self.stored.state.method {
             // The target deletes the containers that the restore has left empty. The next restore saves what it replaces.
-            MoveMethod::Exact => mark.newest_write > own.newest_write,
-            MoveMethod::Counters(_) => mark != own,
+            MoveMethod::Exact => mark.newest_write.0 > own.newest_write,
+            MoveMethod::Counters(_) => to_target_mark(&mark) != own,
         });
         if has_changed {
             return Err(blocked(MoveBlocker::TargetChanged));
@@ -181,7 +197,7 @@ impl Run<'_> {
         self.stored.target_mark = None;
         self.stored.state.copy = None;
         self.is_writing = true;
-        self.save().await
+        self.save().await.map(|()| mark)
     }
 
     /// Records the target as it is now, unless a client has connected, whose writes would then pass for the move's.

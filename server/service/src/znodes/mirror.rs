@@ -8,30 +8,32 @@
 //! - Memory is that of two walks and a few batches.
 
 mod diff;
+mod pairs;
 
-use std::{
-    sync::atomic::{AtomicU64, Ordering},
-    vec,
-};
+use std::sync::atomic::{AtomicU64, Ordering};
 
+use futures::TryStreamExt;
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Zxid,
     error::AppError,
-    moves::MoveBlocker,
-    znodes::{ZnodePath, cmp_walk_order},
+    moves::{ComparedZnodes, Creations, MoveBlocker},
+    znodes::ZnodePath,
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Step, Walk},
+    znodes::{Step, Walk, WalkEntry},
 };
 use sha2::{Digest, Sha256};
 use tokio::sync::mpsc;
 
-use self::diff::{Changes, Diff};
-use super::{Record, ZnodeAccessError, ZnodeService, batch::read_batch, is_client_znode};
+use self::{
+    diff::{Changes, Diff},
+    pairs::read_pairs,
+};
+use super::{ZnodeAccessError, ZnodeService, is_client_znode};
 
-/// The batches that wait between a reader and the comparison, and between that and the writer.
+/// The batches that wait between the comparison and the writer.
 const QUEUED_BATCHES: usize = 2;
 
 /// An ensemble's tree, through a session that reads all that Menagerie can.
@@ -49,6 +51,8 @@ pub(crate) struct Mark {
     pub newest_write: (Zxid, ZnodePath),
     /// Covers the path, the newest write and the ACL's version of each. It is stored, so its computation must not change.
     pub digest: u64,
+    /// `None` if there is only the root.
+    pub creations: Option<Creations>,
 }
 
 impl ZnodeService {
@@ -58,7 +62,13 @@ impl ZnodeService {
     }
 
     /// Writes to `target` what it lacks, and deletes there what `source` lacks. Returns whether anything differed.
-    pub(crate) async fn mirror(&self, source: &Tree, target: &Tree, progress: &AtomicU64) -> Result<bool> {
+    pub(crate) async fn mirror(
+        &self,
+        source: &Tree,
+        target: &Tree,
+        compared: Option<ComparedZnodes>,
+        progress: &AtomicU64,
+    ) -> Result<bool> {
         let (sender, mut receiver) = mpsc::channel(QUEUED_BATCHES);
         let write = async {
             while let Some(changes) = receiver.recv().await {
@@ -66,7 +76,7 @@ impl ZnodeService {
             }
             Ok(())
         };
-        let (first_difference, ()) = tokio::try_join!(diff_trees(source, target, Some(sender), progress), write)?;
+        let (first_difference, ()) = tokio::try_join!(diff_trees(source, target, compared, Some(sender), progress), write)?;
         Ok(first_difference.is_some())
     }
 
@@ -92,61 +102,53 @@ impl ZnodeService {
 impl Tree {
     /// Fails if an ACL hides a znode, because its changes would go unnoticed.
     pub async fn mark(&self) -> Result<Mark> {
-        self.read_mark().await.map_err(|error| to_error(&self.name, error))
-    }
-
-    /// Returns the first znode that `target` has otherwise, or whose sequence counter is behind there.
-    pub async fn find_difference(&self, target: &Self, progress: &AtomicU64) -> Result<Option<ZnodePath>> {
-        diff_trees(self, target, None, progress).await
-    }
-
-    async fn read_mark(&self) -> Result<Mark, ZnodeAccessError> {
         let root = ZnodePath::root();
-        let mut mark = Mark { znodes: 0, newest_write: (Zxid(0), root.clone()), digest: 0 };
+        let mut mark = Mark { znodes: 0, newest_write: (Zxid(0), root.clone()), digest: 0, creations: None };
         let mut hasher = Sha256::new();
-        self.session.sync().await?;
-        let mut walk = Walk::new(&root);
-        while let Some(step) = walk.next(&self.session).await? {
-            match step {
-                _ if !is_client_znode(step.path()) => {}
-                Step::Denied(path) => return Err(ZnodeAccessError::Denied(path)),
-                Step::Found(znode) if znode.stat.is_ephemeral() => {}
-                Step::Found(znode) => {
-                    hasher.update(znode.path.as_str());
-                    hasher.update([0]);
-                    hasher.update(znode.stat.mzxid.0.to_be_bytes());
-                    hasher.update(znode.stat.aversion.to_be_bytes());
-                    mark.znodes += u64::from(znode.path != root);
-                    if znode.stat.mzxid > mark.newest_write.0 {
-                        mark.newest_write = (znode.stat.mzxid, znode.path);
-                    }
-                }
+        let mut walk = self.start_walk().await?;
+        while let Some(WalkEntry { path, stat, .. }) = self.next_znode(&mut walk).await? {
+            hasher.update(path.as_str());
+            hasher.update([0]);
+            hasher.update(stat.mzxid.0.to_be_bytes());
+            hasher.update(stat.aversion.to_be_bytes());
+            if path != root {
+                mark.znodes += 1;
+                mark.creations = Some(mark.creations.map_or_else(|| Creations::of(&stat), |creations| creations.with(&stat)));
+            }
+            if stat.mzxid > mark.newest_write.0 {
+                mark.newest_write = (stat.mzxid, path);
             }
         }
         let digest = hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes);
         Ok(Mark { digest, ..mark })
     }
 
-    /// Sends the persistent znodes in walk order, until the receiver is dropped.
-    async fn send_records(&self, sender: mpsc::Sender<Vec<Record>>) -> Result<(), ZnodeAccessError> {
-        let root = ZnodePath::root();
-        self.session.sync().await?;
-        let mut walk = Walk::new(&root);
-        loop {
-            let mut batch = read_batch(&self.session, &mut walk, &|_| false).await?;
-            batch.records.retain(|record| is_client_znode(&record.path));
-            // ZooKeeper hides the digests from a session that may not change the ACL.
-            let incomplete = batch.records.iter().filter(|record| record.has_hidden_digests()).map(|record| &record.path);
-            if let Some(path) = batch.denied.iter().chain(incomplete).find(|path| is_client_znode(path)) {
-                return Err(ZnodeAccessError::Denied(path.clone()));
-            }
-            if sender.send(batch.records).await.is_err() || batch.next.is_none() {
-                return Ok(());
-            }
-            if batch.is_truncated {
-                walk = Walk::resume(&self.session, &root, batch.next.as_ref()).await?;
+    /// Returns the first znode that `target` has otherwise, or whose sequence counter is behind there.
+    pub async fn find_difference(
+        &self,
+        target: &Self,
+        compared: Option<ComparedZnodes>,
+        progress: &AtomicU64,
+    ) -> Result<Option<ZnodePath>> {
+        diff_trees(self, target, compared, None, progress).await
+    }
+
+    async fn start_walk(&self) -> Result<Walk> {
+        self.session.sync().await.map_err(|error| to_error(&self.name, error))?;
+        Ok(Walk::new(&ZnodePath::root()))
+    }
+
+    /// Returns the next persistent znode of a client.
+    async fn next_znode(&self, walk: &mut Walk) -> Result<Option<WalkEntry>> {
+        while let Some(step) = walk.next(&self.session).await.map_err(|error| to_error(&self.name, error))? {
+            match step {
+                _ if !is_client_znode(step.path()) => {}
+                Step::Denied(path) => return Err(to_error(&self.name, ZnodeAccessError::Denied(path))),
+                Step::Found(znode) if znode.stat.is_ephemeral() => {}
+                Step::Found(znode) => return Ok(Some(znode)),
             }
         }
+        Ok(None)
     }
 }
 
@@ -154,69 +156,31 @@ impl Tree {
 async fn diff_trees(
     source: &Tree,
     target: &Tree,
+    compared: Option<ComparedZnodes>,
     writer: Option<mpsc::Sender<Changes>>,
     progress: &AtomicU64,
 ) -> Result<Option<ZnodePath>> {
-    let (source_sender, mut sources) = RecordQueue::new();
-    let (target_sender, mut targets) = RecordQueue::new();
     progress.store(0, Ordering::Relaxed);
-    let compare = async move {
-        let mut diff = Diff::default();
-        loop {
-            let order = match (sources.peek().await, targets.peek().await) {
-                (Some(source), Some(target)) => Some(cmp_walk_order(source.path.as_str(), target.path.as_str())),
-                (Some(_), None) => Some(std::cmp::Ordering::Less),
-                (None, Some(_)) => Some(std::cmp::Ordering::Greater),
-                (None, None) => None,
-            };
-            match order {
-                Some(order) => diff.add(order.is_le().then(|| sources.take()).flatten(), order.is_ge().then(|| targets.take()).flatten()),
-                None => diff.finish(),
+    let mut pairs = read_pairs(source, target, compared).await?;
+    let mut diff = Diff::default();
+    loop {
+        let pair = pairs.try_next().await?;
+        let has_ended = pair.is_none();
+        match pair {
+            Some((source, target)) => {
+                progress.fetch_add(source.is_some().into(), Ordering::Relaxed);
+                diff.add(source, target);
             }
-            progress.fetch_add(u64::from(order.is_some_and(|order| order.is_le())), Ordering::Relaxed);
-            let should_stop = match &writer {
-                Some(writer) if order.is_none() || diff.has_full_batch() => writer.send(diff.take_changes()).await.is_err(),
-                Some(_) => false,
-                None => diff.first_difference.is_some(),
-            };
-            if order.is_none() || should_stop {
-                return Ok(diff.first_difference);
-            }
+            None => diff.finish(),
         }
-    };
-    // A reader that fails drops its sender, which looks like the end of its tree. `try_join` returns that error before `compare` is polled
-    // again, so no znode is deleted for it.
-    let (_, _, first_difference) = tokio::try_join!(
-        biased;
-        async { source.send_records(source_sender).await.map_err(|error| to_error(&source.name, error)) },
-        async { target.send_records(target_sender).await.map_err(|error| to_error(&target.name, error)) },
-        compare
-    )?;
-    Ok(first_difference)
-}
-
-/// The records of one tree, as its reader sends them.
-struct RecordQueue {
-    receiver: mpsc::Receiver<Vec<Record>>,
-    ready: vec::IntoIter<Record>,
-}
-
-impl RecordQueue {
-    fn new() -> (mpsc::Sender<Vec<Record>>, Self) {
-        let (sender, receiver) = mpsc::channel(QUEUED_BATCHES);
-        (sender, Self { receiver, ready: vec::IntoIter::default() })
-    }
-
-    async fn peek(&mut self) -> Option<&Record> {
-        while self.ready.len() == 0 {
-            self.ready = self.receiver.recv().await?.into_iter();
+        let should_stop = match &writer {
+            Some(writer) if has_ended || diff.has_full_batch() => writer.send(diff.take_changes()).await.is_err(),
+            Some(_) => false,
+            None => diff.first_difference.is_some(),
+        };
+        if has_ended || should_stop {
+            return Ok(diff.first_difference);
         }
-        self.ready.as_slice().first()
-    }
-
-    /// Takes the record that [`Self::peek`] has returned.
-    fn take(&mut self) -> Option<Record> {
-        self.ready.next()
     }
 }
 
