@@ -14,6 +14,7 @@ install() {
   timed "Images" "$LOCAL/images.sh"
   timed "pravega operator" "$LOCAL/operators.sh"
   timed "Programs" "$SERVICES/programs.sh" cargo-nextest kubectl helm openssl java mvn python-kazoo
+  timed "ZooKeeper outside Kubernetes" "$SERVICES/zookeeper.sh" install
   timed "Build the cluster tests" cargo build "${NATIVE_CRATES[@]}" --bins --test cluster
 }
 
@@ -82,7 +83,6 @@ chart() {
 # incidents [NAME...]: real faults, and what Menagerie says about them (end2end/tests/incidents).
 incidents() {
   install
-  timed "ZooKeeper 3.4" "$SERVICES/zookeeper.sh" install
   # shellcheck disable=SC2329 # lib.sh calls it at the exit.
   clean_up() { remove_node incidents; }
   use_node incidents $((FIRST_NODE_INDEX + 5))
