@@ -1,9 +1,14 @@
 //! Measures the copy of a move with counters beside kazoo's transactions, and the length of its stop.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    net::TcpStream,
+    time::{sleep, timeout},
+};
 
 use super::{
     Arguments,
@@ -17,6 +22,10 @@ use crate::{BenchResult, size::size};
 
 /// The znodes that are written between the rehearsal and the stop.
 const CHANGED_ZNODES: usize = 500;
+/// What `srvr` counts on an empty server.
+const BUILT_IN_ZNODES: usize = 5;
+const COPY_TIMEOUT: Duration = Duration::from_secs(600);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     backups::create_server(arguments).await?;
@@ -32,8 +41,10 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     let moves = format!("{ENSEMBLE}/moves");
     api.send_json(Method::POST, &moves, &json!({"into": own_ensemble::NAME, "withCounters": true, "reason": "a benchmark"})).await?;
     let started = Instant::now();
-    let unchanged_ms = wait_for_copy(api, &moves, "rehearsal", znodes).await?;
-    let copy_ms = elapsed_ms(started) - unchanged_ms;
+    timeout(COPY_TIMEOUT, wait_for_znodes(&target, znodes)).await??;
+    let copy_ms = elapsed_ms(started);
+    let rehearsed_ms = wait_for_copy(api, &moves, "rehearsal", znodes).await?;
+    let rehearsal_ms = elapsed_ms(started);
     for index in 0..CHANGED_ZNODES {
         source.set_data(&format!("/moved/item-{:06}", index * znodes / CHANGED_ZNODES), b"changed", None).await?;
     }
@@ -48,10 +59,25 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         create(&target, "/kazoo").await?,
         1.2,
     );
-    report.add_value("the stop that the rehearsal reports", unchanged_ms / 1_000.0, "s");
+    report.add_value("the whole rehearsal", rehearsal_ms / 1_000.0, "s");
+    report.add_value("the stop that it reports", rehearsed_ms / 1_000.0, "s");
     report.add_value(&format!("the stop after {CHANGED_ZNODES} writes"), stop_ms / 1_000.0, "s");
     report.add_value("growth of memory meanwhile", growth_mb, "MB");
     own_ensemble::remove(arguments).await
+}
+
+/// Waits until a server has that many znodes and their parent. It asks with `srvr`, because a session would stop the move.
+async fn wait_for_znodes(address: &str, znodes: usize) -> BenchResult {
+    loop {
+        let mut stream = TcpStream::connect(address).await?;
+        stream.write_all(b"srvr").await?;
+        let mut response = String::new();
+        stream.read_to_string(&mut response).await?;
+        if response.lines().find_map(|line| line.strip_prefix("Node count: ")?.parse::<usize>().ok()) > Some(znodes + BUILT_IN_ZNODES) {
+            return Ok(());
+        }
+        sleep(POLL_INTERVAL).await;
+    }
 }
 
 /// Returns the milliseconds that the move reports for its `rehearsal` or its `copy`.
