@@ -140,7 +140,7 @@ fn Body(
     let rehearsal_form = (page.can_manage && page.exact.is_on)
         .then(|| view! { <RehearsalFormPanel name=page.ensemble.clone() schedule=page.rehearsals.schedule.clone()/> });
     let earlier = if page.earlier > 0 { Some(earlier_forms(&page)) } else { (page.assigned > 0).then(|| assigned_form(&page)) };
-    let upload = page.exact.can_upload.then(|| upload_form(&page.ensemble));
+    let upload = (page.exact.can_upload && !page.ensemble.is_tenant()).then(|| upload_form(&page.ensemble));
     let has_forms = mode.is_some() || schedule_form.is_some() || rehearsal_form.is_some() || earlier.is_some() || upload.is_some();
     let forms = has_forms.then(|| view! { <div class="stack">{mode}{schedule_form}{rehearsal_form}{earlier}{upload}</div> });
     let emptied = emptied_note(&page);

@@ -6,8 +6,8 @@ use menagerie_model::{
 };
 use menagerie_view::tenants::format_bytes;
 
-use super::count;
-use crate::{number::bytes, tenants::TenantMessages};
+use super::{count, znodes::bytes};
+use crate::tenants::TenantMessages;
 
 pub const TENANTS: TenantMessages = TenantMessages {
     own_ensemble: text!("Own ensemble", "独立集群"),

@@ -101,6 +101,8 @@ fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: E
     let filter = list_filter(routes::clients(&name), list, text.filter);
     let writes = name.has_pods().then(|| routes::writes(&name, &Default::default()).to_string());
     let writes = move || writes.clone().map(|href| view! { <a class="btn s" href=href>{messages().writes.open}</a> });
+    // Members count by top-level path, which tenants share.
+    let has_paths = !name.is_tenant();
     let live = Live::start(name, query, load);
     let has_scripts = RwSignal::new(false);
     Effect::new(move |_| has_scripts.set(true));
@@ -119,7 +121,7 @@ fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: E
                     on:click=move |_| live.is_paused.update(|is_paused| *is_paused = !*is_paused)>{text.pause}</button>
             </footer>
         </section>
-        <Panel id="busiest-paths" title=text.paths end=writes>{live.show(paths)}</Panel>
+        {has_paths.then(|| view! { <Panel id="busiest-paths" title=text.paths end=writes>{live.show(paths)}</Panel> })}
     })
 }
 

@@ -16,8 +16,8 @@ pub const TENANT: TenantOverviewMessages = TenantOverviewMessages {
     user: text!("User in ACLs", "ACL 中的用户"),
     secret: text!("Secret", "凭据 Secret"),
     secret_hint: text!(
-        "It has connectString, username, password and jaas.conf. Clients must sign in with SASL, and should create znodes with the ACL auth::cdrwa.",
-        "其中包含 connectString、username、password 和 jaas.conf。客户端必须通过 SASL 登录，并应使用 ACL auth::cdrwa 创建 znode。"
+        "The Secret has connectString, username, password and jaas.conf. Clients must sign in with SASL, and should create znodes with the ACL auth::cdrwa.",
+        "该 Secret 包含 connectString、username、password 和 jaas.conf。客户端必须通过 SASL 登录，并应使用 ACL auth::cdrwa 创建 znode。"
     ),
     quota: text!("Quota", "配额"),
     znodes: text!("Znodes", "znode 数量"),
