@@ -22,7 +22,8 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     let empty = idle::sample(&server).await?;
     api.send_json(Method::POST, "/allowed-addresses", &json!({"pattern": "127.64.0.0/13"})).await?;
     for ensemble in Ensemble::by_address() {
-        let body = json!({"connectString": format!("{}.{}:{CLIENT_PORT}", ensemble.network(), ensemble.leader()), "adminPort": ADMIN_PORT});
+        let members: Vec<String> = (0..ensemble.size()).map(|ordinal| format!("{}.{ordinal}:{CLIENT_PORT}", ensemble.network())).collect();
+        let body = json!({"connectString": members.join(","), "adminPort": ADMIN_PORT});
         api.send_json(Method::PUT, &path(ensemble), &body).await?;
     }
     let healthy = Ensemble::by_address().filter(|ensemble| ensemble.is_healthy()).count() as u64;
