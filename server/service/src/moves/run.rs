@@ -123,6 +123,8 @@ impl Run<'_> {
         // The first pass leaves the stop little to write, and the second few ACLs to read.
         if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
             let (source, target) = self.open_trees().await?;
+            // The source may have been restored, which brings back earlier ACLs unnoticed.
+            self.stored.state.compared = None;
             self.catch_up(&source, &target).await?;
             self.catch_up(&source, &target).await?;
             self.note_own_writes().await?;

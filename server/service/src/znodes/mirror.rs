@@ -152,7 +152,9 @@ impl Tree {
     }
 }
 
-/// Returns the first difference. With a `writer`, goes on to the end, and sends it the changes that remove all differences.
+/// Returns the first difference, and sends `writer` the changes that remove all.
+///
+/// It reads to the end even without one, or the rehearsal of a source in use would take less time than the stop.
 async fn diff_trees(
     source: &Tree,
     target: &Tree,
@@ -163,25 +165,21 @@ async fn diff_trees(
     progress.store(0, Ordering::Relaxed);
     let mut pairs = read_pairs(source, target, compared).await?;
     let mut diff = Diff::default();
-    loop {
-        let pair = pairs.try_next().await?;
-        let has_ended = pair.is_none();
-        match pair {
-            Some((source, target)) => {
-                progress.fetch_add(source.is_some().into(), Ordering::Relaxed);
-                diff.add(source, target);
-            }
-            None => diff.finish(),
-        }
-        let should_stop = match &writer {
-            Some(writer) if has_ended || diff.has_full_batch() => writer.send(diff.take_changes()).await.is_err(),
-            Some(_) => false,
-            None => diff.first_difference.is_some(),
-        };
-        if has_ended || should_stop {
-            return Ok(diff.first_difference);
+    let send = async |changes| match &writer {
+        // The writer ends early only with an error, which the caller gets from it.
+        Some(writer) => drop(writer.send(changes).await),
+        None => drop(changes),
+    };
+    while let Some((source, target)) = pairs.try_next().await? {
+        progress.fetch_add(source.is_some().into(), Ordering::Relaxed);
+        diff.add(source, target);
+        if diff.has_full_batch() {
+            send(diff.take_changes()).await;
         }
     }
+    diff.finish();
+    send(diff.take_changes()).await;
+    Ok(diff.first_difference)
 }
 
 fn to_error(name: &EnsembleName, error: impl Into<ZnodeAccessError>) -> Error {
