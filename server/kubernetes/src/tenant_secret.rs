@@ -15,12 +15,13 @@ use secrecy::{ExposeSecret, SecretString};
 use crate::{
     Cluster, WriteError, mark,
     security::dependency::jaas_config,
-    write::{delete_by_uid, post_params, with_timeout},
+    write::{delete_by_uid, is_inconclusive, post_params, with_timeout},
 };
 
 /// Holds the UID of the tenant that the Secret was written for.
 const TENANT: &str = "menagerie.dev/tenant";
-const TLS_KEYS: [&str; 2] = ["tlsConnectString", "ca.crt"];
+const TLS_CONNECT_STRING: &str = "tlsConnectString";
+const CA: &str = "ca.crt";
 
 pub struct TenantSecret {
     pub connect_string: String,
@@ -38,9 +39,12 @@ impl TenantSecret {
         let mut entries =
             vec![("connectString", self.connect_string.as_str()), ("username", &self.login), ("password", password), ("jaas.conf", &jaas)];
         if let Some((connect_string, ca)) = &self.tls {
-            entries.extend(TLS_KEYS.into_iter().zip([connect_string.as_str(), ca]));
+            entries.extend([(TLS_CONNECT_STRING, connect_string.as_str()), (CA, ca)]);
         }
-        data.retain(|key, _| !TLS_KEYS.contains(&key.as_str()));
+        // Without the connect string, a CA is the team's own.
+        if data.remove(TLS_CONNECT_STRING).is_some() {
+            data.remove(CA);
+        }
         data.extend(entries.into_iter().map(|(key, value)| (key.to_owned(), ByteString(value.into()))));
         data
     }
@@ -71,9 +75,11 @@ impl Cluster {
         secret.data = Some(content.merge_into(old.data.unwrap_or_default()));
         // The API server reports the taken name only after authorization and admission.
         match self.create_tenant_secret(&tenant.name, &secret, true).await {
-            Ok(()) | Err(WriteError::Conflict { .. }) => self.delete_tenant_secret(tenant).await?,
+            Ok(()) | Err(WriteError::Conflict { .. }) => {}
+            Err(WriteError::Refused { message, .. }) if is_inconclusive(&message) => {}
             Err(error) => return Err(error),
         }
+        self.delete_tenant_secret(tenant).await?;
         self.create_tenant_secret(&tenant.name, &secret, false).await
     }
 

@@ -188,6 +188,11 @@ pub(crate) fn patch_params(dry_run: bool) -> PatchParams {
     PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() }
 }
 
+/// Returns whether the refusal of a dry run says nothing about the object. It counts against a quota in addition to the one that it replaces.
+pub(crate) fn is_inconclusive(message: &str) -> bool {
+    ["exceeded quota", "does not support dry run", "status unknown for quota"].iter().any(|text| message.contains(text))
+}
+
 pub(crate) fn post_params(dry_run: bool) -> PostParams {
     PostParams { dry_run, field_manager: Some(mark::MANAGER.into()) }
 }

@@ -34,14 +34,12 @@ use super::{LIST_LIMIT_RANGES, try_request};
 use crate::{
     Cluster, WriteError,
     driver::{pod_template::pod_template_patch, stateful_set::patch::image_patch},
-    write::{patch_params, post_params, with_timeout},
+    write::{is_inconclusive, patch_params, post_params, with_timeout},
 };
 
 /// Optional, and not granted by default: Kubernetes can't limit it to dry runs.
 const CREATE_PODS: Permission = Permission::new("create", "", "pods");
 const GET_SERVICE_ACCOUNTS: Permission = Permission::new("get", "", "serviceaccounts");
-/// Refusals that say nothing about the pod. A dry run counts against a quota in addition to the pod that it stands for.
-const INCONCLUSIVE: [&str; 3] = ["exceeded quota", "does not support dry run", "status unknown for quota"];
 
 /// A change that gives an existing StatefulSet new pods.
 pub enum PodsChange<'a> {
@@ -124,9 +122,7 @@ impl Cluster {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let params = post_params(true);
         match with_timeout("a member's pod".into(), pods.create(&params, &pod)).await {
-            Err(WriteError::Refused { message, .. }) if !INCONCLUSIVE.iter().any(|text| message.contains(text)) => {
-                Err(AdmissionFact::PodRefused { message })
-            }
+            Err(WriteError::Refused { message, .. }) if !is_inconclusive(&message) => Err(AdmissionFact::PodRefused { message }),
             result => result.ok_or_debug("could not try a new pod").and_then(|admitted| admitted.spec).ok_or(AdmissionFact::PodUnchecked),
         }
     }

@@ -82,7 +82,10 @@ impl TenantService {
     /// Returns a tenant with one of these users whose Secret isn't known to have the newer of two passwords.
     pub(crate) async fn find_outdated_secret(&self, host_uid: &Uid, users: &[String]) -> Option<EnsembleName> {
         for row in self.rows_on(host_uid).into_iter().filter(|row| row.is_rotating && users.contains(&row.tenant.user)) {
-            if !matches!(self.outdated_secret(&row.tenant).await, Ok(None)) {
+            // After an aborted rotation, the Secret rightly has the older one.
+            let security = self.security_of(&row.tenant.host);
+            let newer = security.template.users.get(&row.tenant.user).map(|passwords| passwords.current);
+            if security.usable_password(&row.tenant.user) != newer || !matches!(self.outdated_secret(&row.tenant).await, Ok(None)) {
                 return Some(row.tenant.name);
             }
         }

@@ -261,8 +261,8 @@ pub const fn guard_note(fact: &SecurityFact) -> Option<&'static str> {
             "每一轮都最后重启 Leader。中止后可以继续完成或撤回变更。"
         ),
         SecurityFact::TenantSecretOutdated { .. } => text!(
-            "Menagerie replaces it soon after a rotation, or reports a finding. Restart the tenant's clients after that.",
-            "Menagerie 会在轮换后很快替换它，否则会报告问题。替换后请重启该租户的客户端。"
+            "Menagerie replaces it once every member accepts the newer one, or reports a finding. Restart the tenant's clients after that.",
+            "所有成员都接受新密码后，Menagerie 会替换它，否则会报告问题。替换后请重启该租户的客户端。"
         ),
         SecurityFact::RetireFirst { .. } => {
             text!("Move its clients to the newer password, and retire the old one first.", "请先让其客户端改用新密码，并停用旧密码。")
