@@ -34,7 +34,8 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     }
     drop(server);
 
-    let server = Server::start(arguments, server::DEFAULT_SETTINGS)?;
+    // Only the larger fleet would poll its calm ensembles less often.
+    let server = Server::start(arguments, server::UNIFORM_POLLING)?;
     startup::wait_for_health(api).await?;
     let in_kubernetes = idle::sample(&server).await?;
     for (index, (resource, unit)) in [("CPU", "% of a core"), ("memory", "MB")].into_iter().enumerate() {
