@@ -70,7 +70,7 @@ async fn clients_history_backups_alerts_and_policies_work_without_kubernetes() {
     wait_until("the client is listed", 30, is_listed).await;
 
     let (code, output) = shell.run(&["backups", "mode", "by_address/vm/zk", "continuous"]).await;
-    assert!(code == 0 && output.contains("outside Kubernetes"), "{output}");
+    assert!(code == 0 && output.contains("has no pods"), "{output}");
     let is_backed_up = async || admin.get(&format!("{ENSEMBLE}/backups")).await.1["items"][0]["state"] == "done";
     wait_until("a portable backup is made", 60, is_backed_up).await;
     assert!(services.backups().last_exact_backups().iter().all(|last| last.at.is_none()));
