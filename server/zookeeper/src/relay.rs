@@ -1,4 +1,4 @@
-//! A loopback relay that each session goes through. It adds four features that zookeeper-client 0.11 lacks, and forwards everything else
+//! A loopback relay that each session goes through. It adds five features that zookeeper-client 0.11 lacks, and forwards everything else
 //! unchanged.
 //!
 //! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null.
@@ -8,6 +8,8 @@
 //!   the budget become empty.
 //! - **Long lists of children**, which are streamed to the caller: see [`listing`].
 //! - **Any text in an ACL.** The library refuses the encoding that ZooKeeper uses above U+FFFF, so it becomes UTF-8.
+//! - **An ordered handshake.** The library sends its SASL token right behind the connect request. A Netty server may answer
+//!   that first, so the relay holds it back.
 
 mod acl;
 mod frame;
@@ -18,6 +20,7 @@ use std::{
     io,
     net::{Ipv4Addr, SocketAddr},
     sync::{Arc, LazyLock},
+    time::Duration,
 };
 
 use parking_lot::Mutex;
@@ -25,6 +28,7 @@ use regex::bytes::{NoExpand, Regex};
 use tokio::{
     io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter, copy_buf, sink},
     net::{TcpListener, TcpStream},
+    time::timeout,
 };
 use tokio_util::task::AbortOnDropHandle;
 use zookeeper_client::Stat;
@@ -49,6 +53,8 @@ const STAT_BYTES: usize = 68;
 /// Far larger than any request that Menagerie sends.
 const MAX_REQUEST_BYTES: usize = 32 << 20;
 const BUFFER_BYTES: usize = 64 << 10;
+/// Longer than any client waits. Until the server replies, the relay doesn't notice that its client has left.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(30);
 /// The data limit for one reply. Only its first znode can exceed it.
 pub const MAX_REPLY_DATA_BYTES: usize = 1 << 20;
 
@@ -133,6 +139,7 @@ async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings
     let mut server = TcpStream::connect(server).await?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
+    timeout(HANDSHAKE_TIMEOUT, forward_connect_request(&mut client, &mut server)).await??;
     let (from_client, to_client) = client.split();
     let (from_server, to_server) = server.split();
     let pending = PendingReads::default();
@@ -140,6 +147,23 @@ async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings
         result = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending, &listings) => result,
         result = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => result,
     }
+}
+
+/// Forwards the request that opens the session, and waits until its reply begins.
+async fn forward_connect_request(client: &mut TcpStream, server: &mut TcpStream) -> io::Result<()> {
+    let request = read_request(client).await?;
+    server.write_all(&[&(request.len() as u32).to_be_bytes()[..], &request].concat()).await?;
+    server.peek(&mut [0]).await.map(drop)
+}
+
+async fn read_request(from: &mut (impl AsyncRead + Unpin)) -> io::Result<Vec<u8>> {
+    let length = from.read_u32().await? as usize;
+    if length > MAX_REQUEST_BYTES {
+        return Err(io::ErrorKind::InvalidData.into());
+    }
+    let mut request = vec![0; length];
+    from.read_exact(&mut request).await?;
+    Ok(request)
 }
 
 async fn forward_requests(
@@ -150,17 +174,9 @@ async fn forward_requests(
 ) -> io::Result<()> {
     let mut to = BufWriter::with_capacity(BUFFER_BYTES, to);
     let placeholder = ENCODED_PLACEHOLDER.as_ref().map_err(io::Error::other)?;
-    // The first request opens the session, and has no header.
-    let mut has_header = false;
     loop {
-        let length = from.read_u32().await? as usize;
-        if length > MAX_REQUEST_BYTES {
-            return Err(io::ErrorKind::InvalidData.into());
-        }
-        let mut request = vec![0; length];
-        from.read_exact(&mut request).await?;
+        let mut request = read_request(&mut from).await?;
         let read = match int_at(&request, 4) {
-            _ if !has_header => None,
             Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => Some(PendingRead::Limited(operation)),
             Some(GET_ACL) => Some(PendingRead::Acl),
             Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),
@@ -169,7 +185,6 @@ async fn forward_requests(
         if let (Some(xid), Some(read)) = (int_at(&request, 0), read) {
             pending.lock().insert(xid, read);
         }
-        has_header = true;
         let request = placeholder.replace_all(&request, NoExpand(&NULL.to_be_bytes()));
         to.write_u32(request.len() as u32).await?;
         to.write_all(&request).await?;
@@ -242,6 +257,20 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn second_request_waits_for_the_session() {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
+        let relay = Relay::open(listener.local_addr().unwrap()).await.unwrap();
+        let mut client = TcpStream::connect(relay.address).await.unwrap();
+        client.write_all(&[frame(&[b"connect"]), frame(&[b"token"])].concat()).await.unwrap();
+        let (mut server, _) = listener.accept().await.unwrap();
+        assert_eq!(read_request(&mut server).await.unwrap(), b"connect");
+        assert!(timeout(Duration::from_millis(100), server.peek(&mut [0])).await.is_err());
+        server.write_all(&frame(&[b"session"])).await.unwrap();
+        assert_eq!(read_request(&mut server).await.unwrap(), b"token");
+        assert_eq!(read_request(&mut client).await.unwrap(), b"session");
+    }
+
+    #[tokio::test]
     async fn placeholder_in_a_request_becomes_null() {
         let set_data = |data: &[u8]| frame(&[&ints(&[1, 5, 1]), b"/", data, &ints(&[0])]);
         let sent = set_data(&[&ints(&[32]), to_wire(None)].concat());
@@ -265,9 +294,9 @@ mod tests {
             let ticket = listings.register("/queue", Selection::new(NameRange::default(), 1_000));
             let mut to_server = Vec::new();
             let mut to_client = Vec::new();
-            let requests = [frame(&[b"handshake"]), request(&ticket.path)].concat();
+            let requests = request(&ticket.path);
             forward_requests(BufReader::new(requests.as_slice()), &mut to_server, &pending, &listings).await.unwrap_err();
-            assert!(to_server.ends_with(&request("/queue")));
+            assert_eq!(to_server, request("/queue"));
             forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut to_client, &pending).await.unwrap_err();
             assert_eq!(to_client, reply(&[]), "{capacity}");
             assert!(ticket.into_sink().unwrap().finish().iter().eq(["a", "b ", "名字"]), "{capacity}");
