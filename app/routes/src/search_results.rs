@@ -78,6 +78,7 @@ fn subpage(name: &EnsembleName, page: Subpage) -> Href {
         Subpage::Backups => crate::backups(name),
         Subpage::Move => crate::moves::page(name, &Default::default()),
         Subpage::Sharing => crate::tenants::sharing(name, &Default::default()),
+        Subpage::TenantSettings => crate::tenants::settings(name, &Default::default()),
         Subpage::Changes => crate::changes(Some(name), &Default::default()),
         Subpage::Operations => crate::ensemble_operations(name, &Default::default()),
         Subpage::Audit => crate::ensemble_audit(name, &Default::default()),

@@ -100,6 +100,7 @@ impl SearchHit {
             Self::Action { ensemble, .. } if !ensemble.has_pods() => false,
             Self::Subpage { ensemble, page } if !ensemble.has_pods() && page.needs_kubernetes() => false,
             Self::Subpage { ensemble, page: Subpage::Move | Subpage::History } if ensemble.is_tenant() => false,
+            Self::Subpage { ensemble, page: Subpage::TenantSettings } if !ensemble.is_tenant() => false,
             Self::Action { ensemble, action } => rights.may(action.descriptor().verb, ensemble),
             Self::Page { page, cluster } => page.is_permitted(rights, cluster),
             Self::Subpage { ensemble, page } => rights.may(page.verb(), ensemble),
@@ -185,6 +186,7 @@ pub enum Subpage {
     Audit,
     Settings,
     Sharing,
+    TenantSettings,
     Usage,
     Find,
     Compare,
@@ -210,6 +212,7 @@ impl Subpage {
             | Self::Changes
             | Self::Operations
             | Self::Settings
+            | Self::TenantSettings
             | Self::Manifest => Verb::View,
             Self::Znodes | Self::History | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
             Self::Logs => Verb::LogRead,

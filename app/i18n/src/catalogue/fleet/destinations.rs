@@ -54,6 +54,7 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         Subpage::Backups => [text!("Backups", "备份"), text!("restore snapshot schedule up", "恢复 快照")],
         Subpage::Move => [text!("Move to another ensemble", "迁移到另一个集群"), text!("migrate migration", "搬迁")],
         Subpage::Sharing => [text!("Tenants", "租户"), text!("share sharing chroot", "共享")],
+        Subpage::TenantSettings => [text!("Tenant settings", "租户设置"), text!("quota password rotate delete", "配额 密码 轮换 删除")],
         Subpage::Changes => [text!("Changes", "变更"), ""],
         Subpage::Operations => [text!("Operations", "操作"), ""],
         Subpage::Audit => [text!("Audit", "审计"), ""],
