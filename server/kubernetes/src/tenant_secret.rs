@@ -2,7 +2,7 @@
 //!
 //! Menagerie may not update Secrets, so it replaces one whose content is outdated.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
 use k8s_openapi::{ByteString, api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta};
 use kube::Api;
@@ -22,6 +22,9 @@ use crate::{
 const TENANT: &str = "menagerie.dev/tenant";
 const TLS_CONNECT_STRING: &str = "tlsConnectString";
 const CA: &str = "ca.crt";
+/// A quota counts a deleted Secret until its controller has noticed the deletion.
+const QUOTA_RETRIES: usize = 40;
+const QUOTA_RETRY_DELAY: Duration = Duration::from_millis(250);
 
 pub struct TenantSecret {
     pub connect_string: String,
@@ -80,6 +83,13 @@ impl Cluster {
             Err(error) => return Err(error),
         }
         self.delete_tenant_secret(tenant).await?;
+        // Only this attempt still has the keys that the team has added.
+        for _ in 0..QUOTA_RETRIES {
+            match self.create_tenant_secret(&tenant.name, &secret, false).await {
+                Err(WriteError::Refused { message, .. }) if is_inconclusive(&message) => tokio::time::sleep(QUOTA_RETRY_DELAY).await,
+                result => return result,
+            }
+        }
         self.create_tenant_secret(&tenant.name, &secret, false).await
     }
 
