@@ -2,6 +2,7 @@
 
 mod applications;
 mod changes;
+mod faults;
 mod team;
 
 use std::collections::BTreeMap;

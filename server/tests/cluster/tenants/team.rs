@@ -116,3 +116,23 @@ async fn team_gets_its_own_path_under_its_policy_and_nothing_of_its_neighbour() 
     assert_eq!(read(&client, "/items").await, "edited");
     assert_eq!(read(&neighbour, "/neighbours-secret").await, "theirs");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn editors_get_no_credential_that_other_teams_share() {
+    let fixture = Fixture::new(1).await;
+    let cart = fixture.cart();
+    fixture.create(&cart, &[]).await;
+    for (name, scope) in [("everywhere", "test".to_owned()), ("own", cart.to_string())] {
+        let credential = json!({"kind": "digest", "name": name, "password": "secret", "usedFor": "znode_read", "scope": scope});
+        let (status, body) = fixture.admin.post("/credentials", &credential).await;
+        assert!(status < 300, "{body}");
+    }
+    let editor = api_client(&fixture.server, "editor", &format!("test/{}", cart.namespace)).await;
+    let znode = json!({"path": "/items", "acl": ["auth::cdrwa"], "reason": "a test"});
+    let (status, body) = editor.post(&format!("/ensembles/{cart}/znode/create"), &znode).await;
+    assert_eq!(status, 200, "{body}");
+
+    let (acl, _) = fixture.connect(&cart).await.get_acl("/items").await.unwrap();
+    let digests = acl.iter().filter(|entry| entry.scheme() == "digest");
+    assert_eq!(digests.map(|entry| entry.id().split(':').next().unwrap()).collect::<Vec<_>>(), ["own"]);
+}
