@@ -49,6 +49,7 @@ pub(super) async fn list(Caller(services, cx): Caller, EnsemblePath(name): Ensem
 /// Downloads a backup, gzipped, in the format of `exportZnodes`.
 ///
 /// Only for administrators of the ensemble, because it contains everything that any credential can read.
+/// The editors of a tenant can download its own.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup", tag = "znodes", operation_id = "getBackup", params(EnsemblePath, BackupParams),
     responses((status = 200, content_type = "application/octet-stream", body = String)))]
 pub(super) async fn get(
