@@ -13,18 +13,13 @@ use menagerie_core::{addresses::AllowList, error::Result};
 use menagerie_model::{EnsembleName, addresses::BY_ADDRESS};
 use menagerie_service::Services;
 use menagerie_store::StoredAddress;
-use tokio::{
-    sync::{Semaphore, watch},
-    time::timeout,
-};
+use tokio::{sync::watch, time::timeout};
 use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
 use tracing::debug;
 
-use self::discovery::Discovery;
+use self::discovery::{Discovery, Pace};
 
 const REFRESH_INTERVAL: Duration = Duration::from_secs(2);
-/// How many ensembles are looked for at once. Each takes a few lookups and sessions.
-const MAX_DISCOVERIES: usize = 32;
 
 struct Followed {
     stored: StoredAddress,
@@ -35,10 +30,10 @@ struct Followed {
 /// Follows the stored addresses until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut followed = HashMap::new();
-    let slots = Arc::new(Semaphore::new(MAX_DISCOVERIES));
+    let pace = Arc::new(Pace::new());
     stop.run_until_cancelled(async {
         loop {
-            if let Err(error) = refresh(&services, &mut followed, &slots).await {
+            if let Err(error) = refresh(&services, &mut followed, &pace).await {
                 debug!("{}", error.chain());
             }
             drop(timeout(REFRESH_INTERVAL, services.addresses().changed()).await);
@@ -47,7 +42,7 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
     .await;
 }
 
-async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Followed>, slots: &Arc<Semaphore>) -> Result<()> {
+async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Followed>, pace: &Arc<Pace>) -> Result<()> {
     let wanted = services.addresses().addresses_to_follow().await?;
     let mut previous = std::mem::take(followed);
     for (stored, allowed) in wanted {
@@ -58,7 +53,7 @@ async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Follo
                 if let Some(entry) = other {
                     entry.end(services).await;
                 }
-                Followed::start(services, stored, &allowed, slots)
+                Followed::start(services, stored, &allowed, pace)
             }
         };
         if *entry.allowed.borrow() != allowed {
@@ -78,10 +73,10 @@ async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Follo
 }
 
 impl Followed {
-    fn start(services: &Services, stored: StoredAddress, allowed: &Arc<AllowList>, slots: &Arc<Semaphore>) -> Self {
+    fn start(services: &Services, stored: StoredAddress, allowed: &Arc<AllowList>, pace: &Arc<Pace>) -> Self {
         let allowed = watch::Sender::new(allowed.clone());
         let discovery = Discovery::new(services.clone(), stored.clone(), allowed.subscribe());
-        Self { stored, allowed, task: AbortOnDropHandle::new(tokio::spawn(discovery.run(slots.clone()))) }
+        Self { stored, allowed, task: AbortOnDropHandle::new(tokio::spawn(discovery.run(pace.clone()))) }
     }
 
     /// Waits for the task's end, so that it can't bring the ensemble back.

@@ -17,7 +17,7 @@ use menagerie_zookeeper::{
 };
 use tokio::{
     sync::{Semaphore, watch},
-    time::{Instant, sleep},
+    time::{Instant, MissedTickBehavior, interval_at, sleep},
 };
 
 use super::layout::{self, Identity, Survey};
@@ -33,9 +33,24 @@ const MIN_PASS_GAP: Duration = Duration::from_secs(3);
 const FIRST_POLL_MS: i64 = 3_000;
 /// The sessions that show whether one server answers at an address. A random choice among three passes for one in 1 of 27 cases.
 const IDENTITY_SAMPLES: usize = 4;
+/// How many ensembles are looked for at once. Each takes a few lookups and sessions.
+const MAX_PASSES: usize = 32;
 
 /// Polls have shown that the ensemble serves, so it needs no sessions.
 const LIST_INCOMPLETE: Finding = Finding::Address { members: Vec::new(), problem: AddressProblem::ListIncomplete };
+
+/// Paces the discoveries of all ensembles.
+pub struct Pace {
+    passes: Semaphore,
+    /// They tick together, because waking a thread costs more than the check that follows.
+    first_tick: Instant,
+}
+
+impl Pace {
+    pub fn new() -> Self {
+        Self { passes: Semaphore::new(MAX_PASSES), first_tick: Instant::now() }
+    }
+}
 
 pub struct Discovery {
     services: Services,
@@ -63,10 +78,12 @@ impl Discovery {
     }
 
     /// Runs until it is dropped.
-    pub async fn run(mut self, slots: Arc<Semaphore>) {
+    pub async fn run(mut self, pace: Arc<Pace>) {
         let saved = self.services.store.address_configuration(&self.stored).await.ok_or_debug("could not read the last configuration");
         self.config = saved.flatten().as_deref().and_then(parse_config);
-        while let Ok(slot) = slots.acquire().await {
+        let mut ticks = interval_at(pace.first_tick, TICK);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        while let Ok(slot) = pace.passes.acquire().await {
             let has_new_list = self.allowed.has_changed().unwrap_or_default();
             let allowed = self.allowed.borrow_and_update().clone();
             let (began, began_at, signs) = (Instant::now(), self.services.clock.now(), self.signs());
@@ -78,7 +95,7 @@ impl Discovery {
             }
             sleep(MIN_PASS_GAP).await;
             while began.elapsed() < PASS_INTERVAL && !self.has_news(began_at, &signs) {
-                sleep(TICK).await;
+                ticks.tick().await;
             }
         }
     }
