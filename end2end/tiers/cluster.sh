@@ -103,7 +103,7 @@ audit() {
 
 case ${1:-} in
   test) on_shared_node "Cluster tests" "${@:2}" ;;
-  smoke) on_shared_node "Create, scale, restart, secure, restore, delete" -E 'test(/^(smoke|backups::point_in_time)::/)' ;;
+  smoke) on_shared_node "Create, scale, restart, secure, share, restore, delete" -E 'test(/^(smoke|backups::point_in_time|tenants::team)::/)' ;;
   exclusive) on_shared_node "Tests that run alone" --run-ignored only -E 'test(/::exclusive::/)' --no-capture ;;
   lone | chart | incidents | audit) "$@" ;;
   down) remove_node "${2:-test}" ;;
