@@ -2,16 +2,18 @@
 
 mod check;
 mod compared;
+mod own_writes;
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
-    check::{InexactReason, MoveCheck, MoveFact, MoveMethod, check_target},
+    check::{InexactReason, MoveCheck, MoveFact, MoveMethod, check_counters, check_target},
     compared::{ComparedZnodes, Creations},
+    own_writes::OwnWrites,
 };
-pub use crate::move_blocker::MoveBlocker;
-use crate::{EnsembleName, OperationId, Timestamp, requests::Cause};
+pub use crate::move_blocker::{ListedPaths, MoveBlocker};
+use crate::{EnsembleName, OperationId, Timestamp, Zxid, requests::Cause};
 
 /// The most clients that a move remembers or lists.
 pub const MAX_CLIENTS: usize = 100;
@@ -31,7 +33,7 @@ pub struct Move {
     pub copy: Option<TimedCopy>,
     /// The newest restore of an exact move.
     pub operation: Option<OperationId>,
-    /// Why the last rehearsal or copy failed.
+    /// Why the last rehearsal or copy failed, or why the move couldn't be finished.
     pub failure: Option<Cause>,
     /// The workloads and addresses that had a session on the source when a rehearsal or the copy began, sorted.
     pub clients: Vec<String>,
@@ -41,6 +43,22 @@ pub struct Move {
     /// Unknown until a copy with counters has passed over a target that had znodes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub compared: Option<ComparedZnodes>,
+    /// Checksums of the source's znodes before that pass, which show where a restore has brought back others.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub checksums: Vec<u32>,
+    /// If unknown, the target's mark stands for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub own_writes: Option<OwnWrites>,
+    /// The source as the copy found it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source_mark: Option<SourceMark>,
+}
+
+/// The source's persistent znodes at one time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SourceMark {
+    pub newest_write: Zxid,
+    pub digest: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -73,13 +73,15 @@ pub(crate) async fn copy(caller: Caller, source: EnsemblePath, _: ApiQuery<NoPar
 }
 
 /// Ends a move whose clients have switched to the target.
+///
+/// It is refused if the source has a write that the target lacks, or can't be read.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/moves/finish", tag = "znodes", operation_id = "finishMove",
     params(EnsemblePath), responses((status = 200, body = Move)))]
 pub(crate) async fn finish(caller: Caller, source: EnsemblePath, _: ApiQuery<NoParams>) -> Result<Json<Move>, ApiError> {
     control(caller, source, MoveControl::Finish).await
 }
 
-/// Ends a move at any stage. The target keeps what was copied, and a restore that runs there goes on.
+/// Ends a move at any stage. The target keeps what was copied, and a restore that runs there is aborted.
 #[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/moves/cancel", tag = "znodes", operation_id = "cancelMove",
     params(EnsemblePath), responses((status = 200, body = Move)))]
 pub(crate) async fn cancel(caller: Caller, source: EnsemblePath, _: ApiQuery<NoParams>) -> Result<Json<Move>, ApiError> {

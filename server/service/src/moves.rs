@@ -4,7 +4,8 @@
 //!
 //! - Nothing is written to the source.
 //! - A move reads znodes regardless of their ACLs, so it takes an administrator of both ensembles, at its start and at each copy.
-//! - A copy is refused if the target has clients, or someone else has written to it.
+//! - A copy is refused if the target has clients, or if it would replace what someone else has written there.
+//! - A move isn't finished while the source has a write that the target lacks.
 
 mod plan;
 mod run;
@@ -14,12 +15,14 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Uid, Verb,
+    EnsembleName, OperationId, Uid, Verb, Zxid,
     audit::AuditAction,
     error::AppError,
-    moves::{Move, MoveBlocker, MoveControl, MoveStage},
+    moves::{Move, MoveBlocker, MoveControl, MoveMethod, MoveStage, OwnWrites},
+    operations::ControlRequest,
     requests::direct_change::Effect,
     self_service::policy::Timing,
+    znodes::Stat,
 };
 use menagerie_store::{AuditIntent, StoredMove, TargetMark};
 use menagerie_view::{
@@ -34,7 +37,7 @@ use crate::{
     audit::audited::Change,
     operations::validate_reason,
     requests::{direct_change::Handling, to_cause},
-    znodes::mirror::Mark,
+    znodes::mirror::{Mark, Tree},
 };
 
 use crate::requests::ensure_open_or_emergency;
@@ -109,6 +112,10 @@ impl MoveService {
             clients: Vec::new(),
             is_emergency: checked.plan.policy.is_some_and(|decision| decision.timing() != Timing::Open),
             compared: None,
+            checksums: Vec::new(),
+            // A restore saves the quotas and the root that an empty target may have. A copy with counters must leave them.
+            own_writes: (checked.plan.method != MoveMethod::Exact).then(|| OwnWrites::new(Zxid(0), 0)),
+            source_mark: None,
         };
         let intents = self.audit_intents(cx, AuditAction::MoveEnsemble, &state, json!({ "method": state.method.key() }));
         let stored = StoredMove {
@@ -132,13 +139,17 @@ impl MoveService {
         cx.authorize(Verb::Admin, source)?;
         let wrong_stage = || blocked(MoveBlocker::WrongStage);
         let mut stored = self.store.find_move(&self.status_of(source)?.uid).await?.ok_or_else(wrong_stage)?;
-        let state = &mut stored.state;
-        state.stage = state.stage_after(control).ok_or_else(wrong_stage)?;
-        state.failure = None;
+        let stage = stored.state.stage_after(control).ok_or_else(wrong_stage)?;
         // Whoever administers the source can always stop its znodes from being copied.
         if control != MoveControl::Cancel {
-            cx.authorize(Verb::Admin, &state.target)?;
+            cx.authorize(Verb::Admin, &stored.state.target)?;
         }
+        if control == MoveControl::Finish {
+            Box::pin(self.check_late_writes(&mut stored)).await?;
+        }
+        let state = &mut stored.state;
+        state.stage = stage;
+        state.failure = None;
         if state.stage.is_working() {
             self.check_policies_again(state).await?;
             state.operation = None;
@@ -148,7 +159,51 @@ impl MoveService {
         if !self.store.control_move(&stored, &intents).await? {
             return Err(wrong_stage());
         }
+        if let Some(id) = stored.state.operation.as_ref().filter(|_| control == MoveControl::Cancel) {
+            self.abort_restore(cx, &stored.state.target, id).await?;
+        }
         Ok(self.to_status(cx, stored))
+    }
+
+    /// Fails if the source has a write that the target lacks, and records that as the move's failure.
+    async fn check_late_writes(&self, stored: &mut StoredMove) -> Result<()> {
+        let source = self.open_end(&stored.state.source, &stored.source_uid).await?;
+        let target = self.open_end(&stored.state.target, &stored.target_uid).await?;
+        let copied = stored.state.source_mark;
+        if Some(source.mark().await?.digest_with_counters()) == copied.map(|mark| mark.digest) {
+            return Ok(());
+        }
+        let copy_began_at = stored.state.copy.map(|copy| copy.ended_at.plus_ms(-copy.duration_ms.cast_signed()));
+        let is_late = |stat: &Stat| match copied {
+            Some(mark) => stat.mzxid > mark.newest_write,
+            // An earlier release has made the copy.
+            None => Some(stat.mtime) >= copy_began_at,
+        };
+        let target_zxid = stored.target_mark.map_or(Zxid(u64::MAX), |mark| mark.newest_write);
+        let znodes = source.find_late_writes(&is_late, &target, target_zxid).await?;
+        if znodes.is_empty() {
+            return Ok(());
+        }
+        let error = blocked(MoveBlocker::SourceAhead { znodes });
+        stored.state.failure = Some(error.kind.clone().into());
+        self.store.save_move(stored).await?;
+        Err(error)
+    }
+
+    /// Opens the source or the target. Fails if it is no longer the ensemble that the move began with.
+    async fn open_end(&self, name: &EnsembleName, uid: &Uid) -> Result<Tree> {
+        if self.status_of(name)?.uid != *uid {
+            return Err(Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find `{name}` as it was")));
+        }
+        Box::pin(self.znodes().open_tree(name)).await
+    }
+
+    /// Aborts the restore that a move has started, unless it has ended. That takes no role on the target, like cancelling the move.
+    async fn abort_restore(&self, cx: &RequestContext, target: &EnsembleName, id: &OperationId) -> Result<()> {
+        let intent = AuditIntent::new(cx, AuditAction::Abort, self.clock.now()).with_ensemble(target).with_operation(id);
+        self.store.set_control_request(id, ControlRequest::Abort, &intent).await?;
+        self.operations_wake.notify_waiters();
+        Ok(())
     }
 
     /// An approval covers the whole move. A ban, a freeze or a closed window holds back each of its copies.
@@ -171,6 +226,8 @@ impl MoveService {
         let has_copy = matches!(state.stage, MoveStage::Switching | MoveStage::Done);
         let may_connect = has_copy && cx.rights().may(Verb::View, &state.target);
         let connect_string = may_connect.then(|| self.connect_string(&state, &target_uid)).flatten();
+        // Only a copy needs these, and the page polls.
+        let state = Move { checksums: Vec::new(), own_writes: None, source_mark: None, ..state };
         MoveStatus { state, progress, connected: None, connect_string }
     }
 
@@ -181,8 +238,10 @@ impl MoveService {
     }
 }
 
-const fn to_target_mark(mark: &Mark) -> TargetMark {
-    TargetMark { newest_write: mark.newest_write.0, digest: mark.digest }
+/// Leaves the containers out for an exact move, because the target deletes those that the restore has left empty.
+const fn to_target_mark(mark: &Mark, method: MoveMethod) -> TargetMark {
+    let digest = if matches!(method, MoveMethod::Exact) { mark.digest_without_containers } else { mark.digest };
+    TargetMark { newest_write: mark.newest_write.0, digest }
 }
 
 fn blocked(blocker: MoveBlocker) -> Error {

@@ -32,6 +32,7 @@ mod route;
 mod search;
 mod size;
 mod usage;
+mod versions;
 mod view;
 
 use std::time::Duration;

@@ -8,7 +8,10 @@ use menagerie_api::{
     caller::{Caller, EnsemblePath},
     problem,
 };
-use menagerie_model::moves::MoveControl;
+use menagerie_model::{
+    error::AppError,
+    moves::{MoveBlocker, MoveControl},
+};
 use menagerie_routes as routes;
 use menagerie_view::{moves::MoveForm, requests::page::Submitted};
 use serde::Deserialize;
@@ -39,6 +42,10 @@ pub struct ControlPath {
 }
 
 pub(crate) async fn control(Caller(services, cx): Caller, EnsemblePath(source): EnsemblePath, Path(path): Path<ControlPath>) -> Response {
-    let result = services.moves().control_move(&cx, &source, path.control).await;
-    redirect(result.map(drop), &cx, &routes::moves::page(&source, &MoveForm::default()))
+    let result = match services.moves().control_move(&cx, &source, path.control).await {
+        // The page shows this as the move's failure, and its paths may be too long for a URL.
+        Err(error) if matches!(error.kind, AppError::MoveBlocked { blocker: MoveBlocker::SourceAhead { .. } }) => Ok(()),
+        result => result.map(drop),
+    };
+    redirect(result, &cx, &routes::moves::page(&source, &MoveForm::default()))
 }

@@ -190,7 +190,8 @@ async fn writer_on_the_source_fails_the_copy_and_the_next_one_catches_up() {
 async fn page_moves_exactly_where_the_files_can_be_read() {
     let fixture = Fixture::new(|_| {}).await;
     let (server, services) = (&fixture.server, &fixture.server.app.services);
-    let target = fixture.target.name();
+    // Read before the source exists, which adds a second client Service to the namespace.
+    let (target, target_address) = (fixture.target.name(), fixture.target.client_address().await);
     let source = EnsembleName { name: "old".into(), ..target.clone() };
     assert_succeeded(&create(services, &source, 1).await);
     wait_until_healthy(services, &source).await;
@@ -205,15 +206,20 @@ async fn page_moves_exactly_where_the_files_can_be_read() {
     let rehearsed = wait_for_stage(&fixture.admin, &source.to_string(), "waiting").await;
     assert!(rehearsed["failure"].is_null() && rehearsed["rehearsal"]["durationMs"].as_u64() > Some(0), "{rehearsed}");
 
-    kazoo(&address, "/", &["zk.set('/app', b'after the rehearsal')"]).await;
+    kazoo(&address, "/", &["zk.set('/app', b'after the rehearsal'); zk.create('/dropped')"]).await;
     wait_until_healthy(services, &target).await;
     assert_eq!(TestServer::location(&server.post(&format!("{page}/copy"), &[]).await), page);
     let read = async || fixture.admin.get(&format!("/ensembles/{source}/moves")).await.1["items"][0].clone();
     wait_until("the copy ends", 300, async || read().await["stage"] != "copying").await;
     let copied = read().await;
     assert_eq!(copied["stage"], "switching", "{copied}");
-    assert_eq!(dump(&fixture.target.client_address().await).await, dump(&address).await);
+    assert_eq!(dump(&target_address).await, dump(&address).await);
     assert!(server.get(&page).await.text().await.unwrap().contains(copied["connectString"].as_str().unwrap()));
+
+    kazoo(&target_address, "/", &["zk.delete('/dropped')"]).await;
+    let (code, output) = fixture.shell.run(&["move", "copy", &source.to_string()]).await;
+    assert!(code != 0 && output.contains("Someone else has written"), "{output}");
+    assert!(fixture.succeed("finish", &source.to_string()).await.contains("done"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -14,6 +14,7 @@ mod backups;
 mod clusters;
 mod ensemble;
 mod fleet;
+mod moves;
 mod opensaola;
 mod operations;
 mod project;

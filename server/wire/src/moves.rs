@@ -82,7 +82,7 @@ pub struct Move {
     pub copy: Option<TimedCopy>,
     /// The newest restore of an exact move.
     pub operation: Option<String>,
-    /// Why the last rehearsal or copy failed.
+    /// Why the last rehearsal or copy failed, or why the move couldn't be finished.
     pub failure: Option<RequestCause>,
     /// Up to 100 workloads and addresses that were seen on the source.
     pub clients_to_restart: Vec<String>,

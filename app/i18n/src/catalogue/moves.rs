@@ -1,11 +1,11 @@
 //! Messages about moves between ensembles.
 
 use menagerie_model::{
-    moves::{InexactReason, MoveBlocker, MoveControl, MoveFact, MoveMethod, MoveStage},
+    moves::{InexactReason, ListedPaths, MoveBlocker, MoveControl, MoveFact, MoveMethod, MoveStage},
     znodes::escape_invisible,
 };
 
-use super::count;
+use super::{COMMA, count};
 use crate::moves::MoveMessages;
 
 pub const MOVES: MoveMessages = MoveMessages {
@@ -44,7 +44,10 @@ pub const MOVES: MoveMessages = MoveMessages {
     },
     copy_again: text!("Copy again", "重新复制"),
     copy_again_hint: text!("You can copy again until a client writes to the target.", "在有客户端写入目标集群之前，你可以重新复制。"),
-    cancel_hint: text!("The target keeps what was copied.", "目标集群会保留已复制的内容。"),
+    cancel_hint: text!(
+        "The target keeps what was copied. A restore that runs there is aborted.",
+        "目标集群会保留已复制的内容。其上正在进行的恢复会被中止。"
+    ),
     progress: |znodes| message!("This pass has read {}.", "本轮已读取 {}。", count::znodes(znodes)),
     restore: text!("Open the restore", "打开恢复操作"),
     rehearsed: |znodes, duration| {
@@ -121,8 +124,8 @@ fn method(method: MoveMethod) -> [String; 2] {
         ),
     };
     let detail = message!(
-        "Data, ACLs and sequence numbers stay. Versions and times are reset, containers and TTL znodes become persistent, and quotas aren't copied.",
-        "数据、ACL 和序列号会保留。版本和时间会重新开始，容器和 TTL znode 会变为持久 znode，配额不会复制。"
+        "Data, ACLs, sequence numbers, quotas and the versions that ClickHouse and Kafka depend on stay. Other versions and times are reset, and containers and TTL znodes become persistent.",
+        "数据、ACL、序列号、配额以及 ClickHouse 和 Kafka 所依赖的版本会保留。其他版本和时间会重新开始，容器和 TTL znode 会变为持久 znode。"
     );
     [headline, detail]
 }
@@ -151,6 +154,20 @@ fn fact(fact: &MoveFact) -> [String; 2] {
             message!("It is unknown whether the tree fits on the target's volumes.", "无法确定目标集群的卷能否容纳这棵树。"),
             unknown_size(*needed_mb),
         ],
+        MoveFact::Counters { log_mb: Some(log), free_mb: Some(free) } => counter_logs(*log, *free),
+        MoveFact::Counters { log_mb, .. } => [
+            message!(
+                "It is unknown whether the logs of the sequence counters fit on the target's volumes.",
+                "无法确定目标集群的卷能否容纳序列计数器产生的日志。"
+            ),
+            match log_mb {
+                None => message!(
+                    "The source's tree couldn't be read in time. The rehearsal checks this before it writes.",
+                    "未能及时读取源集群的树。演练会在写入前检查这一项。"
+                ),
+                Some(_) => unknown_size(*log_mb),
+            },
+        ],
         MoveFact::FewerVoters { source, target } => [
             message!(
                 "The target has fewer voters: {target}, against {source}.",
@@ -177,6 +194,27 @@ fn fact(fact: &MoveFact) -> [String; 2] {
             },
             message!("Compare TLS, SASL users and jute.maxbuffer yourself.", "请自行比较 TLS、SASL 用户和 jute.maxbuffer。"),
         ],
+    }
+}
+
+fn counter_logs(log: u64, free: u64) -> [String; 2] {
+    [
+        message!(
+            "The sequence counters write about {log} MiB of logs, and the target has {free} MiB beside its snapshots.",
+            "序列计数器约产生 {log} MiB 日志，目标集群除快照外有 {free} MiB。"
+        ),
+        message!(
+            "Each step of a counter is logged. If that doesn't fit, expand the volumes or make an exact copy.",
+            "计数器的每一步都会写入日志。如果容纳不下，请扩容卷或改用精确复制。"
+        ),
+    ]
+}
+
+fn list_paths(znodes: &ListedPaths) -> String {
+    let paths = znodes.first.iter().map(|path| escape_invisible(path.as_str())).collect::<Vec<_>>().join(COMMA);
+    match znodes.count.saturating_sub(znodes.first.len() as u64) {
+        0 => paths,
+        more => message!("{paths} and another {}", "{paths}，以及另外 {}", count::znodes(more)),
     }
 }
 
@@ -256,12 +294,43 @@ pub fn blocker(blocker: &MoveBlocker) -> (String, String) {
             ),
             message!("Cancel this move, and begin one into an empty ensemble.", "请取消此次迁移，并迁移到一个空集群。"),
         ),
+        MoveBlocker::TargetWritten { znodes } => (
+            message!(
+                "Someone else has written to the target, as far as Menagerie can tell. A copy would overwrite or delete: {}.",
+                "据 Menagerie 判断，其他人已写入目标集群。复制会覆盖或删除：{}。",
+                list_paths(znodes)
+            ),
+            message!(
+                "Export what you need, delete those znodes on the target, and try again. You can also cancel, and move into an empty ensemble.",
+                "请导出需要的内容，在目标集群上删除这些 znode 后重试。你也可以取消，改为迁移到一个空集群。"
+            ),
+        ),
+        MoveBlocker::SourceAhead { znodes } => (
+            message!(
+                "The target lacks changes that the source got after the copy: {}.",
+                "目标集群缺少源集群在复制之后的更改：{}。",
+                list_paths(znodes)
+            ),
+            message!(
+                "Stop their writer, and copy again. If clients have written to the target, make the same changes there, or cancel the move.",
+                "请停止写入方后重新复制。如果客户端已写入目标集群，请在目标集群上做相同的更改，或取消迁移。"
+            ),
+        ),
+        MoveBlocker::CannotCopy { path } => (
+            message!(
+                "The target can't get {} as the source has it, so the copy would fail.",
+                "目标集群无法得到与源集群一致的 {}，因此复制会失败。",
+                escape_invisible(path.as_str())
+            ),
+            message!(
+                "Compare its data, ACL and version on both sides. Change it on the source and rehearse again, or make an exact copy.",
+                "请比较两边的数据、ACL 和版本。在源集群上修改后重新演练，或改用精确复制。"
+            ),
+        ),
+        MoveBlocker::CountersTooHigh { log_mb, free_mb } => counter_logs(*log_mb, *free_mb).into(),
         MoveBlocker::TargetInUse => (
             message!("The target has clients, or not every member can list them.", "目标集群有客户端，或者并非每个成员都能列出客户端。"),
-            message!(
-                "Disconnect them, and try again. That may overwrite what they wrote.",
-                "请断开它们后重试。它们写入的内容可能会被覆盖。"
-            ),
+            message!("Disconnect them, and try again.", "请断开它们后重试。"),
         ),
         MoveBlocker::WriteRefused { path } => (
             message!("The target refused to write {}.", "目标集群拒绝写入 {}。", escape_invisible(path.as_str())),

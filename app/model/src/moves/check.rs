@@ -64,6 +64,11 @@ pub enum MoveFact {
         needed_mb: Option<u64>,
         volume_mb: Option<u64>,
     },
+    /// The transaction logs that the steps of the sequence counters write, and the room beside the snapshots.
+    Counters {
+        log_mb: Option<u64>,
+        free_mb: Option<u64>,
+    },
     FewerVoters {
         source: u64,
         target: u64,
@@ -87,8 +92,7 @@ pub enum MoveFact {
 pub fn check_target(source: &EnsembleStatus, target: &EnsembleStatus) -> Vec<MoveCheck> {
     let size = source.data_size.zip(source.znodes);
     let heap_mb = target.members.iter().filter_map(|member| member.diagnostics.heap_mb).min();
-    let volume_sizes = target.members.iter().filter_map(|member| Quantity::parse(member.volume.as_ref()?.size.as_deref()?));
-    let mut checks = vec![check_heap(size, heap_mb), check_volume(size, volume_sizes.map(Quantity::mib).min())];
+    let mut checks = vec![check_heap(size, heap_mb), check_volume(size, smallest_volume_mb(target))];
     let [source_voters, target_voters] =
         [source, target].map(|status| status.members.iter().filter(|member| member.votes()).count() as u64);
     if target_voters < source_voters {
@@ -104,6 +108,19 @@ pub fn check_target(source: &EnsembleStatus, target: &EnsembleStatus) -> Vec<Mov
     checks
 }
 
+/// Checks that the target has room for the logs that a copy with counters writes. ZooKeeper purges logs only after three snapshots, and takes
+/// none for such large transactions until they fill gigabytes.
+pub fn check_counters(source: &EnsembleStatus, target: &EnsembleStatus, log_bytes: Option<u64>) -> MoveCheck {
+    let snapshots_mb = snapshots_mb(source.data_size.zip(source.znodes)).unwrap_or(0);
+    let free_mb = smallest_volume_mb(target).map(|volume_mb| volume_mb.saturating_sub(snapshots_mb));
+    let log_mb = log_bytes.map(|bytes| bytes.div_ceil(MIB));
+    MoveCheck { outcome: check_room(log_mb, free_mb), fact: MoveFact::Counters { log_mb, free_mb } }
+}
+
+fn smallest_volume_mb(target: &EnsembleStatus) -> Option<u64> {
+    target.members.iter().filter_map(|member| Quantity::parse(member.volume.as_ref()?.size.as_deref()?)).map(Quantity::mib).min()
+}
+
 /// `size` has the bytes of the paths and data, and the number of znodes.
 fn check_heap(size: Option<(u64, u64)>, heap_mb: Option<u32>) -> MoveCheck {
     let tree_bytes = size.map(|(bytes, znodes)| heap::tree_size(bytes, znodes));
@@ -116,14 +133,21 @@ fn check_heap(size: Option<(u64, u64)>, heap_mb: Option<u32>) -> MoveCheck {
 }
 
 fn check_volume(size: Option<(u64, u64)>, volume_mb: Option<u64>) -> MoveCheck {
+    let needed_mb = snapshots_mb(size);
+    MoveCheck { outcome: check_room(needed_mb, volume_mb), fact: MoveFact::Volume { needed_mb, volume_mb } }
+}
+
+fn snapshots_mb(size: Option<(u64, u64)>) -> Option<u64> {
     let snapshot_bytes = size.map(|(bytes, znodes)| bytes.saturating_add(znodes.saturating_mul(SNAPSHOT_BYTES_PER_ZNODE)));
-    let needed_mb = snapshot_bytes.map(|bytes| bytes.saturating_mul(SNAPSHOTS_ON_VOLUME).div_ceil(MIB));
-    let outcome = match needed_mb.zip(volume_mb) {
-        Some((needed_mb, volume_mb)) if needed_mb > volume_mb => GuardOutcome::Blocks,
+    snapshot_bytes.map(|bytes| bytes.saturating_mul(SNAPSHOTS_ON_VOLUME).div_ceil(MIB))
+}
+
+fn check_room(needed_mb: Option<u64>, available_mb: Option<u64>) -> GuardOutcome {
+    match needed_mb.zip(available_mb) {
+        Some((needed_mb, available_mb)) if needed_mb > available_mb => GuardOutcome::Blocks,
         Some(_) => GuardOutcome::Passes,
         None => GuardOutcome::Warns,
-    };
-    MoveCheck { outcome, fact: MoveFact::Volume { needed_mb, volume_mb } }
+    }
 }
 
 fn check_settings(source: &EnsembleStatus, target: &EnsembleStatus) -> Vec<MoveCheck> {

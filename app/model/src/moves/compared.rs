@@ -44,7 +44,7 @@ impl Creations {
         Self { first_at: self.first_at.min(stat.ctime), last_at: self.last_at.max(stat.ctime), last_zxid: self.last_zxid.max(stat.czxid) }
     }
 
-    fn includes(&self, stat: &Stat) -> bool {
+    pub fn includes(&self, stat: &Stat) -> bool {
         stat.czxid <= self.last_zxid && (self.first_at..=self.last_at).contains(&stat.ctime)
     }
 }

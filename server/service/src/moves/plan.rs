@@ -1,19 +1,26 @@
 //! Decides whether an ensemble can be a move's target, and how the move would copy.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Uid, Verb,
     access::Scope,
-    moves::{InexactReason, MoveBlocker, MoveMethod, check_target},
+    moves::{InexactReason, MoveBlocker, MoveMethod, check_counters, check_target},
     name::is_temporary,
 };
 use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
 use menagerie_store::{StoredMove, TargetMark};
 use menagerie_view::moves::{MoveForm, MovePlan};
+use tokio::time::timeout;
 
 use super::{MoveService, blocked, to_target_mark};
+
+/// How long a plan reads the source's counters. The rehearsal reads them all before it writes.
+const COUNTERS_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A move whose target is empty, and whose caller administers both ensembles.
 pub(crate) struct CheckedMove {
@@ -76,9 +83,20 @@ impl MoveService {
             self.backups().exact_move_obstacle(&source.name, &target.name).await?
         };
         let method = obstacle.map_or(MoveMethod::Exact, MoveMethod::Counters);
-        let plan = MovePlan { target: target.name.clone(), method, checks: check_target(&source, &target), policy };
+        let mut checks = check_target(&source, &target);
+        if method != MoveMethod::Exact {
+            checks.push(check_counters(&source, &target, Box::pin(self.read_counter_log_bytes(&source.name)).await));
+            checks.sort_by_key(|check| check.outcome);
+        }
+        let plan = MovePlan { target: target.name.clone(), method, checks, policy };
         let abandoned = open.into_iter().map(|open| open.source_uid).collect();
-        Ok(CheckedMove { source, target, plan, target_mark: to_target_mark(&mark), abandoned })
+        Ok(CheckedMove { source, target, plan, target_mark: to_target_mark(&mark, method), abandoned })
+    }
+
+    async fn read_counter_log_bytes(&self, source: &EnsembleName) -> Option<u64> {
+        let read = async { self.znodes().open_tree(source).await?.mark().await };
+        let mark = timeout(COUNTERS_TIMEOUT, read).await.ok_or_debug("could not read the counters of a move's source in time")?;
+        Some(mark.ok_or_debug("could not read the counters of a move's source")?.counter_log_bytes)
     }
 
     fn is_abandoned(&self, stored: &StoredMove) -> bool {

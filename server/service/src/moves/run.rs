@@ -12,17 +12,21 @@ use menagerie_core::{
     error::{Error, LogError, Result},
 };
 use menagerie_model::{
-    OperationId, Verb,
+    OperationId, Verb, Zxid,
     actions::intent::Intent,
     backups::BackupBlocker,
     error::AppError,
-    moves::{ComparedZnodes, MoveBlocker, MoveMethod, MoveStage, TimedCopy},
+    moves::{ComparedZnodes, ListedPaths, MoveBlocker, MoveFact, MoveMethod, MoveStage, OwnWrites, SourceMark, TimedCopy, check_counters},
     operations::OperationState,
     requests::Cause,
+    znodes::ZnodePath,
 };
 use menagerie_store::StoredMove;
 use menagerie_view::requests::page::Submitted;
-use tokio::time::{Instant, sleep};
+use tokio::{
+    sync::mpsc,
+    time::{Instant, sleep},
+};
 use tracing::{info, warn};
 use uuid::Uuid;
 
@@ -30,13 +34,15 @@ use super::{MoveService, blocked, to_target_mark};
 use crate::{
     claim::renew_until_lost,
     requests::to_cause,
-    znodes::mirror::{Mark, Tree},
+    znodes::mirror::{Changes, Checksums, Differences, KnownAcls, Mark, Tree},
 };
 
 const CLAIM_MS: i64 = 30_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const CLIENTS_TIMEOUT: Duration = Duration::from_secs(6);
+/// The batches that wait between the comparison and the writer.
+const QUEUED_BATCHES: usize = 2;
 
 /// A move that this replica works on.
 struct Run<'a> {
@@ -95,7 +101,10 @@ impl MoveService {
         cx.submit.allow_request = false;
         let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
         let result = run.copy().await;
-        if run.is_writing {
+        // A mark would keep the user from deleting the znodes that are in the way.
+        let has_foreign_writes =
+            result.as_ref().is_err_and(|error| matches!(error.kind, AppError::MoveBlocked { blocker: MoveBlocker::TargetWritten { .. } }));
+        if run.is_writing && !has_foreign_writes {
             run.note_own_writes().await.ok_or_warn("could not read what a failed copy has written");
         }
         result
@@ -123,8 +132,6 @@ impl Run<'_> {
         // The first pass leaves the stop little to write, and the second few ACLs to read.
         if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
             let (source, target) = self.open_trees().await?;
-            // The source may have been restored, which brings back earlier ACLs unnoticed.
-            self.stored.state.compared = None;
             self.catch_up(&source, &target).await?;
             self.catch_up(&source, &target).await?;
             self.note_own_writes().await?;
@@ -143,17 +150,26 @@ impl Run<'_> {
             // A rehearsal times the longer case.
             (before, has_written || is_rehearsal)
         };
-        let compared = self.stored.state.compared;
-        let difference = if must_compare { source.find_difference(&target, compared, self.progress).await? } else { None };
+        let mut differences = Differences::default();
+        if must_compare {
+            let known_acls = KnownAcls::after_pass(self.stored.state.compared);
+            let own_writes = self.own_writes().clone();
+            differences = source.compare(&target, &known_acls, &own_writes, None, self.progress).await?;
+        }
         let (after, ()) = tokio::try_join!(source.mark(), self.note_own_writes())?;
-        if !is_rehearsal {
-            if after != before {
-                let (zxid, path) = after.newest_write;
+        if is_rehearsal {
+            if let Some(path) = find_lasting_difference(differences, &before, &after) {
+                return Err(blocked(MoveBlocker::CannotCopy { path }));
+            }
+        } else {
+            let (zxid, path) = after.newest_write;
+            if after.digest != before.digest {
                 return Err(blocked(MoveBlocker::SourceChanged { path: (zxid > before.newest_write.0).then_some(path) }));
             }
-            if let Some(path) = difference {
+            if let Some(path) = differences.first {
                 return Err(blocked(MoveBlocker::TreesDiffer { path }));
             }
+            self.stored.state.source_mark = Some(SourceMark { newest_write: zxid, digest: before.digest_with_counters() });
         }
         let duration_ms = u64::try_from(started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
         Ok(TimedCopy { ended_at: self.moves.clock.now(), duration_ms, znodes: after.znodes })
@@ -161,37 +177,90 @@ impl Run<'_> {
 
     /// Writes what the target lacks. Returns the source's mark from before that, and whether anything differed.
     async fn catch_up(&mut self, source: &Tree, target: &Tree) -> Result<(Mark, bool)> {
-        let (before, target_before) = tokio::try_join!(source.mark(), self.claim_target(target))?;
+        let mut checksums = Checksums::new(self.stored.state.compared.map(|compared| compared.source));
+        let (before, target_before) = tokio::try_join!(source.mark_with(Some(&mut checksums)), self.claim_target(target))?;
+        self.check_room(before.counter_log_bytes.saturating_sub(target_before.counter_log_bytes))?;
         let present = before.creations.zip(target_before.creations).map(|(source, target)| ComparedZnodes { source, target });
         let compared = self.stored.state.compared.filter(|earlier| present.is_some_and(|present| earlier.is_continued_by(&present)));
-        let has_written = self.moves.znodes().mirror(source, target, compared, self.progress).await?;
+        let known_acls = KnownAcls::since(compared, &self.stored.state.checksums, &checksums);
+        let own_writes = self.own_writes().clone();
+        let progress = self.progress;
+        let (sender, receiver) = mpsc::channel(QUEUED_BATCHES);
+        // The writer goes on if the comparison fails, because a write that it drops would later pass for a client's.
+        let (differences, written) =
+            tokio::join!(source.compare(target, &known_acls, &own_writes, Some(sender), progress), self.write_changes(target, receiver));
+        let differences = written.and(differences)?;
+        if !differences.foreign.is_empty() {
+            return Err(blocked(MoveBlocker::TargetWritten { znodes: differences.foreign }));
+        }
+        // What others had written before this pass is equal to the source.
+        self.own_writes().extend_to(target_before.newest_write.0);
         self.stored.state.compared = present;
-        Ok((before, has_written))
+        self.stored.state.checksums = checksums.of_all;
+        Ok((before, differences.first.is_some()))
     }
 
-    /// Fails if one of the ensembles is no longer the one that the move began with.
+    /// Saves the transactions of each batch, so that the next run knows them if this replica dies.
+    async fn write_changes(&mut self, target: &Tree, mut batches: mpsc::Receiver<Changes>) -> Result<()> {
+        let znodes = self.moves.znodes();
+        while let Some(Changes { writes, counters }) = batches.recv().await {
+            znodes.write_to_tree(target, &writes, self.own_writes()).await?;
+            self.save().await?;
+            znodes.advance_in_tree(target, &counters).await?;
+        }
+        Ok(())
+    }
+
+    /// Fails if the logs of the counters' steps wouldn't fit on the target's volumes.
+    fn check_room(&self, log_bytes: u64) -> Result<()> {
+        let state = &self.stored.state;
+        let (source, target) = (self.moves.status_of(&state.source)?, self.moves.status_of(&state.target)?);
+        match check_counters(&source, &target, Some(log_bytes)).fact {
+            MoveFact::Counters { log_mb: Some(log_mb), free_mb: Some(free_mb) } if log_mb > free_mb => {
+                Err(blocked(MoveBlocker::CountersTooHigh { log_mb, free_mb }))
+            }
+            _ => Ok(()),
+        }
+    }
+
     async fn open_trees(&self) -> Result<(Tree, Tree)> {
         let StoredMove { state, source_uid, target_uid, .. } = &*self.stored;
-        for (name, uid) in [(&state.source, source_uid), (&state.target, target_uid)] {
-            if self.moves.status_of(name)?.uid != *uid {
-                return Err(Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find `{name}` as it was")));
-            }
-        }
-        let znodes = self.moves.znodes();
-        tokio::try_join!(Box::pin(znodes.open_tree(&state.source)), Box::pin(znodes.open_tree(&state.target)))
+        tokio::try_join!(self.moves.open_end(&state.source, source_uid), self.moves.open_end(&state.target, target_uid))
     }
 
-    /// Checks that the target has no clients and only the move's own writes, and records that more of those will follow.
+    fn own_writes(&mut self) -> &mut OwnWrites {
+        let until = self.stored.target_mark.map_or(Zxid(0), |mark| mark.newest_write);
+        self.stored.state.own_writes.get_or_insert_with(|| OwnWrites::new(until, u64::MAX))
+    }
+
+    /// Fails if the target's newest write isn't the move's.
+    fn check_newest_write(&mut self, mark: &Mark) -> Result<()> {
+        let (zxid, path) = &mark.newest_write;
+        if self.own_writes().includes(*zxid) {
+            return Ok(());
+        }
+        Err(blocked(MoveBlocker::TargetWritten { znodes: ListedPaths::of(path.clone()) }))
+    }
+
+    /// Checks that the target has no clients and hasn't changed, and records that the move's writes will follow.
     async fn claim_target(&mut self, target: &Tree) -> Result<Mark> {
         let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
         let mark = mark?;
-        let has_changed = self.stored.target_mark.is_some_and(|own| match self.stored.state.method {
-            // The target deletes the containers that the restore has left empty. The next restore saves what it replaces.
-            MoveMethod::Exact => mark.newest_write.0 > own.newest_write,
-            MoveMethod::Counters(_) => to_target_mark(&mark) != own,
+        let own_acl_changes = self.own_writes().acl_changes;
+        let (method, has_copy) = (self.stored.state.method, self.stored.state.copy.is_some());
+        let present = to_target_mark(&mark, method);
+        let has_changed = self.stored.target_mark.is_some_and(|own| match method {
+            // TTL znodes expire on the target, so a deletion counts only once the clients were told to switch. The restore saves what it replaces.
+            MoveMethod::Exact => mark.acl_changes > own_acl_changes || (has_copy && present.digest != own.digest),
+            MoveMethod::Counters(_) => present != own,
         });
         if has_changed {
             return Err(blocked(MoveBlocker::TargetChanged));
+        }
+        // A copy with counters checks each znode that it would replace.
+        if self.stored.state.method == MoveMethod::Exact {
+            self.check_newest_write(&mark)?;
+            self.own_writes().extend_to(mark.newest_write.0);
         }
         if is_in_use != Some(false) {
             return Err(blocked(MoveBlocker::TargetInUse));
@@ -202,16 +271,18 @@ impl Run<'_> {
         self.save().await.map(|()| mark)
     }
 
-    /// Records the target as it is now, unless a client has connected, whose writes would then pass for the move's.
+    /// Records the target as it is now, unless a client has connected or written.
     async fn note_own_writes(&mut self) -> Result<()> {
         let target = self.moves.znodes().open_tree(&self.stored.state.target).await?;
         let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
-        let mark = to_target_mark(&mark?);
+        let mark = mark?;
         self.is_writing = false;
         if is_in_use == Some(true) {
             return Err(blocked(MoveBlocker::TargetInUse));
         }
-        self.stored.target_mark = Some(mark);
+        self.check_newest_write(&mark)?;
+        self.own_writes().acl_changes = mark.acl_changes;
+        self.stored.target_mark = Some(to_target_mark(&mark, self.stored.state.method));
         self.save().await
     }
 
@@ -239,8 +310,12 @@ impl Run<'_> {
             }
         };
         // The backup may have taken minutes.
-        let (_, target) = self.open_trees().await?;
-        self.claim_target(&target).await?;
+        let (source_tree, target) = self.open_trees().await?;
+        // No znode of the backup is newer than this mark. The restored target begins a later epoch.
+        let (saved, _) = tokio::try_join!(source_tree.mark(), self.claim_target(&target))?;
+        self.own_writes().begin_restore(saved.newest_write.0);
+        self.stored.state.operation = None;
+        self.save().await?;
         let state = &self.stored.state;
         let request =
             self.moves.operations().request(&self.cx, &state.target, Intent::Restore { source, at, zxid: None }, &state.reason, None);
@@ -248,19 +323,31 @@ impl Run<'_> {
             return Err(Error::new(AppError::ApprovalRequired, "could not start the restore of a move"));
         };
         self.stored.state.operation = Some(id.clone());
-        self.save().await?;
-        match self.wait_for_end(&id).await {
-            Some(OperationState::Succeeded) => Ok(()),
-            _ => Err(blocked(MoveBlocker::RestoreFailed)),
+        if let Err(error) = self.save().await {
+            // Whoever has cancelled or taken over the move doesn't know of this restore.
+            self.moves.abort_restore(&self.cx, &self.stored.state.target, &id).await?;
+            return Err(error);
         }
+        if self.wait_for_restore(&id).await { Ok(()) } else { Err(blocked(MoveBlocker::RestoreFailed)) }
     }
 
     /// Waits for the restore that an interrupted run has started, and for any other operation on the target.
-    async fn wait_for_operation(&self) {
-        let state = &self.stored.state;
-        for id in state.operation.iter().chain(&self.moves.running_operation(&state.target)) {
-            self.wait_for_end(id).await;
+    async fn wait_for_operation(&mut self) {
+        if let Some(id) = self.stored.state.operation.clone() {
+            self.wait_for_restore(&id).await;
         }
+        if let Some(id) = self.moves.running_operation(&self.stored.state.target) {
+            self.wait_for_end(&id).await;
+        }
+    }
+
+    /// Returns whether the move's restore has succeeded.
+    async fn wait_for_restore(&mut self, id: &OperationId) -> bool {
+        let has_succeeded = self.wait_for_end(id).await == Some(OperationState::Succeeded);
+        if has_succeeded {
+            self.own_writes().end_restore();
+        }
+        has_succeeded
     }
 
     /// Returns `None` if there is no such operation.
@@ -279,4 +366,10 @@ impl Run<'_> {
     async fn save(&self) -> Result<()> {
         if self.moves.store.save_move(self.stored).await? { Ok(()) } else { Err(blocked(MoveBlocker::WrongStage)) }
     }
+}
+
+/// Returns a znode that differs after a rehearsal although the source hasn't changed it since `before`, so that the copy would fail too.
+fn find_lasting_difference(differences: Differences, before: &Mark, after: &Mark) -> Option<ZnodePath> {
+    let acl = differences.oldest_acl.filter(|_| after.acl_changes == before.acl_changes);
+    differences.oldest_data.into_iter().chain(acl).find(|(zxid, _)| *zxid <= before.newest_write.0).map(|(_, path)| path)
 }

@@ -1,13 +1,15 @@
-//! Makes one ensemble's persistent znodes equal to another's, and tells whether they are. Nothing here authorizes.
+//! Makes one ensemble's persistent znodes and quotas equal to another's, and tells whether they are. Nothing here authorizes.
 //!
 //! Both trees are walked in the same order. A pass writes only what differs, so it can be repeated after any interruption.
 //!
 //! # Invariants
 //!
-//! - Only the target is written.
+//! - Only the target is written, and there only znodes that are missing or that the move wrote itself.
 //! - Memory is that of two walks and a few batches.
 
 mod diff;
+mod known_acls;
+mod late;
 mod pairs;
 
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -17,24 +19,28 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Zxid,
     error::AppError,
-    moves::{ComparedZnodes, Creations, MoveBlocker},
-    znodes::ZnodePath,
+    moves::{Creations, ListedPaths, MoveBlocker, OwnWrites},
+    znodes::{Stat, ZnodePath},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Step, Walk, WalkEntry},
+    znodes::{Counter, Created, ReadError, Step, Walk, WalkEntry, Write, WriteError, quota},
 };
 use sha2::{Digest, Sha256};
 use tokio::sync::mpsc;
+use zookeeper_client::Error as Cause;
 
-use self::{
-    diff::{Changes, Diff},
-    pairs::read_pairs,
+use self::{diff::Diff, pairs::read_pairs};
+pub(crate) use self::{
+    diff::{Changes, Differences},
+    known_acls::{Checksums, KnownAcls},
 };
 use super::{ZnodeAccessError, ZnodeService, is_client_znode};
 
-/// The batches that wait between the comparison and the writer.
-const QUEUED_BATCHES: usize = 2;
+/// What one step of a counter adds to the transaction log, beside twice its parent's path: a creation and a deletion of a child.
+const LOG_BYTES_PER_STEP: u64 = 108;
+/// The usage that a quota's record is created with. The server counts the subtree then, and keeps the record current.
+const NO_USAGE: &[u8] = b"count=0,bytes=0";
 
 /// An ensemble's tree, through a session that reads all that Menagerie can.
 pub(crate) struct Tree {
@@ -42,17 +48,32 @@ pub(crate) struct Tree {
     session: Session,
 }
 
-/// The persistent znodes of a tree at one time. Equal marks of one ensemble show that none of them has changed in between.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The persistent znodes of a tree at one time. Equal digests of one ensemble show that none of them has changed in between.
+#[derive(Clone, Debug)]
 pub(crate) struct Mark {
-    /// Without the root.
+    /// Without the root and the quotas.
     pub znodes: u64,
     /// The newest creation or change of data, and its znode.
     pub newest_write: (Zxid, ZnodePath),
     /// Covers the path, the newest write and the ACL's version of each. It is stored, so its computation must not change.
     pub digest: u64,
+    /// Like `digest`, without the znodes that ZooKeeper may delete as empty containers.
+    pub digest_without_containers: u64,
+    /// The sum of the sequence counters.
+    pub counters: u64,
     /// `None` if there is only the root.
     pub creations: Option<Creations>,
+    /// The sum of the ACLs' versions.
+    pub acl_changes: u64,
+    /// What the steps of the sequence counters would log in an empty ensemble.
+    pub counter_log_bytes: u64,
+}
+
+impl Mark {
+    /// Returns a digest that also changes if a child was created, even one that is gone again.
+    pub const fn digest_with_counters(&self) -> u64 {
+        self.digest.wrapping_add(self.counters)
+    }
 }
 
 impl ZnodeService {
@@ -61,38 +82,22 @@ impl ZnodeService {
         Ok(Tree { name: name.clone(), session })
     }
 
-    /// Writes to `target` what it lacks, and deletes there what `source` lacks. Returns whether anything differed.
-    pub(crate) async fn mirror(
-        &self,
-        source: &Tree,
-        target: &Tree,
-        compared: Option<ComparedZnodes>,
-        progress: &AtomicU64,
-    ) -> Result<bool> {
-        let (sender, mut receiver) = mpsc::channel(QUEUED_BATCHES);
-        let write = async {
-            while let Some(changes) = receiver.recv().await {
-                self.apply_changes(target, changes).await?;
-            }
-            Ok(())
-        };
-        let (first_difference, ()) = tokio::try_join!(diff_trees(source, target, compared, Some(sender), progress), write)?;
-        Ok(first_difference.is_some())
+    /// Applies the writes of a pass, and adds their transactions to `own_writes`, also if a later one fails.
+    pub(crate) async fn write_to_tree(&self, Tree { name, session }: &Tree, writes: &[Write], own_writes: &mut OwnWrites) -> Result<()> {
+        self.check_sizes(name, session, writes).await.map_err(|error| to_error(name, error))?;
+        let mut created = Vec::new();
+        let result = session.write(writes, &mut created).await;
+        let done = result.as_ref().err().map_or(writes.len(), |error| error.done);
+        let noted = note_transactions(session, &writes[..done], created, own_writes).await;
+        result.map_err(|error| to_write_error(name, error))?;
+        noted.map_err(|error| to_error(name, error))
     }
 
-    async fn apply_changes(&self, Tree { name, session }: &Tree, Changes { writes, counters }: Changes) -> Result<()> {
-        let refused = |path: &ZnodePath| {
-            let blocker = MoveBlocker::WriteRefused { path: path.clone() };
-            Error::new(AppError::MoveBlocked { blocker }, format!("could not write znode {path} of ensemble `{name}`"))
-        };
-        self.check_sizes(name, session, &writes).await.map_err(|error| to_error(name, error))?;
-        if let Err(error) = session.write(&writes, &mut Vec::new()).await {
-            return Err(if error.is_refusal() { refused(&error.path).with_source(error) } else { unreachable(name).with_source(error) });
-        }
-        let missing = session.missing_steps(&counters).await.map_err(|error| to_error(name, error))?;
+    pub(crate) async fn advance_in_tree(&self, Tree { name, session }: &Tree, counters: &[Counter]) -> Result<()> {
+        let missing = session.missing_steps(counters).await.map_err(|error| to_error(name, error))?;
         for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
             if !self.advance(name, session, counter, steps).await.map_err(|error| to_error(name, error))? {
-                return Err(refused(&counter.parent));
+                return Err(not_written(name, &counter.parent, MoveBlocker::WriteRefused { path: counter.parent.clone() }));
             }
         }
         Ok(())
@@ -102,35 +107,86 @@ impl ZnodeService {
 impl Tree {
     /// Fails if an ACL hides a znode, because its changes would go unnoticed.
     pub async fn mark(&self) -> Result<Mark> {
+        self.mark_with(None).await
+    }
+
+    /// Works like [`Self::mark`], and adds each znode below the root to `checksums`.
+    pub async fn mark_with(&self, mut checksums: Option<&mut Checksums>) -> Result<Mark> {
         let root = ZnodePath::root();
-        let mut mark = Mark { znodes: 0, newest_write: (Zxid(0), root.clone()), digest: 0, creations: None };
-        let mut hasher = Sha256::new();
+        let newest_write = (Zxid(0), root.clone());
+        let mut mark = Mark {
+            znodes: 0,
+            newest_write,
+            digest: 0,
+            digest_without_containers: 0,
+            counters: 0,
+            creations: None,
+            acl_changes: 0,
+            counter_log_bytes: 0,
+        };
+        let (mut all, mut without_containers) = (Sha256::new(), Sha256::new());
         let mut walk = self.start_walk().await?;
         while let Some(WalkEntry { path, stat, .. }) = self.next_znode(&mut walk).await? {
-            hasher.update(path.as_str());
-            hasher.update([0]);
-            hasher.update(stat.mzxid.0.to_be_bytes());
-            hasher.update(stat.aversion.to_be_bytes());
+            hash_znode(&mut all, &path, &stat);
+            if !may_be_container(&stat) {
+                hash_znode(&mut without_containers, &path, &stat);
+            }
+            mark.counters += u64::from(stat.next_sequence());
+            mark.acl_changes += u64::from(stat.aversion.unsigned_abs());
+            if !is_quota(&path) {
+                mark.znodes += u64::from(path != root);
+                mark.counter_log_bytes = mark.counter_log_bytes.saturating_add(counter_log_bytes(&path, &stat));
+            }
             if path != root {
-                mark.znodes += 1;
                 mark.creations = Some(mark.creations.map_or_else(|| Creations::of(&stat), |creations| creations.with(&stat)));
+                if let Some(checksums) = &mut checksums {
+                    checksums.add(&path, &stat);
+                }
             }
             if stat.mzxid > mark.newest_write.0 {
                 mark.newest_write = (stat.mzxid, path);
             }
         }
-        let digest = hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes);
-        Ok(Mark { digest, ..mark })
+        let [digest, digest_without_containers] =
+            [all, without_containers].map(|hasher| hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes));
+        Ok(Mark { digest, digest_without_containers, ..mark })
     }
 
-    /// Returns the first znode that `target` has otherwise, or whose sequence counter is behind there.
-    pub async fn find_difference(
+    /// Compares `target` with this tree, and sends `writer` the changes that make them equal. Ends early if the writer does.
+    ///
+    /// It reads to the end even without one, or the rehearsal of a source in use would take less time than the stop.
+    pub async fn compare(
         &self,
         target: &Self,
-        compared: Option<ComparedZnodes>,
+        known_acls: &KnownAcls,
+        own_writes: &OwnWrites,
+        writer: Option<mpsc::Sender<Changes>>,
         progress: &AtomicU64,
-    ) -> Result<Option<ZnodePath>> {
-        diff_trees(self, target, compared, None, progress).await
+    ) -> Result<Differences> {
+        progress.store(0, Ordering::Relaxed);
+        let skips_acls = |source: &Stat, target: &Stat| known_acls.are_equal(source, target);
+        let mut pairs = read_pairs(self, target, &skips_acls).await?;
+        let mut diff = Diff::new(own_writes);
+        let mut has_ended = false;
+        while !has_ended {
+            match pairs.try_next().await? {
+                Some((source, target)) => {
+                    progress.fetch_add(source.is_some().into(), Ordering::Relaxed);
+                    diff.add(source, target);
+                }
+                None => {
+                    diff.finish();
+                    has_ended = true;
+                }
+            }
+            if has_ended || diff.has_full_batch() {
+                let changes = diff.take_changes();
+                if let Some(writer) = &writer {
+                    has_ended |= writer.send(changes).await.is_err();
+                }
+            }
+        }
+        Ok(diff.differences)
     }
 
     async fn start_walk(&self) -> Result<Walk> {
@@ -138,13 +194,16 @@ impl Tree {
         Ok(Walk::new(&ZnodePath::root()))
     }
 
-    /// Returns the next persistent znode of a client.
+    /// Returns the next persistent znode of a client, or of a quota.
     async fn next_znode(&self, walk: &mut Walk) -> Result<Option<WalkEntry>> {
         while let Some(step) = walk.next(&self.session).await.map_err(|error| to_error(&self.name, error))? {
             match step {
-                _ if !is_client_znode(step.path()) => {}
+                _ if !is_client_znode(step.path()) && !is_quota(step.path()) => {}
                 Step::Denied(path) => return Err(to_error(&self.name, ZnodeAccessError::Denied(path))),
                 Step::Found(znode) if znode.stat.is_ephemeral() => {}
+                Step::Found(znode) if quota::is_record(&znode.path) && !quota::is_limits_record(&znode.path) => {
+                    return Ok(Some(WalkEntry { data: Some(NO_USAGE.into()), ..znode }));
+                }
                 Step::Found(znode) => return Ok(Some(znode)),
             }
         }
@@ -152,34 +211,74 @@ impl Tree {
     }
 }
 
-/// Returns the first difference, and sends `writer` the changes that remove all.
-///
-/// It reads to the end even without one, or the rehearsal of a source in use would take less time than the stop.
-async fn diff_trees(
-    source: &Tree,
-    target: &Tree,
-    compared: Option<ComparedZnodes>,
-    writer: Option<mpsc::Sender<Changes>>,
-    progress: &AtomicU64,
-) -> Result<Option<ZnodePath>> {
-    progress.store(0, Ordering::Relaxed);
-    let mut pairs = read_pairs(source, target, compared).await?;
-    let mut diff = Diff::default();
-    let send = async |changes| match &writer {
-        // The writer ends early only with an error, which the caller gets from it.
-        Some(writer) => drop(writer.send(changes).await),
-        None => drop(changes),
-    };
-    while let Some((source, target)) = pairs.try_next().await? {
-        progress.fetch_add(source.is_some().into(), Ordering::Relaxed);
-        diff.add(source, target);
-        if diff.has_full_batch() {
-            send(diff.take_changes()).await;
+/// Adds the zxids of writes that were applied. Where the response had none, a znode counts if it has the version that its write gave it.
+async fn note_transactions(
+    session: &Session,
+    writes: &[Write],
+    created: Vec<Created>,
+    own_writes: &mut OwnWrites,
+) -> Result<(), ReadError> {
+    let mut unknown = Vec::new();
+    for Created { path, czxid } in created {
+        match czxid {
+            Some(czxid) => own_writes.insert(czxid),
+            None => unknown.push((path, 0)),
         }
     }
-    diff.finish();
-    send(diff.take_changes()).await;
-    Ok(diff.first_difference)
+    for write in writes {
+        if let Write::Set { path, version, .. } = write {
+            unknown.push((path.clone(), version.wrapping_add(1)));
+        }
+    }
+    let (paths, versions): (Vec<ZnodePath>, Vec<i32>) = unknown.into_iter().unzip();
+    for (result, version) in session.stats(&paths).await?.into_iter().zip(versions) {
+        if let Some(stat) = result.ok().filter(|stat| stat.version == version) {
+            own_writes.insert(stat.mzxid);
+        }
+    }
+    Ok(())
+}
+
+fn hash_znode(hasher: &mut Sha256, path: &ZnodePath, stat: &Stat) {
+    hasher.update(path.as_str());
+    hasher.update([0]);
+    hasher.update(stat.mzxid.0.to_be_bytes());
+    hasher.update(stat.aversion.to_be_bytes());
+}
+
+/// ZooKeeper deletes a container once its last child has left, and shows it to clients as a persistent znode.
+const fn may_be_container(stat: &Stat) -> bool {
+    stat.next_sequence() > 0 && stat.data_length == 0
+}
+
+fn counter_log_bytes(parent: &ZnodePath, stat: &Stat) -> u64 {
+    let steps = stat.next_sequence().saturating_sub(stat.num_children.unsigned_abs());
+    u64::from(steps) * (LOG_BYTES_PER_STEP + 2 * parent.as_str().len() as u64)
+}
+
+/// Returns whether a znode is below the root of the quotas, which every ensemble has.
+fn is_quota(path: &ZnodePath) -> bool {
+    quota::target_path(path).is_some() && !is_quota_root(path)
+}
+
+fn is_quota_root(path: &ZnodePath) -> bool {
+    !quota::is_record(path) && quota::target_path(path).is_some_and(|target| target.depth() == 0)
+}
+
+fn to_write_error(name: &EnsembleName, error: WriteError) -> Error {
+    let blocker = match error.cause {
+        _ if !error.is_refusal() => return unreachable(name).with_source(error),
+        // The znode has changed since the pass read it.
+        Cause::BadVersion | Cause::NodeExists | Cause::NoNode | Cause::NotEmpty => {
+            MoveBlocker::TargetWritten { znodes: ListedPaths::of(error.path.clone()) }
+        }
+        _ => MoveBlocker::WriteRefused { path: error.path.clone() },
+    };
+    not_written(name, &error.path, blocker).with_source(error)
+}
+
+fn not_written(name: &EnsembleName, path: &ZnodePath, blocker: MoveBlocker) -> Error {
+    Error::new(AppError::MoveBlocked { blocker }, format!("could not write znode {path} of ensemble `{name}`"))
 }
 
 fn to_error(name: &EnsembleName, error: impl Into<ZnodeAccessError>) -> Error {

@@ -1,17 +1,35 @@
 //! Turns the znodes of two trees, in walk order, into the changes that make the target equal to the source.
+//!
+//! No change replaces a client's write to the target. Each carries the version that was read, and none follows the first such write.
 
-use std::mem;
+use std::{mem, ops::Range};
 
-use menagerie_model::znodes::{ZnodePath, change::ZnodeMode};
-use menagerie_zookeeper::znodes::{Counter, Write};
+use menagerie_model::{
+    Zxid,
+    moves::{ListedPaths, OwnWrites},
+    znodes::{ZnodePath, change::ZnodeMode},
+};
+use menagerie_zookeeper::znodes::{Counter, Write, quota};
 
-use crate::znodes::Record;
+use super::{is_quota, is_quota_root, pairs::Znode};
+use crate::znodes::versions::MAX_VERSION;
 
 /// The limits of one batch of changes.
 const MAX_CHANGES: usize = 2_000;
 const MAX_BYTES: usize = 2 << 20;
-/// The version with which ZooKeeper applies a write to any version.
-const ANY_VERSION: i32 = -1;
+
+/// What a pass has found.
+#[derive(Debug, Default)]
+pub struct Differences {
+    /// The first znode that the target has otherwise, or whose sequence counter is behind there.
+    pub first: Option<ZnodePath>,
+    /// Of the znodes with other data, the one that the source wrote first, with that zxid.
+    pub oldest_data: Option<(Zxid, ZnodePath)>,
+    /// Of the znodes with another ACL, the one that the source created first, with that zxid.
+    pub oldest_acl: Option<(Zxid, ZnodePath)>,
+    /// The znodes of the target that differ, and that a client may have written.
+    pub foreign: ListedPaths,
+}
 
 /// Writes in order, and the counters to advance after them.
 #[derive(Debug, Default)]
@@ -23,34 +41,36 @@ pub struct Changes {
 /// A znode whose descendants are still to come.
 enum Ancestor {
     /// Each child that is created takes one off `missing_steps`.
-    Kept {
-        counter: Counter,
-        missing_steps: u32,
-    },
-    Surplus(ZnodePath),
+    Kept { counter: Counter, missing_steps: u32 },
+    /// Holds its deletion.
+    Surplus(Write),
 }
 
 impl Ancestor {
     const fn path(&self) -> &ZnodePath {
         match self {
             Self::Kept { counter, .. } => &counter.parent,
-            Self::Surplus(path) => path,
+            Self::Surplus(delete) => delete.path(),
         }
     }
 }
 
-#[derive(Default)]
-pub struct Diff {
-    pub first_difference: Option<ZnodePath>,
+pub struct Diff<'a> {
+    pub differences: Differences,
+    own_writes: &'a OwnWrites,
     ancestors: Vec<Ancestor>,
     changes: Changes,
     bytes: usize,
 }
 
-impl Diff {
+impl<'a> Diff<'a> {
+    pub fn new(own_writes: &'a OwnWrites) -> Self {
+        Self { differences: Differences::default(), own_writes, ancestors: Vec::new(), changes: Changes::default(), bytes: 0 }
+    }
+
     /// Takes the next path, with its znode in each tree that has it.
-    pub fn add(&mut self, source: Option<Record>, target: Option<Record>) {
-        let Some(path) = source.as_ref().or(target.as_ref()).map(|record| record.path.clone()) else { return };
+    pub fn add(&mut self, source: Option<Znode>, target: Option<Znode>) {
+        let Some(path) = source.as_ref().or(target.as_ref()).map(|znode| znode.path.clone()) else { return };
         while self.ancestors.last().is_some_and(|ancestor| !ancestor.path().contains(&path)) {
             self.close_ancestor();
         }
@@ -60,7 +80,7 @@ impl Diff {
             _ => None,
         };
         // A source that is in use can lose a parent between two reads.
-        let is_orphan = parent.is_some() && kept_parent.is_none();
+        let is_orphan = kept_parent.is_none() && parent.is_some_and(|parent| !is_quota_root(&parent));
         let source = if is_orphan { None } else { source };
         match (source, target) {
             (Some(source), Some(target)) => self.update(source, &target),
@@ -68,19 +88,13 @@ impl Diff {
                 if let Some(missing_steps) = kept_parent {
                     *missing_steps = missing_steps.saturating_sub(1);
                 }
-                self.keep(&source, 0);
-                self.push(Write::Create {
-                    path,
-                    data: source.data,
-                    acl: source.acl,
-                    mode: ZnodeMode::Persistent,
-                    ttl_s: None,
-                    sequence: None,
-                });
+                self.create(source);
             }
             (None, target) => {
-                self.first_difference.get_or_insert_with(|| path.clone());
-                self.ancestors.extend(target.map(|_| Ancestor::Surplus(path)));
+                self.differences.first.get_or_insert(path);
+                if let Some(target) = target {
+                    self.remove(&target);
+                }
             }
         }
     }
@@ -101,55 +115,136 @@ impl Diff {
         mem::take(&mut self.changes)
     }
 
-    fn update(&mut self, source: Record, target: &Record) {
-        self.keep(&source, target.sequence);
-        if source.data != target.data {
-            self.push(Write::Set { path: source.path.clone(), data: source.data, version: ANY_VERSION, czxid: None });
-        }
-        if source.acl != target.acl {
-            self.push(Write::Acl { path: source.path, acl: source.acl.into(), version: ANY_VERSION, czxid: None });
+    fn create(&mut self, source: Znode) {
+        self.keep(&source, 0);
+        let version = if source.keeps_version && source.stat.version <= MAX_VERSION { source.stat.version } else { 0 };
+        let Znode { path, data, acl, .. } = source;
+        self.push(Write::Create { path: path.clone(), data: data.clone(), acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
+        if version > 0 {
+            self.set(path, data, 0..version, None);
         }
     }
 
-    fn keep(&mut self, source: &Record, target_sequence: u32) {
+    fn update(&mut self, source: Znode, target: &Znode) {
+        let has_other_data = !source.has_data_of(target);
+        let has_other_acl = source.acl != target.acl;
+        if has_other_data {
+            keep_oldest(&mut self.differences.oldest_data, source.stat.mzxid, &source.path);
+        }
+        if has_other_acl {
+            keep_oldest(&mut self.differences.oldest_acl, source.stat.czxid, &source.path);
+        }
+        // Setting an ACL leaves no zxid, so only the one of the creation is known to be the move's.
+        let has_own_acl = target.stat.aversion == 0 && self.own_writes.includes(target.stat.czxid);
+        if (has_other_data && !self.own_writes.includes(target.stat.mzxid)) || (has_other_acl && !has_own_acl) {
+            self.differences.foreign.push(target.path.clone());
+        }
+
+        let present = target.stat.version;
+        // A version only grows, so a lower one takes a new znode.
+        if has_other_data && source.keeps_version && source.stat.version <= present && target.stat.num_children == 0 {
+            self.push(to_delete(target));
+            return self.create(source);
+        }
+        self.keep(&source, target.sequence);
+        if has_other_data {
+            let is_reachable = source.keeps_version && source.stat.version > present && source.stat.version <= MAX_VERSION;
+            let version = if is_reachable { source.stat.version } else { present.saturating_add(1) };
+            self.set(source.path.clone(), source.data, present..version, Some(target.stat.czxid));
+        }
+        if has_other_acl {
+            self.push(Write::Acl { path: source.path, acl: source.acl.into(), version: target.stat.aversion, czxid: None });
+        }
+    }
+
+    fn remove(&mut self, target: &Znode) {
+        // Of a quota's znodes, only its limits say anything.
+        let has_content = !is_quota(&target.path) || quota::is_limits_record(&target.path);
+        if has_content && !self.own_writes.includes(target.stat.mzxid) {
+            self.differences.foreign.push(target.path.clone());
+        }
+        self.ancestors.push(Ancestor::Surplus(to_delete(target)));
+    }
+
+    /// Writes a znode once at each of these versions. Only the last write carries the data.
+    fn set(&mut self, path: ZnodePath, data: Option<Vec<u8>>, versions: Range<i32>, mut czxid: Option<Zxid>) {
+        let last = versions.end - 1;
+        for version in versions.start..last {
+            self.push(Write::Set { path: path.clone(), data: Some(Vec::new()), version, czxid: czxid.take() });
+        }
+        self.push(Write::Set { path, data, version: last, czxid });
+    }
+
+    fn keep(&mut self, source: &Znode, target_sequence: u32) {
         let counter = Counter { parent: source.path.clone(), next: source.sequence };
         self.ancestors.push(Ancestor::Kept { counter, missing_steps: source.sequence.saturating_sub(target_sequence) });
     }
 
     fn close_ancestor(&mut self) {
         match self.ancestors.pop() {
-            Some(Ancestor::Surplus(path)) => self.push(Write::Delete { path, version: ANY_VERSION, czxid: None }),
+            Some(Ancestor::Surplus(delete)) => self.push(delete),
             Some(Ancestor::Kept { counter, missing_steps: 1.. }) => {
-                self.first_difference.get_or_insert_with(|| counter.parent.clone());
-                self.bytes += counter.parent.as_str().len();
-                self.changes.counters.push(counter);
+                self.differences.first.get_or_insert_with(|| counter.parent.clone());
+                if self.differences.foreign.is_empty() {
+                    self.bytes += counter.parent.as_str().len();
+                    self.changes.counters.push(counter);
+                }
             }
             Some(Ancestor::Kept { .. }) | None => {}
         }
     }
 
     fn push(&mut self, write: Write) {
-        self.first_difference.get_or_insert_with(|| write.path().clone());
-        self.bytes += write.bytes();
-        self.changes.writes.push(write);
+        self.differences.first.get_or_insert_with(|| write.path().clone());
+        if self.differences.foreign.is_empty() {
+            self.bytes += write.bytes();
+            self.changes.writes.push(write);
+        }
+    }
+}
+
+fn to_delete(target: &Znode) -> Write {
+    Write::Delete { path: target.path.clone(), version: target.stat.version, czxid: Some(target.stat.czxid) }
+}
+
+fn keep_oldest(oldest: &mut Option<(Zxid, ZnodePath)>, zxid: Zxid, path: &ZnodePath) {
+    if oldest.as_ref().is_none_or(|(oldest, _)| zxid < *oldest) {
+        *oldest = Some((zxid, path.clone()));
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::{Timestamp, znodes::Stat};
+
     use super::*;
 
-    /// A znode's data and sequence counter in one tree.
+    /// A znode's data and sequence counter in one tree. A client wrote the data `theirs`.
     type Side = Option<(&'static str, u32)>;
 
+    fn znode(path: &str, (data, sequence): (&str, u32)) -> Znode {
+        let (zxid, at) = (Zxid(if data == "theirs" { 2 } else { 1 }), Timestamp::from_ms(0));
+        let stat = Stat {
+            czxid: zxid,
+            mzxid: zxid,
+            pzxid: zxid,
+            ctime: at,
+            mtime: at,
+            version: 0,
+            cversion: 0,
+            aversion: 0,
+            ephemeral_owner: None,
+            data_length: 0,
+            num_children: 0,
+        };
+        Znode { path: ZnodePath::parse(path).unwrap(), data: Some(data.into()), acl: Vec::new(), stat, sequence, keeps_version: false }
+    }
+
     fn changes(rows: &[(&str, Side, Side)]) -> Vec<String> {
-        let mut diff = Diff::default();
+        let own_writes = OwnWrites::new(Zxid(1), 0);
+        let mut diff = Diff::new(&own_writes);
         for (path, source, target) in rows {
-            let record = |(data, sequence): (&str, u32)| Record {
-                sequence,
-                ..Record::new(ZnodePath::parse(path).unwrap(), data.into(), Some(false), Vec::new())
-            };
-            diff.add(source.map(record), target.map(record));
+            diff.add(source.map(|side| znode(path, side)), target.map(|side| znode(path, side)));
         }
         diff.finish();
         let Changes { writes, counters } = diff.take_changes();
@@ -180,6 +275,12 @@ mod tests {
     fn counter_is_advanced_only_if_its_children_leave_it_behind() {
         let rows = [("/", Some(("", 1)), Some(("", 5))), ("/queue", Some(("", 9)), Some(("", 7))), ("/queue/item", LEAF, None)];
         assert_eq!(changes(&rows), ["create /queue/item", "advance /queue to 9"]);
+    }
+
+    #[test]
+    fn parent_of_a_clients_znode_is_not_deleted() {
+        let rows = [("/", LEAF, LEAF), ("/new", LEAF, None), ("/old", None, LEAF), ("/old/child", None, Some(("theirs", 0)))];
+        assert_eq!(changes(&rows), ["create /new"]);
     }
 
     #[test]

@@ -1,43 +1,72 @@
 //! Reads two trees side by side, in walk order.
 
-use std::{cmp::Ordering, mem};
+use std::{cmp::Ordering, collections::HashSet, mem};
 
 use futures::{
     StreamExt, TryStreamExt,
     stream::{self, BoxStream},
 };
 use menagerie_core::error::Result;
-use menagerie_model::{
-    moves::ComparedZnodes,
-    znodes::{Acl, cmp_walk_order},
-};
+use menagerie_model::znodes::{Acl, Stat, ZnodePath, cmp_walk_order};
 use menagerie_zookeeper::znodes::{ReadError, Walk, WalkEntry};
 
-use super::{Tree, to_error};
-use crate::znodes::{MAX_CONCURRENT_READS, Record, ZnodeAccessError};
+use super::{Tree, is_quota, to_error};
+use crate::znodes::{MAX_CONCURRENT_READS, ZnodeAccessError, versions};
 
 /// The znode of one path in the source and in the target.
 type Pair<T> = (Option<T>, Option<T>);
 
-/// Yields every path that either tree has. Where `compared` knows the ACLs to be equal, both records have an empty one.
+pub struct Znode {
+    pub path: ZnodePath,
+    /// `None` for null.
+    pub data: Option<Vec<u8>>,
+    pub acl: Vec<Acl>,
+    pub stat: Stat,
+    /// The number of the next sequential child, or 0 if that doesn't matter.
+    pub sequence: u32,
+    /// Whether this is a znode of the source whose copy needs the same version.
+    pub keeps_version: bool,
+}
+
+impl Znode {
+    /// Returns whether `target` has the same data, and the same version if that matters.
+    pub fn has_data_of(&self, target: &Self) -> bool {
+        self.data == target.data && (!self.keeps_version || self.stat.version == target.stat.version)
+    }
+}
+
+/// Yields every path that either tree has. Where `skips_acls` accepts the source's and the target's stat, both znodes have an empty ACL.
 pub async fn read_pairs<'a>(
     source: &'a Tree,
     target: &'a Tree,
-    compared: Option<ComparedZnodes>,
-) -> Result<BoxStream<'a, Result<Pair<Record>>>> {
+    skips_acls: &'a (dyn Fn(&Stat, &Stat) -> bool + Sync),
+) -> Result<BoxStream<'a, Result<Pair<Znode>>>> {
     let cursors = tokio::try_join!(Cursor::open(source), Cursor::open(target))?;
     let entries = stream::try_unfold(cursors, |(mut source, mut target)| async move {
         Ok(next_pair(&mut source, &mut target).await?.map(|pair| (pair, (source, target))))
     });
     let read = move |pair: Pair<WalkEntry>| async move {
-        match pair {
-            (Some(ours), Some(theirs)) if compared.is_some_and(|compared| compared.have_equal_acls(&ours.stat, &theirs.stat)) => {
-                Ok((Some(to_record(ours, Vec::new())), Some(to_record(theirs, Vec::new()))))
+        let (mut ours, theirs) = match pair {
+            (Some(ours), Some(theirs)) if skips_acls(&ours.stat, &theirs.stat) => {
+                (Some(to_znode(ours, Vec::new())), Some(to_znode(theirs, Vec::new())))
             }
-            (ours, theirs) => tokio::try_join!(read_record(source, ours), read_record(target, theirs)),
+            (ours, theirs) => tokio::try_join!(read_znode(source, ours), read_znode(target, theirs))?,
+        };
+        if let Some(ours) = &mut ours {
+            ours.keeps_version = keeps_version(source, &ours.path).await?;
         }
+        Ok((ours, theirs))
     };
     Ok(entries.map_ok(read).try_buffered(MAX_CONCURRENT_READS).boxed())
+}
+
+async fn keeps_version(tree: &Tree, path: &ZnodePath) -> Result<bool> {
+    let Some(replicas) = versions::replicas_beside(path) else { return Ok(versions::is_broker_id_counter(path)) };
+    match tree.session.stat(&replicas).await {
+        Ok(_) => Ok(true),
+        Err(ReadError::NoNode) => Ok(false),
+        Err(error) => Err(to_error(&tree.name, error)),
+    }
 }
 
 async fn next_pair(source: &mut Cursor<'_>, target: &mut Cursor<'_>) -> Result<Option<Pair<WalkEntry>>> {
@@ -51,19 +80,29 @@ async fn next_pair(source: &mut Cursor<'_>, target: &mut Cursor<'_>) -> Result<O
 }
 
 /// Returns `None` if the znode was deleted after the walk found it.
-async fn read_record(tree: &Tree, znode: Option<WalkEntry>) -> Result<Option<Record>> {
+async fn read_znode(tree: &Tree, znode: Option<WalkEntry>) -> Result<Option<Znode>> {
     let Some(znode) = znode else { return Ok(None) };
     match tree.session.acl(&znode.path).await {
         // ZooKeeper hides the digests from a session that may not change the ACL.
         Ok(acl) if acl.iter().any(Acl::is_masked) => Err(to_error(&tree.name, ZnodeAccessError::Denied(znode.path))),
-        Ok(acl) => Ok(Some(to_record(znode, acl))),
+        Ok(acl) => Ok(Some(to_znode(znode, without_repetitions(acl)))),
         Err(ReadError::NoNode) => Ok(None),
         Err(error) => Err(to_error(&tree.name, error)),
     }
 }
 
-fn to_record(WalkEntry { path, stat, data }: WalkEntry, acl: Vec<Acl>) -> Record {
-    Record { path, data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }
+/// A server drops the repetitions in an ACL that it is sent, but stores those that arise when it expands `auth`.
+fn without_repetitions(mut acl: Vec<Acl>) -> Vec<Acl> {
+    if acl.len() > 1 {
+        let mut seen = HashSet::new();
+        acl.retain(|entry| seen.insert(entry.clone()));
+    }
+    acl
+}
+
+fn to_znode(WalkEntry { path, stat, data }: WalkEntry, acl: Vec<Acl>) -> Znode {
+    let sequence = if is_quota(&path) { 0 } else { stat.next_sequence() };
+    Znode { path, data, acl, stat, sequence, keeps_version: false }
 }
 
 /// The walk of one tree, and its next znode.

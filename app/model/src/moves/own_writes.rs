@@ -1,0 +1,71 @@
+//! Tells a move's writes to its target from those of clients.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::Zxid;
+
+/// The transactions of the target whose znodes a copy may replace.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OwnWrites {
+    /// The move wrote each znode that was last written up to here, or found it equal to the source's.
+    until: Zxid,
+    /// The move's transactions since then.
+    later: BTreeSet<Zxid>,
+    /// The sum of the versions of the target's ACLs, when the move last noted its writes. A new ACL leaves no zxid in its znode.
+    pub acl_changes: u64,
+}
+
+impl OwnWrites {
+    pub const fn new(until: Zxid, acl_changes: u64) -> Self {
+        Self { until, later: BTreeSet::new(), acl_changes }
+    }
+
+    pub fn includes(&self, zxid: Zxid) -> bool {
+        zxid <= self.until || self.later.contains(&zxid)
+    }
+
+    pub fn insert(&mut self, zxid: Zxid) {
+        self.later.insert(zxid);
+    }
+
+    /// Includes all transactions up to `zxid`.
+    pub fn extend_to(&mut self, zxid: Zxid) {
+        self.until = self.until.max(zxid);
+        self.later.retain(|later| *later > zxid);
+    }
+
+    /// Expects a restore, after which this is the target's newest write. Until that has succeeded, lower zxids may be those of clients.
+    pub fn begin_restore(&mut self, newest_write: Zxid) {
+        self.later = BTreeSet::from([newest_write]);
+    }
+
+    /// Takes the zxids of a restore that has succeeded, which may be lower than those before it.
+    pub fn end_restore(&mut self) {
+        self.until = self.later.pop_last().unwrap_or(self.until);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn transaction_between_two_of_the_move_is_a_clients() {
+        let mut own = OwnWrites::new(Zxid(2), 0);
+        own.insert(Zxid(5));
+        own.insert(Zxid(7));
+        own.extend_to(Zxid(3));
+        assert_eq!((1..9).filter(|zxid| own.includes(Zxid(*zxid))).collect::<Vec<_>>(), [1, 2, 3, 5, 7]);
+    }
+
+    #[test]
+    fn restore_covers_earlier_zxids_only_once_it_has_succeeded() {
+        let mut own = OwnWrites::new(Zxid(2), 0);
+        own.begin_restore(Zxid(9));
+        assert!(own.includes(Zxid(9)) && !own.includes(Zxid(5)));
+        own.end_restore();
+        assert!(own.includes(Zxid(5)) && !own.includes(Zxid(10)));
+    }
+}
