@@ -2,6 +2,7 @@
 
 mod late_writes;
 mod target_writes;
+mod versions;
 
 use std::{fs, path::PathBuf};
 

@@ -33,12 +33,15 @@ use super::{
     counters::MAX_STEPS,
     join_limited,
     route::{BACKUP_ROLES, Login, global_rights},
+    versions,
 };
 use crate::Services;
 
 const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.
 const MAX_RESTORE_STEPS: u32 = 10 * MAX_STEPS;
+/// The writes that raise a version are sent in batches of this size, because each carries the data.
+const VERSION_BATCH_SIZE: usize = 16;
 
 pub struct RestoreTarget<'a> {
     services: &'a Services,
@@ -73,7 +76,10 @@ impl<'a> RestoreTarget<'a> {
     pub fn needs_login(&self, record: &Record, has_counters: bool) -> bool {
         let is_granted = |permission: fn(&Acl) -> bool| self.identity.is_granted(&record.acl, permission);
         let is_parent = record.sequence > 0 || !has_counters;
-        !is_granted(|entry| entry.read) || (is_parent && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
+        let may_need_version = versions::replicas_beside(&record.path).is_some();
+        !is_granted(|entry| entry.read)
+            || (is_parent && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
+            || (may_need_version && !is_granted(|entry| entry.write))
     }
 
     /// Adds the restore's own login. A retried restore must use the same password to finish the first attempt's work.
@@ -118,7 +124,7 @@ impl<'a> RestoreTarget<'a> {
                     scheme: "auth".into(),
                     id: String::new(),
                     read: true,
-                    write: false,
+                    write: true,
                     create: true,
                     delete: true,
                     admin: true,
@@ -146,6 +152,28 @@ impl<'a> RestoreTarget<'a> {
         let behind = self.services.znodes().advance_counters(self.name, &self.session().await?, &[counter], &mut left).await;
         self.steps_left -= granted - left;
         Ok(behind.is_empty())
+    }
+
+    /// Raises the version of a ClickHouse table's metadata, if this record is that of a replica which expects a higher one.
+    pub async fn raise_table_version(&self, record: &Record) -> Result<()> {
+        let Some((path, expected @ 1..)) = versions::expected_version(record) else { return Ok(()) };
+        let session = self.session().await?;
+        let (data, stat) = match session.data_and_stat(&path).await {
+            Err(ReadError::NoNode) => return Ok(()),
+            read => read.map_err(|error| self.map_error(error))?,
+        };
+        let failed =
+            || Error::internal(format!("could not give {path} the version {expected}, without which ClickHouse can't alter its table"));
+        if expected > versions::MAX_VERSION {
+            return Err(failed());
+        }
+        let steps: Vec<i32> = (stat.version..expected).collect();
+        for steps in steps.chunks(VERSION_BATCH_SIZE) {
+            let to_write = |version: &i32| Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: None };
+            let writes: Vec<Write> = steps.iter().map(to_write).collect();
+            session.write(&writes, &mut Vec::new()).await.map_err(|error| failed().with_source(error))?;
+        }
+        Ok(())
     }
 
     /// Returns how many znodes have the same data as their records.

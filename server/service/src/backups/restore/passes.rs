@@ -28,7 +28,7 @@ const MAX_LISTED_PARENTS: usize = 20;
 const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
 const MAX_CHECKED_SCHEMES: usize = 16;
 
-/// Checks the file against the target, creates the znodes, advances their counters, compares them, and sets narrow ACLs last.
+/// Checks the file against the target, creates the znodes, advances their counters and versions, compares them, and sets narrow ACLs last.
 ///
 /// `attempts` are the failed restores that this one continues, newest first.
 pub(crate) async fn run(
@@ -143,6 +143,10 @@ impl Passes<'_> {
         let mut file = self.open().await?;
         while let Some(records) = self.next(&mut file).await? {
             self.advance_counters(target, &records).await?;
+            for record in &records {
+                target.raise_table_version(record).await?;
+                self.report_progress().await?;
+            }
             let same = target.count_matching(&records).await?;
             self.restore.same += same;
             self.restore.different += records.len() as u64 - same;
