@@ -1,5 +1,6 @@
 //! Moves with counters, from a server outside Kubernetes into an ensemble on loopback. Results are read with kazoo.
 
+mod differences;
 mod late_writes;
 mod target_writes;
 mod versions;
