@@ -4,6 +4,7 @@ mod differences;
 mod late_writes;
 mod target_writes;
 mod versions;
+mod volume;
 
 use std::{fs, path::PathBuf};
 
