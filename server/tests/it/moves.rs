@@ -2,6 +2,7 @@
 
 mod differences;
 mod late_writes;
+mod quotas;
 mod target_writes;
 mod versions;
 mod volume;
