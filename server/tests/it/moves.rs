@@ -3,6 +3,7 @@
 mod differences;
 mod late_writes;
 mod quotas;
+mod restored_source;
 mod target_writes;
 mod versions;
 mod volume;
