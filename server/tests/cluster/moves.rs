@@ -187,6 +187,16 @@ async fn writer_on_the_source_fails_the_copy_and_the_next_one_catches_up() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn own_ensemble_accepts_the_digest_of_a_password_outside_ascii() {
+    let fixture = Fixture::new(|_| {}).await;
+    let lines = [
+        "zk.create('/closed', b'secret', acl=[make_digest_acl('ann', 'pä ss:1', all=True)])",
+        "zk.add_auth('digest', 'ann:pä ss:1'); result = zk.get('/closed')[0].decode()",
+    ];
+    assert_eq!(kazoo(&fixture.target.client_address().await, "/", &lines).await, "secret");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn page_moves_exactly_where_the_files_can_be_read() {
     let fixture = Fixture::new(|_| {}).await;
     let (server, services) = (&fixture.server, &fixture.server.app.services);
