@@ -233,6 +233,45 @@ async fn page_moves_exactly_where_the_files_can_be_read() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn exact_move_keeps_a_clients_write_and_aborts_its_restore_when_cancelled() {
+    let fixture = Fixture::new(|_| {}).await;
+    let services = &fixture.server.app.services;
+    let (target, target_address) = (fixture.target.name(), fixture.target.client_address().await);
+    let source = EnsembleName { name: "old".into(), ..target.clone() };
+    assert_succeeded(&create(services, &source, 1).await);
+    wait_until_healthy(services, &source).await;
+    let status = services.status_of(&source).unwrap();
+    let address = format!("{}:2181", status.members[0].facts.as_ref().unwrap().ip.as_ref().unwrap());
+    kazoo(&address, "/", &["zk.create('/app', b'first')"]).await;
+    let moves = format!("/ensembles/{source}/moves");
+    let body = json!({"into": target.to_string()});
+    let is_exact = async || fixture.admin.post(&format!("{moves}/check"), &body).await.1["method"] == "exact";
+    wait_until("the source's files are known", 60, is_exact).await;
+    fixture.begin(&source.to_string()).await;
+    wait_until_healthy(services, &target).await;
+
+    // A replica that dies during a copy leaves no mark of the target.
+    let mut stored = services.store.find_move(&status.uid).await.unwrap().unwrap();
+    stored.target_mark = None;
+    assert!(services.store.save_move(&stored).await.unwrap());
+    kazoo(&target_address, "/", &["zk.create('/theirs')"]).await;
+    let (code, output) = fixture.shell.run(&["move", "copy", &source.to_string()]).await;
+    assert!(code != 0 && output.contains("/theirs"), "{output}");
+    kazoo(&target_address, "/", &["zk.delete('/theirs')"]).await;
+
+    kazoo(&address, "/", &["zk.set('/app', b'second')"]).await;
+    assert_eq!(fixture.admin.post(&format!("{moves}/copy"), &json!({})).await.0, 200);
+    let read = async || fixture.admin.get(&moves).await.1["items"][0].take();
+    wait_until("the restore starts", 120, async || read().await["operation"].is_string()).await;
+    let (_, cancelled) = fixture.admin.post(&format!("{moves}/cancel"), &json!({})).await;
+    let restore = menagerie_model::OperationId(cancelled["operation"].as_str().unwrap().into());
+    let ended = crate::support::operations::wait_for_end(services, &restore, 180).await;
+    assert_eq!(ended.row.state, menagerie_model::operations::OperationState::Aborted);
+    wait_until_healthy(services, &target).await;
+    assert_eq!(kazoo(&target_address, "/", &["result = zk.get('/app')[0].decode()"]).await, "first");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     let (fixture, machines) = Fixture::with_machines("3.8.6", |_| {}).await;
     let target = fixture.target.name();
