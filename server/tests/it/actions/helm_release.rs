@@ -3,12 +3,20 @@
 use std::process::Command;
 
 use menagerie_core::config::{ClusterConfig, Route};
+use menagerie_model::{
+    actions::{intent::Intent, settings::SettingRisk},
+    plan::{Guard, GuardFact},
+};
 use serde_json::{Value, json};
 
 use crate::support::{
+    ensemble::TestEnsemble,
     environment::{cluster_client, repository},
     installed::{kubectl, run_checked},
     kube::TestNamespace,
+    kubelet::Kubelet,
+    loopback::data_mount,
+    operations::{admin, wait_until, wait_until_healthy},
     test_server::{signed_in_to, test_cluster},
     users::{ApiClient, api_client},
 };
@@ -63,4 +71,31 @@ async fn rendered_chart_is_named_until_argo_cd_tracks_it() {
     let application = json!({"kind": "argo_application", "namespace": null, "name": "shop"});
     server.wait_until("the Application is named", async || deployed_by(&api, &url).await == application).await;
     env.remove().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restart_is_blocked_while_the_deployment_would_drop_ttl_znodes() {
+    let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let deploy = |members: u8, flags: &str| {
+        let mut command = cluster_client("helm");
+        command.args(["upgrade", "--install", "zk"]).arg(repository("server/tests/charts/official-image"));
+        command.args(["--namespace", &ensemble.namespace, "--set", &format!("replicaCount={members},updateStrategy.type=OnDelete")]);
+        run_checked(command.args(["--set", &format!("env[0].name=SERVER_JVMFLAGS,env[0].value={flags}")]));
+    };
+    deploy(0, "-Dzookeeper.extendedTypesEnabled=true");
+    let container = json!({"name": "zookeeper", "volumeMounts": [data_mount(&ensemble.namespace)]});
+    let patch = json!({"spec": {"template": {"spec": {"containers": [container]}}}});
+    kubectl(&ensemble.namespace, &["patch", "statefulset", "zk", "--patch", &patch.to_string()]);
+    deploy(1, "-Dzookeeper.extendedTypesEnabled=true");
+    let zoo_cfg = "dataDir=/data\nstandaloneEnabled=false\ninitLimit=20\nsyncLimit=10\nserver.1=zk-0.zk-headless:2888:3888;2181\n";
+    let _kubelet = Kubelet::start_if_needed(&ensemble.namespace, Some(zoo_cfg.into()));
+    let (server, _database) = signed_in_to(ensemble.cluster()).await;
+    let (services, name) = (&server.app.services, ensemble.name());
+    wait_until_healthy(services, &name).await;
+
+    deploy(1, "-Dzookeeper.extendedTypesEnabled=false");
+    let loss = GuardFact::Setting(SettingRisk::TtlZnodesDeleted);
+    let guards = async || services.actions().plan(&admin(), &name, &Intent::RESTART).await.unwrap().guards;
+    wait_until("the plan names the loss", 60, async || guards().await.iter().any(|guard| guard.fact == loss)).await;
+    assert!(guards().await.contains(&Guard::blocks(loss)));
 }

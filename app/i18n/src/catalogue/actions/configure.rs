@@ -213,8 +213,8 @@ pub const fn risk_note(risk: &SettingRisk) -> &'static str {
         ),
         SettingRisk::TtlZnodesDeleted => {
             text!(
-                "Leave it on. If you are sure that there are none, change it in the ConfigMap or the chart, and restart.",
-                "请保持开启。如果确定没有这类 znode，可在 ConfigMap 或 chart 中修改后重启。"
+                "Leave it on. If you are sure that there are none, change it in the ConfigMap or the chart, and delete the pods yourself, one at a time.",
+                "请保持开启。如果确定没有这类 znode，可在 ConfigMap 或 chart 中修改后，自行逐个删除 Pod。"
             )
         }
         SettingRisk::MaxBufferLowered => {

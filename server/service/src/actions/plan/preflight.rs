@@ -6,7 +6,7 @@ use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
-    actions::{delete::DeleteFact, intent::Intent, pod_template::PodKey, security::SecurityFact},
+    actions::{delete::DeleteFact, intent::Intent, pod_template::PodKey, security::SecurityFact, settings::SettingRisk},
     ensemble::driver::DriverKind,
     plan::{
         DiffLine, Guard, GuardFact, Plan, Step, Write,
@@ -36,7 +36,7 @@ impl ActionService {
         let pods = pods_to_replace(plan, &status);
         self.warn_of_lost_sizes(plan, &observed, &pods).await;
         if observed.outdated > 0 && !pods.is_empty() {
-            self.warn_of_deployed_settings(plan, inputs).await;
+            self.check_deployed_settings(plan, inputs).await;
         }
         let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else { return };
         for guard in preflight::guards(&preflight) {
@@ -48,15 +48,16 @@ impl ActionService {
         }
     }
 
-    /// Warns of each deployed setting that can cost data. None blocks, because a restart is also how a user applies one on purpose.
-    async fn warn_of_deployed_settings(&self, plan: &mut Plan, inputs: PlanInputs) {
+    /// Blocks on a deployed setting that deletes data. The other risks only warn, because a restart is also how a user takes one on purpose.
+    async fn check_deployed_settings(&self, plan: &mut Plan, inputs: PlanInputs) {
         let deployed = match inputs.deployed {
             None => self.deployed_inputs(&plan.ensemble, &[]).await.ok_or_debug("could not read the deployed settings").flatten(),
             read => read,
         };
         let Some(Ok(deployed)) = deployed else { return };
         for fact in deployed.running.blockers(&deployed.template) {
-            plan.add_guard(Guard::warns(fact));
+            let deletes_data = fact == GuardFact::Setting(SettingRisk::TtlZnodesDeleted);
+            plan.add_guard(if deletes_data { Guard::blocks(fact) } else { Guard::warns(fact) });
         }
     }
 
