@@ -27,4 +27,4 @@ pub use recent::{recent, remember};
 #[cfg(feature = "ssr")]
 pub use theme::request_theme;
 pub use theme::{Theme, provide_theme, set_theme, use_theme};
-pub use url::{provide_path, use_ensemble_name, use_form_error, use_operation_id, use_own_query, use_path, use_query};
+pub use url::{provide_path, use_ensemble_name, use_form_error, use_operation_id, use_original, use_own_query, use_path, use_query};

@@ -23,7 +23,7 @@ pub use empty::{Empty, clear_filters, help_step, next_step};
 pub use facet::facet_menu;
 #[cfg(feature = "hydrate")]
 pub use failure::load_error_renderer;
-pub use field::{Choice, Field};
+pub use field::{Choice, Field, kept_original_field, original_field};
 pub use icon::{Icon, IconName};
 pub use loaded::Loaded;
 pub use mark::{Mark, Shape};

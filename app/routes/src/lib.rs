@@ -32,6 +32,7 @@ pub mod znodes;
 use menagerie_view::{
     ensemble::{client_load::LoadQuery, manifest::ManifestQuery, writes::WritesQuery},
     fleet::{FleetQuery, object_action::ObjectAction},
+    original::Original,
 };
 use std::fmt;
 
@@ -96,6 +97,12 @@ const MAX_MESSAGE_CHARS: usize = 400;
 pub struct Href(String);
 
 impl Href {
+    /// Returns this URL of a rejected form with the values that the form began with.
+    #[must_use]
+    pub fn with_original(self, original: &Original) -> Self {
+        self.with_params(&query::encode_pairs(&[(Original::FIELD, original.as_str().to_owned())]))
+    }
+
     /// Returns this URL with a form error and the reason that the user entered.
     pub fn with_problem(&self, problem: &AppError, reason: &str) -> String {
         let mut pairs = vec![("problem", problem.key().to_owned()), ("reason", reason.to_owned())];

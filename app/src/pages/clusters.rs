@@ -5,7 +5,10 @@ mod form;
 use leptos::prelude::*;
 use menagerie_model::{Timestamp, clusters::ClusterConnection};
 use menagerie_routes as routes;
-use menagerie_view::clusters::{ConnectionRow, ConnectionsPage, ConnectionsQuery};
+use menagerie_view::{
+    clusters::{ConnectionRow, ConnectionsPage, ConnectionsQuery},
+    original::Original,
+};
 
 use self::form::{AddCluster, EditCluster};
 use crate::{
@@ -41,7 +44,8 @@ fn Body(page: ConnectionsPage, query: ConnectionsQuery) -> impl IntoView {
     let form = match page.rows.iter().find(|row| !row.is_from_file && row.connection.name == query.edit) {
         Some(row) => {
             let input = if query.input.name == query.edit { query.input } else { row.connection.clone() };
-            view! { <EditCluster input/> }.into_any()
+            let original = Original::of(&row.connection);
+            view! { <EditCluster input original/> }.into_any()
         }
         None => view! { <AddCluster input=query.input/> }.into_any(),
     };

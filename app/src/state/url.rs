@@ -5,6 +5,7 @@ use leptos_router::hooks::{use_location, use_params_map};
 use menagerie_model::{EnsembleName, OperationId};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
+use menagerie_view::original::{Original, OriginalQuery};
 use serde::de::DeserializeOwned;
 
 /// Parses the query string into `T`.
@@ -36,6 +37,11 @@ pub fn use_form_error() -> Memo<FormError> {
         }
     });
     form_error
+}
+
+/// Returns the values that a form began with, if the URL that fills in the form has them.
+pub fn use_original() -> Original {
+    use_location().search.with_untracked(|search| routes::parse_query::<OriginalQuery>(search)).original
 }
 
 /// Returns the ensemble name in the path.

@@ -1,9 +1,10 @@
 //! A form field with its label, hint and validation error.
 
 use leptos::prelude::*;
+use menagerie_view::original::Original;
 
 use super::{Mark, Shape};
-use crate::adaptations::textarea_text;
+use crate::{adaptations::textarea_text, state::use_original};
 
 /// An option of a `<select>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +59,18 @@ pub fn Field(
             </p>
         </div>
     }
+}
+
+/// Renders the hidden field with the values that a form began with.
+pub fn original_field(original: &Original) -> impl IntoView + use<> {
+    let value = original.as_str().to_owned();
+    view! { <input type="hidden" name=Original::FIELD value=value/> }
+}
+
+/// Works like [`original_field`] for a form that can come back rejected. While it shows that input, it keeps the values that it began with.
+pub fn kept_original_field(is_rejected: bool, current: Original) -> impl IntoView {
+    let kept = use_original();
+    original_field(&if is_rejected && !kept.is_unknown() { kept } else { current })
 }
 
 fn select(

@@ -19,6 +19,7 @@ pub mod live;
 pub mod moves;
 pub mod opensaola;
 pub mod operations;
+pub mod original;
 pub mod requests;
 pub mod self_service;
 pub mod shared;

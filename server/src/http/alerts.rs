@@ -15,6 +15,7 @@ use menagerie_view::{
         list::AlertQuery,
         receiver::{HostForm, ReceiverForm},
     },
+    original::{Original, OriginalQuery, WithOriginal},
     timeline::range::TimeQuery,
 };
 
@@ -53,14 +54,28 @@ pub(crate) async fn unmute(
     redirect(services.alerts().unmute_alerts(&cx, &id).await, &cx, &routes::alerts_with(&list).during(&time))
 }
 
-pub(crate) async fn set_threshold(Caller(services, cx): Caller, Form(form): Form<ThresholdForm>) -> Response {
+pub(crate) async fn set_threshold(
+    Caller(services, cx): Caller,
+    Form(WithOriginal { form, original }): Form<WithOriginal<ThresholdForm>>,
+) -> Response {
     let result = async {
         services.access().check_form_scope(&cx, &form.scope)?;
-        services.alerts().set_threshold(&cx, &form).await.map(drop)
+        services.alerts().refresh_alerts().await?;
+        let page = services.alerts().alert_rules(&cx, &form.scope);
+        // With another scope or labels it is another threshold, which gets all values that the form shows.
+        let is_same = original.is_untouched("scope", &form.scope) && original.is_untouched("labels", &form.labels);
+        let edited = match page.rules.iter().find(|row| is_same && row.rule.key() == form.rule) {
+            Some(row) => original.rebase(&form, &page.threshold_form(row, &form.scope), &[]),
+            None => form.clone(),
+        };
+        services.alerts().set_threshold(&cx, &edited).await.map(drop)
     };
     let result = result.await;
-    let next_form = if result.is_ok() { ThresholdForm { scope: form.scope, ..ThresholdForm::default() } } else { form };
-    redirect(result, &cx, &routes::alert_rules(&next_form))
+    let next_page = match result {
+        Ok(()) => routes::alert_rules(&ThresholdForm { scope: form.scope, ..ThresholdForm::default() }),
+        Err(_) => routes::alert_rules(&form).with_original(&original),
+    };
+    redirect(result, &cx, &next_page)
 }
 
 pub(crate) async fn remove_threshold(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
@@ -91,8 +106,17 @@ pub(crate) async fn save_receiver(Caller(services, cx): Caller, Form(pairs): For
         replace: field("replace") == "true",
     };
     let secrets = ReceiverSecrets { url: unless(is_email, "url").into(), secret: unless(is_email, "secret").into() };
-    let result = services.alerts().save_receiver(&cx, &form, &secrets).await.map(drop);
-    let page = if result.is_ok() { routes::receivers() } else { routes::receiver_form(&form) };
+    let original = Original::from_pairs(&pairs);
+    let result = async {
+        let mut edited = form.clone();
+        if form.replace && !original.is_unknown() {
+            let current = services.alerts().get_receiver(&cx, &form.name).await?.to_form();
+            edited = original.rebase(&form, &current, &[("topics", ','), ("to", ',')]);
+        }
+        services.alerts().save_receiver(&cx, &edited, &secrets).await.map(drop)
+    };
+    let result = result.await;
+    let page = if result.is_ok() { routes::receivers() } else { routes::receiver_form(&form).with_original(&original) };
     redirect(result, &cx, &page)
 }
 
@@ -101,10 +125,15 @@ pub(crate) async fn remove_receiver(Caller(services, cx): Caller, Path(name): Pa
 }
 
 /// Allows a host, and returns to the receiver that needs it.
-pub(crate) async fn allow_host(Caller(services, cx): Caller, Query(pending): Query<ReceiverForm>, Form(form): Form<HostForm>) -> Response {
+pub(crate) async fn allow_host(
+    Caller(services, cx): Caller,
+    Query(pending): Query<ReceiverForm>,
+    Query(OriginalQuery { original }): Query<OriginalQuery>,
+    Form(form): Form<HostForm>,
+) -> Response {
     let result = services.alerts().allow_host(&cx, &form).await.map(drop);
     let page = if result.is_ok() { routes::receiver_form(&pending) } else { routes::host_form(&form.without_secrets(), &pending) };
-    redirect(result, &cx, &page)
+    redirect(result, &cx, &page.with_original(&original))
 }
 
 pub(crate) async fn remove_host(Caller(services, cx): Caller, Path(pattern): Path<String>) -> Response {

@@ -21,6 +21,7 @@ use menagerie_view::{
         restore::{RestoreChoice, RestorePreview},
         schedule::ScheduleForm,
     },
+    original::{Original, WithOriginal},
     requests::page::Submitted,
 };
 use serde::Deserialize;
@@ -37,10 +38,14 @@ pub(crate) async fn back_up(Caller(services, cx): Caller, EnsemblePath(name): En
 #[serde(default)]
 pub struct ModeForm {
     mode: String,
+    original: Original,
 }
 
 /// Turns the ensemble's backups on or off.
 pub(crate) async fn save_mode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<ModeForm>) -> Response {
+    if form.original.is_untouched("mode", &form.mode) {
+        return redirect(Ok(()), &cx, &routes::backups(&name));
+    }
     redirect(services.backups().save_backup_mode(&cx, &name, &form.mode, "").await.map(drop), &cx, &routes::backups(&name))
 }
 
@@ -62,21 +67,37 @@ pub(crate) async fn preview_restore(
 }
 
 /// Starts a rehearsal.
-pub(crate) async fn rehearse(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<RehearsalForm>) -> Response {
-    return_to_rehearsals(services.backups().rehearse(&cx, &name, &form.namespace).await.map(drop), &cx, &name, &form)
+pub(crate) async fn rehearse(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Form(input): Form<WithOriginal<RehearsalForm>>,
+) -> Response {
+    return_to_rehearsals(services.backups().rehearse(&cx, &name, &input.form.namespace).await.map(drop), &cx, &name, &input)
 }
 
 /// Sets or removes the rehearsal schedule.
 pub(crate) async fn save_rehearsal_schedule(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    Form(form): Form<RehearsalForm>,
+    Form(input): Form<WithOriginal<RehearsalForm>>,
 ) -> Response {
-    return_to_rehearsals(services.backups().save_rehearsal_schedule(&cx, &name, &form).await.map(drop), &cx, &name, &form)
+    let saved = async {
+        let mut form = input.form.clone();
+        if !input.original.is_unknown() {
+            let current = RehearsalForm::new(&name, services.backups().get_rehearsals(&cx, &name).await?.schedule);
+            form = input.original.rebase(&form, &current, &[]);
+        }
+        services.backups().save_rehearsal_schedule(&cx, &name, &form).await.map(drop)
+    };
+    return_to_rehearsals(saved.await, &cx, &name, &input)
 }
 
-fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &EnsembleName, form: &RehearsalForm) -> Response {
-    let page = if result.is_ok() { routes::backups(name) } else { routes::backups_with_rehearsal(name, form) };
+fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &EnsembleName, input: &WithOriginal<RehearsalForm>) -> Response {
+    let page = if result.is_ok() {
+        routes::backups(name)
+    } else {
+        routes::backups_with_rehearsal(name, &input.form).with_original(&input.original)
+    };
     redirect(result, cx, &page)
 }
 
@@ -110,15 +131,25 @@ pub struct ConfirmSchedule {
     form: ScheduleForm,
     #[serde(default)]
     delete_backups: String,
+    #[serde(default)]
+    original: Original,
 }
 
 /// Sets or resets the backup schedule.
 pub(crate) async fn save_backup_schedule(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    Form(ConfirmSchedule { form, delete_backups }): Form<ConfirmSchedule>,
+    Form(ConfirmSchedule { form, delete_backups, original }): Form<ConfirmSchedule>,
 ) -> Response {
-    let saved = services.backups().save_backup_schedule(&cx, &name, &form, delete_backups.parse().unwrap_or(0), "").await;
-    let page = if saved.is_ok() { routes::backups(&name) } else { routes::backups_with(&name, &form) };
+    let saved = async {
+        let mut edited = form.clone();
+        if !original.is_unknown() {
+            let current = ScheduleForm::new(services.backups().get_backup_schedule(&cx, &name).await?.effective());
+            edited = original.rebase(&form, &current, &[]);
+        }
+        services.backups().save_backup_schedule(&cx, &name, &edited, delete_backups.parse().unwrap_or(0), "").await
+    };
+    let saved = saved.await;
+    let page = if saved.is_ok() { routes::backups(&name) } else { routes::backups_with(&name, &form).with_original(&original) };
     redirect(saved.map(drop), &cx, &page)
 }

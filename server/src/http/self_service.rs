@@ -50,10 +50,11 @@ pub(crate) async fn edit(State(app): State<AppState>, Extension(cx): Extension<R
     render(app, parts, SubmittedPage::Editor(Box::new(page))).await
 }
 
-/// Returns the policy's scope if it was saved. A save that would overwrite another user's change leads to a new review.
+/// Returns the policy's scope if it was saved. After another user's change, the edits are applied to that, and reviewed again.
 async fn submit_policy(services: &Services, cx: &RequestContext, page: &mut PolicyEditorPage) -> Result<Option<Scope>> {
     let state = &mut page.state;
     let step = state.form.step();
+    services.self_service().rebase_policy_form(cx, &mut state.form).await;
     let Some(policy) = services.self_service().validate_policy_form(cx, state) else { return Ok(None) };
     if step == FormStep::Edit {
         return Ok(None);

@@ -14,6 +14,7 @@ use menagerie_model::error::AppError;
 use menagerie_routes::{self as routes, Href};
 use menagerie_view::{
     actions::security::form::SecurityForm,
+    original::WithOriginal,
     requests::page::Submitted,
     tenants::{NewTenantForm, SharingForm, TenantChangeForm, TenantRow},
 };
@@ -56,15 +57,29 @@ pub(crate) async fn change(
 }
 
 /// Saves the terms. While there is no spare login, it goes on to the plan that adds some.
-pub(crate) async fn share(Caller(services, cx): Caller, EnsemblePath(host): EnsemblePath, Form(form): Form<SharingForm>) -> Response {
-    let url = match Box::pin(services.tenants().save_sharing(&cx, &host, &form)).await {
+pub(crate) async fn share(
+    Caller(services, cx): Caller,
+    EnsemblePath(host): EnsemblePath,
+    Form(WithOriginal { form, original }): Form<WithOriginal<SharingForm>>,
+) -> Response {
+    let saved = async {
+        let mut edited = form.clone();
+        if !original.is_unknown() {
+            let current = SharingForm::new(services.tenants().get_sharing(&cx, &host).await?.sharing.as_ref());
+            edited = original.rebase(&form, &current, &[("teams", ',')]);
+        }
+        services.tenants().save_sharing(&cx, &host, &edited).await
+    };
+    let url = match Box::pin(saved).await {
         Ok(saved) => match &saved.refill {
             Some(refill) if saved.ready_logins == 0 && !refill.add_users.is_empty() => {
                 routes::security(&host, &SecurityForm { review: true, ..SecurityForm::from_change(refill) }).to_string()
             }
             _ => routes::tenants::sharing(&host, &SharingForm::default()).to_string(),
         },
-        Err(error) => routes::tenants::sharing(&host, &form).with_problem(&problem::log(error, &cx.request_id), ""),
+        Err(error) => {
+            routes::tenants::sharing(&host, &form).with_original(&original).with_problem(&problem::log(error, &cx.request_id), "")
+        }
     };
     Redirect::to(&url).into_response()
 }

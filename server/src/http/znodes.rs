@@ -33,6 +33,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_service::znodes::{AclLogin, AppliedChange, Confirmation, invalid};
 use menagerie_view::{
+    original::Original,
     requests::page::Submitted,
     znodes::{
         change::{
@@ -66,7 +67,7 @@ pub(crate) async fn change_znode(
 ) -> Response {
     let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let (mut parts, body) = request.into_parts();
-    let PostedForm { mut form, login, file } = match read_form(Request::from_parts(parts.clone(), body)).await {
+    let PostedForm { mut form, original, login, file } = match read_form(Request::from_parts(parts.clone(), body)).await {
         Ok(parsed) => parsed,
         Err(error) => return problem(&problem::log(error, &cx.request_id)),
     };
@@ -79,7 +80,14 @@ pub(crate) async fn change_znode(
     }
     let changed = async {
         login?;
-        let change = form.to_change(action, file).map_err(invalid)?;
+        let mut edited = form.clone();
+        // A dialog takes a newer version once it has shown the other change. An ACL for a whole subtree applies as it was entered.
+        if original.get("version").is_some_and(|version| version != form.version) && !form.recursive {
+            let blank = ZnodeForm { path: form.path.clone(), ..ZnodeForm::default() };
+            let current = Box::pin(state.services.znodes().plan_znode_change(&cx, &name, action, blank, None)).await?;
+            edited = edited.rebase(&original, &current.form);
+        }
+        let change = edited.to_change(action, file).map_err(invalid)?;
         let confirmation = Confirmation {
             reason: &form.reason,
             typed_name: &form.confirmation,
@@ -205,6 +213,7 @@ fn add_entry(acl: &mut String, entry: &Acl) {
 
 struct PostedForm {
     form: ZnodeForm,
+    original: Original,
     login: AclLogin,
     file: Option<Vec<u8>>,
 }
@@ -213,9 +222,10 @@ async fn read_form(request: Request) -> Result<PostedForm> {
     let (mut fields, file) = read_fields(request).await?;
     let mut take = |name: &str| fields.remove(name).unwrap_or_default();
     let login = AclLogin { user: take("login_user"), password: take("login_password").into(), permissions: take("login_permissions") };
+    let original = Original::from_field(&take(Original::FIELD));
     let fields = fields.into_iter().collect();
     let form = serde_json::from_value(fields).map_err(|error| multipart::form_error(400).with_source(error))?;
-    Ok(PostedForm { form, login, file })
+    Ok(PostedForm { form, original, login, file })
 }
 
 /// Returns the text fields by name, and the uploaded file if there is one.

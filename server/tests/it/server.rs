@@ -5,6 +5,7 @@ mod base;
 mod command;
 mod configuration;
 mod environments;
+mod forms;
 mod help;
 mod language;
 mod least_privilege;

@@ -12,6 +12,7 @@ pub mod credentials;
 pub mod ensemble;
 pub mod environment;
 pub mod events;
+pub mod form;
 pub mod identity;
 pub mod installed;
 pub mod interruptions;

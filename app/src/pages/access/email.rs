@@ -3,13 +3,16 @@
 use leptos::prelude::*;
 use menagerie_model::{Language, form_field::Field as FieldName};
 use menagerie_routes as routes;
-use menagerie_view::access::email::{EmailForm, EmailSettings};
+use menagerie_view::{
+    access::email::{EmailForm, EmailSettings},
+    original::Original,
+};
 
 use crate::{
     adaptations::erased,
     i18n::{language, messages},
     state::use_query,
-    ui::{Choice, Field, Panel},
+    ui::{Choice, Field, Panel, kept_original_field},
 };
 
 pub fn render_email_settings(settings: EmailSettings) -> AnyView {
@@ -18,6 +21,7 @@ pub fn render_email_settings(settings: EmailSettings) -> AnyView {
     let status = (text.email_status)(&settings);
     let hint = (text.email_hint)(&settings);
     let entered = use_query::<EmailForm>().get_untracked();
+    let original = kept_original_field(!entered.address.is_empty(), Original::of(&settings.to_form()));
     let is_new = settings.typed.is_empty() && settings.from_sign_in.is_none();
     let language = if is_new { language().tag().into() } else { settings.language };
     let form = match entered.address.is_empty() {
@@ -29,6 +33,7 @@ pub fn render_email_settings(settings: EmailSettings) -> AnyView {
     erased(view! {
         <Panel id="email" title=text.email>
             <form class="body stack" method="post" action=routes::save_email().to_string()>
+                {original}
                 <p role="status">{status}</p>
                 <div class="fields">
                     <Field name="address" label=label(FieldName::Email) value=form.address placeholder hint/>

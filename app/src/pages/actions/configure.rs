@@ -7,7 +7,10 @@ use leptos::prelude::*;
 use menagerie_model::actions::{ActionKind, settings::SettingEffect};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
-use menagerie_view::actions::{pages::ConfigurePage, settings::form::ConfigureForm};
+use menagerie_view::{
+    actions::{pages::ConfigurePage, settings::form::ConfigureForm},
+    original::Original,
+};
 
 use self::fields::{Fields, RestartTiming};
 use super::create::ErrorSummary;
@@ -16,7 +19,7 @@ use crate::{
     i18n::{messages, punctuation},
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{FormErrorNote, Loaded, Panel},
+    ui::{FormErrorNote, Loaded, Panel, original_field},
 };
 
 #[component]
@@ -55,6 +58,7 @@ fn EditForm(page: ConfigurePage, form_error: FormError) -> impl IntoView {
     let text = messages();
     let name = page.ensemble.clone();
     let fields = view! { <Fields page=page.clone()/> };
+    let original = Original::new(page.settings.iter().map(|setting| (setting.key.key(), setting.value.as_deref().unwrap_or_default())));
     let timing = view! { <RestartTiming later=page.form.later/> };
     let ignored = page.settings.iter().filter(|setting| setting.effect == SettingEffect::Ignored).count() as u64;
     view! {
@@ -64,6 +68,7 @@ fn EditForm(page: ConfigurePage, form_error: FormError) -> impl IntoView {
             <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::configure(&name).to_string()>
                 <input type="hidden" name="review" value="yes"/>
+                {original_field(&original)}
                 <div class="stack gap">{fields} {timing}</div>
                 <aside class="stack gap review">
                     <Panel id="facts" title=text.configure.facts note=text.configure.facts_note>

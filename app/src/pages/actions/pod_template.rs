@@ -19,7 +19,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{FormErrorNote, Loaded, Panel},
+    ui::{FormErrorNote, Loaded, Panel, original_field},
 };
 
 #[component]
@@ -58,6 +58,7 @@ fn EditForm(page: PodTemplatePage, form_error: FormError) -> impl IntoView {
     let text = messages();
     let name = page.ensemble.clone();
     let fields = view! { <Fields page=page.clone()/> };
+    let original = page.form.original_for(&page.fields);
     view! {
         <div class="view create-page">
             <h2 class="page-title">{text.pod_template.title}</h2>
@@ -65,6 +66,7 @@ fn EditForm(page: PodTemplatePage, form_error: FormError) -> impl IntoView {
             <ErrorSummary errors=page.errors.clone()/>
             <form class="cols" method="get" action=routes::pod_template(&name).to_string()>
                 <input type="hidden" name="review" value="yes"/>
+                {original_field(&original)}
                 <div class="stack gap">{fields}</div>
                 <aside class="stack gap review">
                     <Notes object=page.object volume=page.volume/>

@@ -15,7 +15,10 @@ use menagerie_model::{
     plan::GuardFact,
 };
 use menagerie_routes::{self as routes, FormError};
-use menagerie_view::actions::security::{SecurityPage, form::SecurityForm};
+use menagerie_view::{
+    actions::security::{SecurityPage, form::SecurityForm},
+    original::{Original, OriginalQuery},
+};
 
 use super::create::ErrorSummary;
 use crate::{
@@ -24,7 +27,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_query},
-    ui::{FormErrorNote, Loaded, Note, Panel, Shape},
+    ui::{FormErrorNote, Loaded, Note, Panel, Shape, original_field},
 };
 
 pub(super) use self::fields::field;
@@ -35,7 +38,11 @@ const ACTION: ActionKind = ActionKind::Security;
 pub fn Security() -> impl IntoView {
     let name = use_ensemble_name();
     let form = use_query::<SecurityForm>();
-    let page = server_fns::page_resource(move || (name.get(), form.get()), |(name, form)| server_fns::get_security(name, form));
+    let original = use_query::<OriginalQuery>();
+    let page = server_fns::page_resource(
+        move || (name.get(), form.get().edited(&original.get().original)),
+        |(name, form)| server_fns::get_security(name, form),
+    );
     let confirming = use_confirming(page);
     let body = move |mut page: SecurityPage| {
         if let Some(fact @ GuardFact::Security(SecurityFact::Unsupported)) = &page.blocked_by {
@@ -83,6 +90,7 @@ fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
         return erased((heading, platform::user(&name, login)));
     }
     let values = with_current_values(form, &overview.security);
+    let original = Original::of(&with_current_values(SecurityForm::default(), &overview.security));
     let input = |key: SecurityField, value: &str| field(key, value, &errors, false);
     let encryption = vec![
         input(SecurityField::Tls, &values.tls),
@@ -102,6 +110,7 @@ fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
         {heading}
         <form class="stack gap" method="get" action=routes::action(&name, ACTION).to_string()>
             <input type="hidden" name="review" value="yes"/>
+            {original_field(&original)}
             <Panel id="encryption" title=text.encryption>
                 <div class="body stack"><div class="g3">{encryption}</div>{expiry}</div>
             </Panel>

@@ -15,6 +15,7 @@ use menagerie_view::{
         receiver::{HostForm, ReceiverForm},
     },
     fleet::search::NameKind,
+    original::Original,
 };
 
 use super::header::delivery_warning;
@@ -102,7 +103,8 @@ fn receiver_row(receiver: Receiver, latest: Option<Delivery>, now: Timestamp) ->
         (None, None) => None,
     };
     let change = receiver.can_change.then(|| {
-        let href = routes::receiver_form(&receiver.to_form()).to_string();
+        let form = receiver.to_form();
+        let href = routes::receiver_form(&form).with_original(&Original::of(&form)).to_string();
         // A full load, so that a URL typed for one receiver doesn't stay in the form of the next.
         view! { <a class="btn s" rel="external" href=href aria-label=(own_text.edit)(&receiver.name)>{text.change}</a> }
     });

@@ -13,6 +13,7 @@ use menagerie_view::{
         page::{RuleRow, RulesPage, ThresholdRow},
     },
     fleet::search::NameKind,
+    original::Original,
 };
 
 use super::{ProblemsHeader, Tab};
@@ -21,8 +22,8 @@ use crate::{
     components::{KnownNames, PageTitle, figures, list_filter, paginate},
     i18n::messages,
     server_fns,
-    state::{subscribe_layout, use_form_error, use_query},
-    ui::{Badge, Dash, Field, FormErrorNote, Icon, IconName, Loaded, Panel, Shape},
+    state::{subscribe_layout, use_form_error, use_original, use_query},
+    ui::{Badge, Dash, Field, FormErrorNote, Icon, IconName, Loaded, Panel, Shape, original_field},
 };
 
 #[component]
@@ -153,18 +154,8 @@ fn rule_table(page: &RulesPage, form: &ThresholdForm, list: &ListQuery) -> AnyVi
 fn edit_url(page: &RulesPage, row: &RuleRow, scope: &str) -> Option<routes::Href> {
     let widest = page.frame.scopes.first()?;
     let scope = if scope.is_empty() { widest.as_str() } else { scope };
-    let mut thresholds = page.thresholds.iter().map(|row| &row.threshold);
-    let own =
-        thresholds.find(|threshold| threshold.rule == row.rule && threshold.labels.is_empty() && threshold.scope.to_string() == scope);
-    let settings = own.map_or(row.effective, |threshold| threshold.settings);
-    Some(routes::alert_rules(&ThresholdForm {
-        scope: scope.into(),
-        labels: String::new(),
-        rule: row.rule.key().into(),
-        limit: settings.limit.map(|limit| limit.to_string()).unwrap_or_default(),
-        seconds: settings.for_s.to_string(),
-        off: settings.is_off,
-    }))
+    let form = page.threshold_form(row, scope);
+    Some(routes::alert_rules(&form).with_original(&Original::of(&form)))
 }
 
 fn rule_row(row: &RuleRow, has_values: bool, edit_url: Option<String>) -> AnyView {
@@ -222,6 +213,7 @@ fn threshold_form(scopes: Vec<String>, form: ThresholdForm, cancel_url: String) 
     erased(view! {
         <form method="post" action=rules_url("").to_string() class="fields">
             <input type="hidden" id="rule" name="rule" value=rule/>
+            {original_field(&use_original())}
             {limit}
             <Field name="seconds" label=label(FieldName::Seconds) value=seconds hint=text.seconds_hint/>
             <Field name="scope" label=label(FieldName::Scope) value=scope hint=text.scope_hint list=scopes/>

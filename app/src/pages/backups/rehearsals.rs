@@ -8,14 +8,17 @@ use menagerie_model::{
     rehearsal::{Rehearsal, RehearsalSchedule},
 };
 use menagerie_routes as routes;
-use menagerie_view::backups::{page::BackupsPage, rehearsal::RehearsalForm};
+use menagerie_view::{
+    backups::{page::BackupsPage, rehearsal::RehearsalForm},
+    original::Original,
+};
 
 use super::lists::state_badge;
 use crate::{
     adaptations::erased,
     i18n::messages,
     state::{use_form_error, use_query},
-    ui::{Ago, Badge, Field, Panel, Shape},
+    ui::{Ago, Badge, Field, Panel, Shape, kept_original_field},
 };
 
 /// Lists the rehearsals back to the last proven one.
@@ -68,11 +71,10 @@ pub fn RehearsalFormPanel(name: EnsembleName, schedule: Option<RehearsalSchedule
     let label = messages().problem.field;
     let form_error = use_form_error().get_untracked();
     let entered = use_query::<RehearsalForm>().get_untracked();
-    let RehearsalForm { every_days, namespace } = match schedule {
-        _ if entered != RehearsalForm::default() => entered,
-        Some(schedule) => RehearsalForm { every_days: schedule.every_days.to_string(), namespace: schedule.namespace },
-        None => RehearsalForm { every_days: String::new(), namespace: name.namespace.clone() },
-    };
+    let current = RehearsalForm::new(&name, schedule);
+    let is_rejected = entered != RehearsalForm::default();
+    let original = kept_original_field(is_rejected, Original::of(&current));
+    let RehearsalForm { every_days, namespace } = if is_rejected { entered } else { current };
     let [interval_error, namespace_error] = [FormField::EveryDays, FormField::Namespace].map(|field| {
         let (_, error) = form_error.invalid_field().filter(|(invalid, _)| *invalid == field)?;
         Some((messages().problem.field_error)(field, &error))
@@ -82,6 +84,7 @@ pub fn RehearsalFormPanel(name: EnsembleName, schedule: Option<RehearsalSchedule
     view! {
         <Panel id="rehearse" title=text.form_title>
             <form class="body stack tight" method="post" action=save>
+                {original}
                 <Field name="namespace" label=label(FormField::Namespace) value=namespace hint=text.namespace_hint error=namespace_error/>
                 <Field name="every_days" label=label(FormField::EveryDays) value=every_days hint=text.interval_hint error=interval_error/>
                 <div class="row">

@@ -3,12 +3,15 @@
 use leptos::prelude::*;
 use menagerie_model::{EnsembleName, backups::BackupBlocker, form_field::Field as FormField};
 use menagerie_routes as routes;
-use menagerie_view::backups::schedule::{ScheduleForm, ScheduleSettings};
+use menagerie_view::{
+    backups::schedule::{ScheduleForm, ScheduleSettings},
+    original::Original,
+};
 
 use crate::{
     i18n::messages,
     state::{use_form_error, use_query},
-    ui::{Field, Panel},
+    ui::{Field, Panel, kept_original_field},
 };
 
 #[component]
@@ -17,12 +20,10 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
     let form_error = use_form_error().get_untracked();
     let entered = use_query::<ScheduleForm>().get_untracked();
     let is_reset = entered.reset;
-    let current = settings.effective();
-    let [every_hours, keep] = if is_reset || entered == ScheduleForm::default() {
-        [current.every_hours, current.keep].map(|number| number.to_string())
-    } else {
-        [entered.every_hours, entered.keep]
-    };
+    let current = ScheduleForm::new(settings.effective());
+    let is_rejected = !is_reset && entered != ScheduleForm::default();
+    let original = kept_original_field(is_rejected, Original::of(&current));
+    let ScheduleForm { every_hours, keep, .. } = if is_rejected { entered } else { current };
     let [interval_error, keep_error] = [FormField::EveryHours, FormField::Keep].map(|field| {
         let (_, error) = form_error.invalid_field().filter(|(invalid, _)| *invalid == field)?;
         Some((messages().problem.field_error)(field, &error))
@@ -60,6 +61,7 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
             <div class="body stack tight">
                 {use_earlier}
                 <form class="stack tight" method="post" action=action>
+                    {original}
                     <Field name="every_hours" label=(messages().problem.field)(FormField::EveryHours) value=every_hours hint=text.interval_hint error=interval_error/>
                     <Field name="keep" label=(messages().problem.field)(FormField::Keep) value=keep hint=text.keep_hint error=keep_error/>
                     {if is_reset { None } else { deleted.map(confirm_deletion) }}

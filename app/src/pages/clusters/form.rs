@@ -3,12 +3,12 @@
 use leptos::prelude::*;
 use menagerie_model::{clusters::ClusterConnection, form_field::Field as FieldName};
 use menagerie_routes as routes;
-use menagerie_view::clusters::ConnectionsQuery;
+use menagerie_view::{clusters::ConnectionsQuery, original::Original};
 
 use crate::{
     i18n::{messages, punctuation},
     state::use_form_error,
-    ui::{CopyButton, Field, Panel},
+    ui::{CopyButton, Field, Panel, original_field},
 };
 
 const MANIFEST_FILE: &str = "cluster-access.yaml";
@@ -38,13 +38,13 @@ pub fn AddCluster(input: ClusterConnection) -> impl IntoView {
 }
 
 #[component]
-pub fn EditCluster(input: ClusterConnection) -> impl IntoView {
+pub fn EditCluster(input: ClusterConnection, original: Original) -> impl IntoView {
     let text = &messages().clusters;
     let name = input.name.clone();
     let title = format!("{}{}{name}", text.edit, punctuation().colon);
     view! {
         <Panel id="edit" title>
-            <div class="body"><ConnectionForm input is_new=false/></div>
+            <div class="body"><ConnectionForm input is_new=false original/></div>
         </Panel>
         <Panel id="remove" title=text.remove>
             <form class="body stack" method="post" action=routes::remove_cluster().to_string()>
@@ -57,7 +57,7 @@ pub fn EditCluster(input: ClusterConnection) -> impl IntoView {
 }
 
 #[component]
-fn ConnectionForm(input: ClusterConnection, is_new: bool) -> impl IntoView {
+fn ConnectionForm(input: ClusterConnection, is_new: bool, #[prop(optional)] original: Original) -> impl IntoView {
     let text = &messages().clusters;
     let invalid = use_form_error().with_untracked(routes::FormError::invalid_field);
     let error = |field| invalid.as_ref().filter(|(at, _)| *at == field).map(|(_, error)| (messages().problem.field_error)(field, error));
@@ -71,6 +71,7 @@ fn ConnectionForm(input: ClusterConnection, is_new: bool) -> impl IntoView {
     let token_invalid = error(FieldName::BearerToken).map(|_| "true");
     view! {
         <form class="stack" method="post" action=list_url()>
+            {original_field(&original)}
             <div class="g3">
                 {name}
                 <Field name="server" label=text.server value=server hint="https://k8s.example:6443" error=error(FieldName::ApiServer)/>

@@ -3,7 +3,10 @@
 use leptos::prelude::*;
 use menagerie_model::tenants::TenantField;
 use menagerie_routes as routes;
-use menagerie_view::tenants::{TenantChangeForm, TenantPage, format_bytes};
+use menagerie_view::{
+    original::{Original, OriginalQuery},
+    tenants::{TenantChangeForm, TenantPage, format_bytes},
+};
 
 use super::{
     Rejected,
@@ -16,13 +19,14 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
-    ui::{FormErrorNote, Loaded, Panel},
+    ui::{FormErrorNote, Loaded, Panel, original_field},
 };
 
 #[component]
 pub fn TenantSettings() -> impl IntoView {
     let name = use_ensemble_name();
-    let form = use_query::<TenantChangeForm>();
+    let (input, original) = (use_query::<TenantChangeForm>(), use_query::<OriginalQuery>());
+    let form = Memo::new(move |_| input.get().edited(&original.get().original));
     let form_error = use_form_error();
     let page = server_fns::page_resource(move || (name.get(), form.get()), |(name, form)| server_fns::get_tenant(name, form));
     subscribe_layout();
@@ -61,11 +65,13 @@ fn render_quota(page: &TenantPage, form: &TenantChangeForm) -> AnyView {
         render_limit(TenantField::Znodes, &form.znodes, tenant.quota.znodes.to_string(), page.max_quota.map(|max| max.znodes.to_string()));
     let bytes =
         render_limit(TenantField::Bytes, &form.bytes, format_bytes(tenant.quota.bytes), page.max_quota.map(|max| format_bytes(max.bytes)));
+    let original = Original::new([("znodes", tenant.quota.znodes.to_string().as_str()), ("bytes", &format_bytes(tenant.quota.bytes))]);
     let action = routes::tenants::settings(&tenant.name, &TenantChangeForm::default()).to_string();
     erased(view! {
         <Panel id="quota" title=text.resize>
             <form class="body stack tight" method="get" action=action>
                 <input type="hidden" name="change" value="resize"/>
+                {original_field(&original)}
                 <div class="pair">{znodes}{bytes}</div>
                 <div class="row"><button class="btn">{text.review_quota}</button></div>
             </form>

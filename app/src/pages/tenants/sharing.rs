@@ -9,6 +9,7 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_view::{
     actions::security::form::SecurityForm,
+    original::Original,
     tenants::{NewTenantForm, SharingForm, SharingPage, TenantRow},
 };
 
@@ -19,7 +20,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_query},
-    ui::{Badge, FormErrorNote, Loaded, Note, Panel, Shape},
+    ui::{Badge, FormErrorNote, Loaded, Note, Panel, Shape, kept_original_field},
 };
 
 #[component]
@@ -120,7 +121,10 @@ fn review_link(host: &EnsembleName, change: &SecurityChange) -> String {
 
 fn render_terms(page: &SharingPage, form: &SharingForm, rejected: &Rejected) -> AnyView {
     let text = &messages().tenants;
+    // The URL has the original values only after a rejection.
+    let original = kept_original_field(true, Original::of(&SharingForm::new(page.sharing.as_ref())));
     let fields = view! {
+        {original}
         {rejected.render_field(TenantField::Teams, &form.teams, text.teams_hint)}
         <div class="pair">
             {rejected.render_field(TenantField::DefaultZnodes, &form.default_znodes, "")}

@@ -29,3 +29,9 @@ pub struct EmailForm {
     /// A language tag. Empty for English.
     pub language: String,
 }
+
+impl EmailSettings {
+    pub fn to_form(&self) -> EmailForm {
+        EmailForm { address: self.typed.clone(), wanted: self.is_wanted, language: self.language.clone() }
+    }
+}

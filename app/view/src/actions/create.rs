@@ -183,7 +183,7 @@ impl CreateForm {
             (PodKey::ReadOnlyRoot, &self.read_only_root),
         ];
         let inputs = fields.into_iter().map(|(key, value)| PodFieldInput { key, value: value.clone() }).collect();
-        PodForm { inputs, review: false }
+        PodForm { inputs, ..PodForm::default() }
     }
 
     pub fn security_form(&self) -> SecurityForm {

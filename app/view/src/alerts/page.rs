@@ -12,6 +12,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
+use super::forms::ThresholdForm;
 use crate::{
     alerts::{list::AlertList, receiver::ReceiverForm},
     fleet::findings::FleetFindings,
@@ -85,6 +86,24 @@ pub struct RulesPage {
     /// Each threshold, with whether the viewer can remove it.
     pub thresholds: Vec<ThresholdRow>,
     pub frame: AlertsFrame,
+}
+
+impl RulesPage {
+    /// Returns the form with a rule's settings in `scope`: those of the scope's own threshold, or else those in effect.
+    pub fn threshold_form(&self, row: &RuleRow, scope: &str) -> ThresholdForm {
+        let mut thresholds = self.thresholds.iter().map(|row| &row.threshold);
+        let own =
+            thresholds.find(|threshold| threshold.rule == row.rule && threshold.labels.is_empty() && threshold.scope.to_string() == scope);
+        let settings = own.map_or(row.effective, |threshold| threshold.settings);
+        ThresholdForm {
+            scope: scope.into(),
+            labels: String::new(),
+            rule: row.rule.key().into(),
+            limit: settings.limit.map(|limit| limit.to_string()).unwrap_or_default(),
+            seconds: settings.for_s.to_string(),
+            off: settings.is_off,
+        }
+    }
 }
 
 /// A row of the rules page.

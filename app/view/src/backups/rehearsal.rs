@@ -46,6 +46,15 @@ pub struct RehearsalForm {
     pub namespace: String,
 }
 
+impl RehearsalForm {
+    pub fn new(name: &EnsembleName, schedule: Option<RehearsalSchedule>) -> Self {
+        match schedule {
+            Some(schedule) => Self { every_days: schedule.every_days.to_string(), namespace: schedule.namespace },
+            None => Self { every_days: String::new(), namespace: name.namespace.clone() },
+        }
+    }
+}
+
 /// Returns the form for one member that can hold `source`, with the same `cpu`.
 ///
 /// It requires SASL, because the copy lacks whatever else protects the source.

@@ -42,6 +42,10 @@ pub struct ScheduleForm {
 }
 
 impl ScheduleForm {
+    pub fn new(schedule: BackupSchedule) -> Self {
+        Self { every_hours: schedule.every_hours.to_string(), keep: schedule.keep.to_string(), reset: false }
+    }
+
     pub fn reset() -> Self {
         Self { reset: true, ..Self::default() }
     }

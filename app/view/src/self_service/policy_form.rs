@@ -21,7 +21,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::self_service::policy_check::parse_amount;
+use crate::{original::Original, self_service::policy_check::parse_amount};
 
 pub use page::{FormState, PoliciesPage, PoliciesQuery, PolicyEditorPage, PolicyPage, PolicyQuery};
 
@@ -62,6 +62,42 @@ impl PolicyForm {
             form.set(action.key(), rule.key());
         }
         form
+    }
+
+    /// Returns the form of a stored policy, or a blank one, which knows the values that it begins with.
+    pub fn open(stored: Option<&StoredPolicy>) -> Self {
+        let mut form = stored.map_or_else(Self::default, |stored| Self::new(&stored.policy, stored.revision));
+        // A choice is never sent empty.
+        for action in PolicyAction::ALL {
+            form.0.entry(action.key().to_owned()).or_insert_with(|| Rule::default().key().to_owned());
+        }
+        let original = Original::of(&form);
+        form.set(Original::FIELD, original.as_str());
+        form
+    }
+
+    /// Applies the user's edits to a policy that was saved after this form was opened. The revision stays, so that a review follows.
+    pub fn rebase(&mut self, current: &Self) {
+        let original = Original::from_field(self.get(Original::FIELD));
+        if original.is_unknown() {
+            return;
+        }
+        let lists = [
+            PolicyField::Tolerations,
+            PolicyField::NodeSelectors,
+            PolicyField::Labels,
+            PolicyField::Annotations,
+            PolicyField::ServiceAccounts,
+            PolicyField::PriorityClasses,
+            PolicyField::PodDefaults,
+            PolicyField::Windows,
+            PolicyField::Freezes,
+        ];
+        let lists: Vec<_> = lists.into_iter().map(|field| (field.key(), '\n')).chain([(PolicyField::Versions.key(), ',')]).collect();
+        let revision = self.revision();
+        *self = original.rebase(self, current, &lists);
+        self.set_revision(revision);
+        self.set(Original::FIELD, current.get(Original::FIELD));
     }
 
     /// Returns a field's trimmed text, which is empty if the field wasn't sent.

@@ -12,7 +12,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::checkbox;
+use crate::{checkbox, original::Original};
 
 type Parsed<T> = Result<T, (Field, FieldError)>;
 
@@ -98,6 +98,12 @@ pub struct TenantChangeForm {
 }
 
 impl TenantChangeForm {
+    /// Empties the limits that the user left alone.
+    #[must_use]
+    pub fn edited(self, original: &Original) -> Self {
+        original.rebase(&self, &Self::default(), &[])
+    }
+
     pub fn quota(&self, current: TenantQuota) -> Parsed<TenantQuota> {
         parse_quota([(TenantField::Znodes, &self.znodes), (TenantField::Bytes, &self.bytes)], current)
     }

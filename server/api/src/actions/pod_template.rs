@@ -23,7 +23,7 @@ pub(super) fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
         PodKey::from_key(name).map(|key| PodFieldInput { key, value }).ok_or_else(|| unknown_field(name))
     };
     let inputs: Result<Vec<PodFieldInput>> = body.fields.iter().map(to_input).collect();
-    Ok(PodForm { inputs: inputs?, review: true })
+    Ok(PodForm { inputs: inputs?, review: true, ..PodForm::default() })
 }
 
 fn unknown_field(name: &str) -> Error {

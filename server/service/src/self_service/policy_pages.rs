@@ -1,6 +1,9 @@
 //! Loads the pages for policies and onboarding, and validates their forms.
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     access::{Scope, Verb},
     form_field::Field,
@@ -36,16 +39,24 @@ impl PolicyService {
 
     /// Opens a scope's policy in the editor. The form is blank if the scope is empty or has no policy.
     pub async fn policy_editor(&self, cx: &RequestContext, scope: &str) -> Result<PolicyEditorPage> {
-        let mut state = self.policy_form_state(cx, PolicyForm::default())?;
+        let mut state = self.policy_form_state(cx, PolicyForm::open(None))?;
         if !scope.is_empty() {
             let scope = parse_scope(scope)?;
             cx.authorize_grant(&governing_scope(&scope))?;
             match self.get_policy(cx, &scope).await? {
-                Some(stored) => state.form = PolicyForm::new(&stored.policy, stored.revision),
+                Some(stored) => state.form = PolicyForm::open(Some(&stored)),
                 None => state.form.set(Field::Scope.key(), scope),
             }
         }
         Ok(PolicyEditorPage { state, preview: None })
+    }
+
+    /// Applies a form's edits to the policy as it is now. If that can't be read, the form's revision still keeps it from being overwritten.
+    pub async fn rebase_policy_form(&self, cx: &RequestContext, form: &mut PolicyForm) {
+        let Ok(scope) = parse_scope(form.scope()) else { return };
+        if let Some(stored) = self.get_policy(cx, &scope).await.ok_or_debug("could not read the policy of a form").flatten() {
+            form.rebase(&PolicyForm::open(Some(&stored)));
+        }
     }
 
     pub fn onboarding_page(&self, cx: &RequestContext, form: PolicyForm) -> Result<OnboardingPage> {

@@ -17,7 +17,10 @@ use menagerie_model::{
 };
 use menagerie_routes as routes;
 use menagerie_service::access::account::Visitor;
-use menagerie_view::access::{email::EmailForm, temporary::RoleForm, token::TokenForm};
+use menagerie_view::{
+    access::{email::EmailForm, temporary::RoleForm, token::TokenForm},
+    original::WithOriginal,
+};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use tower_sessions::Session;
@@ -82,9 +85,16 @@ impl PasswordForm {
 }
 
 /// Saves the user's e-mail settings.
-pub(crate) async fn save_email(Caller(services, cx): Caller, Form(form): Form<EmailForm>) -> Response {
-    let saved = services.access().save_own_email(&cx, &form).await.map(drop);
-    let page = if saved.is_ok() { routes::sessions() } else { routes::email_form(&form) };
+pub(crate) async fn save_email(
+    Caller(services, cx): Caller,
+    Form(WithOriginal { form, original }): Form<WithOriginal<EmailForm>>,
+) -> Response {
+    let saved = async {
+        let current = services.access().get_own_email(&cx).await?.to_form();
+        services.access().save_own_email(&cx, &original.rebase(&form, &current, &[])).await.map(drop)
+    };
+    let saved = saved.await;
+    let page = if saved.is_ok() { routes::sessions() } else { routes::email_form(&form).with_original(&original) };
     redirect(saved, &cx, &page)
 }
 

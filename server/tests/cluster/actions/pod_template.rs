@@ -34,7 +34,7 @@ use crate::support::{
 
 pub fn pod_form(fields: &[(PodKey, &str)]) -> PodForm {
     let to_field = |(key, value): &(PodKey, &str)| PodFieldInput { key: *key, value: (*value).to_owned() };
-    PodForm { inputs: fields.iter().map(to_field).collect(), review: true }
+    PodForm { inputs: fields.iter().map(to_field).collect(), review: true, ..PodForm::default() }
 }
 
 /// Reviews a valid form until nothing blocks its plan.

@@ -13,6 +13,7 @@ use crate::support::{
     authority::Authority,
     ensemble::TestEnsemble,
     environment::cluster_client,
+    form::PageForm,
     identity::Identity,
     kube::server_kubeconfig,
     shell::Shell,
@@ -172,4 +173,16 @@ fn api_server_accepts_the_manifests() {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         assert_eq!(String::from_utf8_lossy(&output.stdout).contains("menagerie-act"), !is_read_only);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn form_keeps_a_namespace_that_was_changed_meanwhile() {
+    let (server, _database) = signed_in_to(empty_namespace()).await;
+    let admin = api_client(&server, "admin", "*").await;
+    assert!(save(&admin, &connection(&server_kubeconfig(), "default")).await.0 < 300);
+    let form = PageForm::open(&server, "/clusters?edit=gamma", "server").await;
+    let theirs = connection(&server_kubeconfig(), "kube-public");
+    assert_eq!(save(&admin, &theirs).await.0, 200);
+    form.save(&server, &[("token", theirs["token"].as_str().unwrap())]).await;
+    assert_eq!(PageForm::open(&server, "/clusters?edit=gamma", "server").await.value("namespace"), "kube-public");
 }

@@ -81,7 +81,6 @@ fn observers_form(status: &EnsembleStatus) -> AnyView {
     erased(view! {
         <Panel id="observer-count" title=label>
             <form class="body stack" method="get" action=action>
-                <input type="hidden" name="to" value=voters.to_string()/>
                 <div class="g3"><ui::Field name="observers" label value choices hint=text.observers_hint/></div>
                 <div class="row"><button class="btn">{text.change_observers}</button></div>
             </form>

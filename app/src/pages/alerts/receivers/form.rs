@@ -14,7 +14,8 @@ use menagerie_view::alerts::{page::ReceiversPage, receiver::ReceiverForm};
 
 use crate::{
     i18n::{language, messages},
-    ui::{Choice, Field, Panel},
+    state::use_original,
+    ui::{Choice, Field, Panel, original_field},
 };
 
 /// Renders the form, collapsed unless it comes back after an error, or says what is missing for it.
@@ -91,6 +92,7 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     view! {
         <form method="post" action=routes::receivers().to_string() class="fields receiver-form">
             {identity}
+            {original_field(&use_original())}
             <Field name="kind" label=label(FieldName::Kind) value=kind choices=kinds/>
             <Field name="to" label=label(FieldName::Recipients) value=to hint=recipients_hint/>
             <Field name="url" label=label(FieldName::Url) value="" hint=url_hint/>

@@ -7,6 +7,7 @@ use menagerie_view::alerts::receiver::{HostForm, ReceiverForm};
 
 use crate::{
     i18n::messages,
+    state::use_original,
     ui::{Field, Panel},
 };
 
@@ -40,8 +41,9 @@ fn host_row(host: AllowedHost, can_remove: bool) -> impl IntoView {
 
 fn host_form(HostForm { host, internal }: HostForm, pending: &ReceiverForm) -> impl IntoView + use<> {
     let text = &messages().receivers;
+    let action = routes::allow_host(pending).with_original(&use_original()).to_string();
     view! {
-        <form method="post" action=routes::allow_host(pending).to_string() class="body fields">
+        <form method="post" action=action class="body fields">
             <Field name="host" label=(messages().problem.field)(FieldName::Host) value=host hint=text.host_hint/>
             <div class="row">
                 <label class="check"><input type="checkbox" name="internal" value="true" checked=internal/><span>{text.internal}</span></label>

@@ -12,7 +12,10 @@ use menagerie_model::{
     },
 };
 use menagerie_routes::Href;
-use menagerie_view::self_service::policy_form::{FormState, ceiling_field};
+use menagerie_view::{
+    original::Original,
+    self_service::policy_form::{FormState, ceiling_field},
+};
 
 use super::{details::restrictions, review::problem_note};
 use crate::{
@@ -58,6 +61,7 @@ pub fn policy_form(state: &FormState, people: Option<AnyView>, target: &Href, ca
             <div class="row">
                 {hidden("revision", &state.form.revision().to_string())}
                 {hidden("reason", state.form.reason())}
+                {hidden(Original::FIELD, state.form.get(Original::FIELD))}
                 <button class="btn primary">{text.review}</button>
                 <a class="btn plain" href=cancel.to_string()>{messages().access.users_page.cancel}</a>
             </div>

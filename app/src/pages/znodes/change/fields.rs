@@ -18,7 +18,7 @@ use super::InvalidField;
 use crate::{
     adaptations::erased,
     i18n::{messages, punctuation},
-    ui::{Choice, Field, Icon, IconName},
+    ui::{Choice, Field, Icon, IconName, original_field},
 };
 
 #[component]
@@ -113,7 +113,7 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
             })
         }
         ZnodeAction::Write => EitherOf6::B(data()),
-        ZnodeAction::Acl => EitherOf6::C(acl(text.masked_digest_hint)),
+        ZnodeAction::Acl => EitherOf6::C((original_field(&form.original_values()), acl(text.masked_digest_hint))),
         ZnodeAction::Copy | ZnodeAction::Move => EitherOf6::D(
             view! { <Field name="to" label=text.destination value=form.to.clone() hint=text.destination_hint error=error_for(FieldName::To)/> },
         ),
@@ -124,6 +124,7 @@ pub fn action_fields(page: &ZnodeChangePage, invalid: &InvalidField, acl_control
                 view! { <Field name=limit.key() label=(text.limit)(limit) value hint=(text.limit_hint)(limit) error/> }
             };
             EitherOf6::F(view! {
+                {original_field(&form.original_values())}
                 <p class="soft">{text.no_limits}</p>
                 <div class="pair">{field(QuotaLimit::Znodes)}{field(QuotaLimit::Bytes)}</div>
                 <div class="pair">{field(QuotaLimit::HardZnodes)}{field(QuotaLimit::HardBytes)}</div>

@@ -10,7 +10,7 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// Shows the values that the input would replace. The check box starts empty, so that pressing Enter twice overwrites nothing.
+/// Shows the values that the edits would be applied to. The check box starts empty, so that pressing Enter twice changes nothing.
 pub fn confirmation(message: String, current: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let lines: Vec<String> = match current.action {

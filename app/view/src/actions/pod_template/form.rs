@@ -1,8 +1,12 @@
 //! The pod template form and the validated changes derived from it.
 //!
-//! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed.
+//! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed, unless they were added since the
+//! form was opened.
 
-use crate::checkbox;
+use crate::{
+    checkbox,
+    original::{Original, merge_list},
+};
 use menagerie_model::{
     actions::pod_template::{
         DEFAULT_SERVICE_ACCOUNT, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, PodValues, ReadOnlyReason,
@@ -11,7 +15,7 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::value;
+use super::{CurrentPodField, value};
 use crate::actions::pod_template::value::check_value;
 
 /// The raw form input. It is sent in the URL, so it must contain no secrets.
@@ -23,6 +27,9 @@ pub struct PodForm {
     /// Whether to see the review page.
     #[serde(default, with = "checkbox")]
     pub review: bool,
+    /// The original values of the edited fields.
+    #[serde(default)]
+    pub original: Original,
 }
 
 /// The raw input for one field.
@@ -33,15 +40,20 @@ pub struct PodFieldInput {
 }
 
 impl PodForm {
-    /// Parses the pairs of a query string or form body. Ignores unknown names.
+    /// Parses the pairs of a query string or form body. Ignores unknown names, and fields that the user left alone.
     pub fn from_pairs(pairs: Vec<(String, String)>) -> Self {
         let mut form = Self::default();
-        for (name, value) in pairs {
+        let original = Original::from_pairs(&pairs);
+        for (name, value) in original.edited(pairs) {
             match (name.as_str(), PodKey::from_key(&name)) {
                 (_, Some(key)) => form.inputs.push(PodFieldInput { key, value }),
                 ("review", _) => form.review = checkbox::is_checked(&value),
                 _ => {}
             }
+        }
+        let edited: Option<Vec<_>> = form.inputs.iter().map(|input| Some((input.key.key(), original.get(input.key.key())?))).collect();
+        if let Some(edited) = edited.filter(|edited| !edited.is_empty()) {
+            form.original = Original::new(edited.iter().map(|(name, text)| (*name, text.as_str())));
         }
         form
     }
@@ -49,18 +61,38 @@ impl PodForm {
     /// Builds the form that requests exactly these changes.
     pub fn from_changes(changes: &[PodChange]) -> Self {
         let input = |change: &PodChange| PodFieldInput { key: change.key, value: change.after.clone().unwrap_or_default() };
-        Self { inputs: changes.iter().map(input).collect(), review: true }
+        Self { inputs: changes.iter().map(input).collect(), review: true, original: Original::default() }
     }
 
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let input = self.inputs.iter().map(|input| (input.key.key(), input.value.clone()));
-        input.chain([("review", checkbox::value(self.review).to_owned())]).collect()
+        let original = (!self.original.is_unknown()).then(|| (Original::FIELD, self.original.as_str().to_owned()));
+        input.chain([("review", checkbox::value(self.review).to_owned())]).chain(original).collect()
     }
 
     /// Returns the last input for `key`.
     pub fn value(&self, key: PodKey) -> Option<&str> {
         self.inputs.iter().rev().find(|input| input.key == key).map(|input| input.value.as_str())
+    }
+
+    /// Returns the input for `key`, with the lines that others have added to or removed from `current` since the form was opened.
+    fn rebased_value(&self, key: PodKey, current: &str) -> Option<String> {
+        let input = self.value(key)?;
+        Some(match self.original.get(key.key()) {
+            Some(original) if key.is_multiline() => merge_list(&original, input, current, '\n'),
+            _ => input.to_owned(),
+        })
+    }
+
+    /// Returns the values that the form begins with when it is shown: the current ones, except for fields that were edited before.
+    pub fn original_for(&self, fields: &[CurrentPodField]) -> Original {
+        let begins_with = |field: &CurrentPodField| {
+            let earlier = self.value(field.key).and_then(|_| self.original.get(field.key.key()));
+            (field.key.key(), earlier.or_else(|| field.value.clone()).unwrap_or_default())
+        };
+        let values: Vec<_> = fields.iter().map(begins_with).collect();
+        Original::new(values.iter().map(|(name, text)| (*name, text.as_str())))
     }
 
     /// Returns the requested changes, or all validation errors.
@@ -73,10 +105,10 @@ impl PodForm {
         let mut changes = Vec::new();
         let mut errors = Vec::new();
         for key in PodKey::ALL {
-            let Some(input) = self.value(key) else { continue };
             let before = current.get(&key);
+            let Some(input) = self.rebased_value(key, before.map_or("", String::as_str)) else { continue };
             let reason = source.read_only_reason(key, read_only);
-            match new_value(source, key, input, before, reason) {
+            match new_value(source, key, &input, before, reason) {
                 Ok(after) if after.as_ref() == before => {}
                 Ok(after) => changes.push(PodChange { key, before: before.cloned(), after }),
                 Err(error) => errors.push(InvalidField { field: Field::Pod(key), error }),

@@ -1,6 +1,6 @@
 //! The security form, which the page, REST and the create form share.
 
-use crate::{actions::errors::Errors, checkbox};
+use crate::{actions::errors::Errors, checkbox, original::Original};
 use menagerie_model::{
     actions::security::{MAX_USERS, SecurityChange, SecurityField, TlsChoice},
     ensemble::security::{CertificateSource, MENAGERIE_USER, SUPER_USER},
@@ -54,6 +54,27 @@ impl SecurityForm {
             retire: change.retire.join(","),
             ..Self::for_review()
         }
+    }
+
+    /// Empties the choices that the user left alone. The kind and the name of a certificate's source only count together.
+    #[must_use]
+    pub fn edited(mut self, original: &Original) -> Self {
+        if original.is_untouched(SecurityField::Tls.key(), &self.tls) && original.is_untouched(SecurityField::TlsName.key(), &self.tls_name)
+        {
+            self.tls.clear();
+            self.tls_name.clear();
+        }
+        let flags = [
+            (SecurityField::Plaintext, &mut self.plaintext),
+            (SecurityField::MemberSasl, &mut self.member_sasl),
+            (SecurityField::RequireSasl, &mut self.require_sasl),
+        ];
+        for (field, input) in flags {
+            if original.is_untouched(field.key(), input) {
+                input.clear();
+            }
+        }
+        self
     }
 
     /// Formats the value of a field that is `yes`, `no` or empty.

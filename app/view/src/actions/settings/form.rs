@@ -2,7 +2,7 @@
 //!
 //! Omitted settings stay unchanged. An empty value restores the default.
 
-use crate::checkbox;
+use crate::{checkbox, original::Original};
 use menagerie_model::{
     actions::settings::{SettingChange, SettingError, SettingKey, SettingValues, SettingsSource, table::FROM_TICK_TIME},
     form_field::{Field, FieldError, InvalidField},
@@ -32,10 +32,10 @@ pub struct SettingInput {
 }
 
 impl ConfigureForm {
-    /// Parses the pairs of a query string or form body. Ignores unknown names.
+    /// Parses the pairs of a query string or form body. Ignores unknown names, and fields that the user left alone.
     pub fn from_pairs(pairs: Vec<(String, String)>) -> Self {
         let mut form = Self::default();
-        for (name, value) in pairs {
+        for (name, value) in Original::from_pairs(&pairs).edited(pairs) {
             match (name.as_str(), SettingKey::from_key(&name)) {
                 (_, Some(key)) => form.inputs.push(SettingInput { key, value }),
                 ("later", _) => form.later = checkbox::is_checked(&value),

@@ -1,6 +1,6 @@
 //! The form for changing a znode, and its conversion to a `ZnodeChange`.
 
-use crate::checkbox;
+use crate::{checkbox, original::Original};
 use menagerie_model::{
     Timestamp, Zxid,
     form_field::{Field, FieldError},
@@ -150,6 +150,19 @@ impl ZnodeForm {
 
     pub fn is_exact(&self) -> bool {
         self.line_endings == Self::EXACT
+    }
+
+    /// Returns the ACL or the quota that the form begins with, and its version.
+    pub fn original_values(&self) -> Original {
+        let limits = QuotaLimit::ALL.map(|limit| (limit.key(), self.limit(limit)));
+        Original::new([("version", self.version.as_str()), ("acl", &self.acl)].into_iter().chain(limits))
+    }
+
+    /// Applies the edits of an ACL or a quota to the `current` one.
+    #[must_use]
+    pub fn rebase(self, original: &Original, current: &Self) -> Self {
+        let Self { acl, znodes, bytes, hard_znodes, hard_bytes, .. } = original.rebase(&self, current, &[("acl", '\n')]);
+        Self { acl, znodes, bytes, hard_znodes, hard_bytes, ..self }
     }
 
     /// Returns whether only a file can replace the data.

@@ -13,7 +13,7 @@ fn patch_for(source: PodTemplateSource, body: &Value, input: &[(PodKey, &str)]) 
     let object = object(source);
     let current = declared_values(&object, &body["spec"]);
     let input = input.iter().map(|(key, value)| PodFieldInput { key: *key, value: (*value).to_owned() }).collect();
-    let form = PodForm { inputs: input, review: true };
+    let form = PodForm { inputs: input, review: true, ..PodForm::default() };
     pod_template_patch(&object, body, &form.changes(source, &current, &[]).expect("the input is valid"))
 }
 

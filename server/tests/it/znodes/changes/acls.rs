@@ -146,3 +146,26 @@ async fn refused_deletion_names_the_missing_permission() {
     assert!(page.contains("allow Menagerie to delete") && !page.contains("to read it"), "{page}");
     assert!(fixture.bytes("/a/b").await.is_some());
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn confirmed_dialog_keeps_the_entries_and_limits_of_others() {
+    let fixture = Fixture::new("acl-meanwhile").await;
+    grant_editor_role(&fixture.server).await;
+    fixture.apply("quota", json!({ "path": fixture.root, "znodes": 10 })).await;
+    let (acl, quota) = (fixture.form("acl", "").await, fixture.form("quota", "").await);
+    fixture.apply("acl", json!({ "path": fixture.root, "version": 0, "acl": ["world:anyone:cdrwa", "ip:10.0.0.1:r"] })).await;
+    fixture.apply("quota", json!({ "path": fixture.root, "znodes": 20 })).await;
+    for (action, page, mut fields) in
+        [("acl", acl, vec![("acl", "world:anyone:cdrwa\nip:10.0.0.2:r")]), ("quota", quota, vec![("znodes", "10"), ("bytes", "5000")])]
+    {
+        assert_eq!(fixture.submit(action, &page, &fields).await.0, 409, "{action}");
+        // The dialog sends the version that it has shown since.
+        fields.push(("version", "1"));
+        assert_eq!(fixture.submit(action, &page, &fields).await.0, 303, "{action}");
+    }
+    let read =
+        "result = [sorted(entry.id.id for entry in zk.get_acls(root)[0]), zk.get(f'/zookeeper/quota{root}/zookeeper_limits')[0].decode()]";
+    let stored = fixture.kazoo(&[read]).await;
+    assert_eq!(stored[0], json!(["10.0.0.1", "10.0.0.2", "anyone"]));
+    assert!(stored[1].as_str().unwrap().starts_with("count=20,bytes=5000"), "{stored}");
+}
