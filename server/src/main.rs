@@ -5,7 +5,7 @@ mod reference;
 
 use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand, parser::ValueSource};
 use menagerie_core::config::{CargoLeptos, Config, ConfigError};
 use server::{admin::AdminCommand, local::Local};
 
@@ -61,7 +61,9 @@ async fn main() -> ExitCode {
     {
         return Local::run_for_cargo_leptos(leptos).await;
     }
-    let cli = Cli::parse();
+    let matches = Cli::command().get_matches();
+    let mut cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    cli.server.is_output_chosen = matches.value_source("output") == Some(ValueSource::CommandLine);
     match &cli.command {
         Command::Serve { listen } => match report_config_error(Config::load(cli.config.as_deref(), *listen)) {
             Ok(config) => server::serve::run(config).await,

@@ -57,6 +57,11 @@ impl ApiClient {
         fetch_json(self.request(Method::GET, path)?.query(query)).await
     }
 
+    pub async fn get_bytes(&self, path: &[&str], query: &[(&str, &str)]) -> Result<Vec<u8>, Failure> {
+        let bytes = execute(self.request(Method::GET, path)?.query(query)).await?.bytes().await;
+        bytes.map(Vec::from).map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
+    }
+
     /// Retries while the server is unreachable or not ready, up to the reconnect timeout, because it may be restarting.
     pub async fn with_retries<T>(&self, attempt: impl AsyncFn() -> Result<T, Failure>) -> Result<T, Failure> {
         let start = Instant::now();

@@ -62,6 +62,9 @@ pub struct ClientArgs {
     /// The output format.
     #[arg(short, long, value_enum, default_value = "table", global = true)]
     pub output: Output,
+    /// Whether `output` was given, and isn't just the default.
+    #[arg(skip)]
+    pub is_output_chosen: bool,
     /// The language of checks, steps, states and the server's errors. Also keeps words and relative times in piped tables.
     #[arg(long, env = "MENAGERIE_LANGUAGE", value_parser = ["en", "zh"], global = true)]
     pub language: Option<String>,

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::{
-    ClientArgs, ClientCommand, Ensembles, Failure, Operations, Output,
+    ClientArgs, ClientCommand, Ensembles, Failure, Operations, Output, ZnodeCommand,
     client::{ApiClient, Lines, Reply},
     clusters, declared, progress,
     requests::bulk,
@@ -83,6 +83,9 @@ impl ClientCommand {
             Self::Diff(command) => command.run(&client, output).await,
             Self::Get(command) => command.run(&client, output).await,
             Self::Schema => declared::print_schema(),
+            Self::Znodes(ZnodeCommand::Get { ensemble, path }) if !args.is_output_chosen && !std::io::stdout().is_terminal() => {
+                print_bytes(&client.get_bytes(&ensemble_path(ensemble, &["znode", "data"])?, &[("path", path)]).await?)
+            }
             Self::Znodes(command) => znodes::run(&client, output, command).await,
         }
     }
@@ -137,10 +140,19 @@ pub(super) async fn print_lines(mut lines: Lines) -> Result<(), Failure> {
 
 /// Prints a line to stdout without erasing the progress line.
 pub(super) fn write_line(text: &str) -> Result<(), Failure> {
-    writeln!(std::io::stdout(), "{text}").map_err(|error| match error.kind() {
+    writeln!(std::io::stdout(), "{text}").map_err(|error| print_failure(&error))
+}
+
+fn print_bytes(bytes: &[u8]) -> Result<(), Failure> {
+    let mut stdout = std::io::stdout();
+    stdout.write_all(bytes).and_then(|()| stdout.flush()).map_err(|error| print_failure(&error))
+}
+
+fn print_failure(error: &std::io::Error) -> Failure {
+    match error.kind() {
         std::io::ErrorKind::BrokenPipe => Failure::OutputClosed,
         _ => Failure::Failed(format!("could not print: {error}")),
-    })
+    }
 }
 
 /// Returns the URL path segments for `cluster/namespace/name`, followed by `rest`.

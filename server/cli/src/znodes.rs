@@ -19,7 +19,7 @@ use submit::SubmitArgs;
 /// Read and change znodes.
 #[derive(Subcommand, Debug)]
 pub enum ZnodeCommand {
-    /// Show a znode's stat and data.
+    /// Show a znode's stat and data. Into a pipe or a file, write exactly its bytes, unless --output is given.
     Get {
         /// `cluster/namespace/name`.
         ensemble: String,
@@ -72,7 +72,7 @@ pub enum ZnodeCommand {
         #[arg(long)]
         all: Option<u64>,
     },
-    /// Replace a znode's data.
+    /// Replace a znode's data with --text, --file or --null.
     Set {
         #[command(flatten)]
         target: TargetArgs,

@@ -34,6 +34,9 @@ pub fn parse_create(body: &CreateZnode) -> Result<ZnodeChange> {
 }
 
 pub fn parse_write(body: &WriteZnode) -> Result<ZnodeChange> {
+    if body.text.is_none() && body.base64.is_none() && !body.null {
+        return Err(invalid((Field::Data, FieldError::Missing)));
+    }
     let form = ZnodeForm { path: body.path.clone(), version: body.version.to_string(), ..ZnodeForm::default() };
     parse_with_data(form, ZnodeAction::Write, decode_data(body.text.as_deref(), body.base64.as_deref())?, body.null)
 }
@@ -124,7 +127,9 @@ pub fn parse_znode(body: ZnodeRecord) -> Result<Record> {
     let entries = if body.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { body.acl };
     let entry = |entry: String| entry.parse::<Acl>().map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(&entry)));
     let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
-    Ok(Record { sequence: body.sequence, keeps_data: body.keep_data, ..Record::new(path, data, body.null, acl) })
+    // A record that names no data must not empty a znode that exists.
+    let keeps_data = body.keep_data || (body.text.is_none() && body.base64.is_none() && body.null.is_none());
+    Ok(Record { sequence: body.sequence, keeps_data, ..Record::new(path, data, body.null, acl) })
 }
 
 pub fn parse_counter(body: ZnodeCounter) -> Result<Counter> {

@@ -129,7 +129,7 @@ fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<ZnodeRecord> {
     let mut znode = ZnodeRecord { acl, ..new_record(path, &read_optional(DATA)?) };
     if folder.join(NULL).exists() {
         znode.null = Some(true);
-    } else if !is_exported(folder) {
+    } else if !folder.join(DATA).exists() {
         znode.keep_data = true;
     }
     if let Some(next) = String::from_utf8_lossy(&read_optional(SEQUENCE)?).split_whitespace().next() {

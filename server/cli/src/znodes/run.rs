@@ -59,20 +59,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             };
             post_change(client, output, &target.ensemble, &target.submit, "create", &body).await
         }
-        ZnodeCommand::Set { target, data, version } => {
-            let version = version_or_current(client, target, |stat| stat.version, *version).await?;
-            let body = WriteZnode {
-                path: target.path.clone(),
-                czxid: target.czxid.clone().unwrap_or_default(),
-                confirm: target.confirm.clone(),
-                reason: target.reason.clone(),
-                version,
-                base64: Some(read_base64(data)?),
-                null: data.null,
-                ..WriteZnode::default()
-            };
-            post_change(client, output, &target.ensemble, &target.submit, "write", &body).await
-        }
+        ZnodeCommand::Set { target, data, version } => set(client, output, target, data, *version).await,
         ZnodeCommand::Acl { target, entries, version, all } => {
             let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
             warn_of_lockout(client, target, entries).await?;
@@ -165,6 +152,31 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             show(output, &client.get(&ensemble_path(ensemble, &["znode", "usage"])?, &[("path", path)]).await?, table::usage)
         }
     }
+}
+
+async fn set(client: &ApiClient, output: Output, target: &TargetArgs, data: &DataArgs, version: Option<i64>) -> Result<(), Failure> {
+    if data.text.is_none() && data.file.is_none() && !data.null {
+        return Err(Failure::Usage("give the data with --text, --file or --null".into()));
+    }
+    let mut body = WriteZnode {
+        path: target.path.clone(),
+        czxid: target.czxid.clone().unwrap_or_default(),
+        confirm: target.confirm.clone(),
+        reason: target.reason.clone(),
+        version: version_or_current(client, target, |stat| stat.version, version).await?,
+        base64: Some(read_base64(data)?),
+        null: data.null,
+        ..WriteZnode::default()
+    };
+    // An empty file is what `get` writes for null or empty data, but also what any failed command leaves.
+    if data.file.is_some() && body.base64.as_deref() == Some("") {
+        let znode: Znode = client.get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)]).await?;
+        if znode.stat.data_length > 0 {
+            return Err(Failure::Usage("--file is empty, so nothing was written. To empty the znode, use --text ''".into()));
+        }
+        body.null = znode.data.is_some_and(|data| data.null);
+    }
+    post_change(client, output, &target.ensemble, &target.submit, "write", &body).await
 }
 
 async fn plan_deletion(client: &ApiClient, target: &TargetArgs) -> Result<Reply<ZnodeChangeResult>, Failure> {

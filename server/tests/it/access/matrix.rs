@@ -466,7 +466,7 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("getZnodeUsage", OnEnsemble(Verb::ZnodeRead), Independent, ""),
     ("importZnodes", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite), r#"{"znodes":[],"reason":"x"}"#),
     ("createZnode", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite), r#"{"path":"/nothing/x","reason":"x"}"#),
-    ("writeZnode", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite), r#"{"path":"/","version":99,"reason":"x"}"#),
+    ("writeZnode", OnEnsemble(Verb::ZnodeWrite), Policy(Action::ZnodeWrite), r#"{"path":"/","version":99,"text":"","reason":"x"}"#),
     (
         "setZnodeAcl",
         OnEnsemble(Verb::ZnodeWrite),

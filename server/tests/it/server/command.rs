@@ -33,7 +33,7 @@ async fn cli_prints_tables_or_json_and_sets_exit_code() {
     assert_eq!((code, details.matches("zk-").count() >= 3, details.contains(" MYID  POD")), (0, true, true), "{details}");
     let (code, znode) = shell.run(&["znodes", "ls", &name, "/zookeeper"]).await;
     assert_eq!((code, znode.contains("config")), (0, true), "{znode}");
-    let (code, znode) = shell.run(&["znodes", "get", &name, "/zookeeper/config"]).await;
+    let (code, znode) = shell.run(&["znodes", "get", &name, "/zookeeper/config", "-o", "table"]).await;
     assert_eq!((code, znode.starts_with("/zookeeper/config  version ")), (0, true), "{znode}");
     assert_eq!(shell.run(&["operations", "list"]).await, (0, " ID  WHAT  ENSEMBLE  STATE  STEPS  BY  ASKED\n".to_owned()));
 

@@ -9,6 +9,7 @@ mod editor;
 mod explorer;
 mod files;
 mod null_data;
+mod raw_data;
 mod reasons;
 mod state_machine;
 mod trees;

@@ -28,7 +28,7 @@ async fn znode_tree_round_trips_through_directory() {
     let (code, stale) = shell.run(&["znodes", "set", &name, &child, "--text", "late", "--version", "0", "--reason", "CHG-1"]).await;
     assert_eq!((code, stale.contains("has version 1 now")), (5, true), "{stale}");
     run_ok(&["znodes", "quota", &name, &root, "--znodes", "9", "--bytes", "10M", "--reason", "CHG-1"]).await;
-    assert!(run_ok(&["znodes", "get", &name, &child]).await.contains("quota 2 of 9 znodes, 7 of 10000000 bytes"));
+    assert!(run_ok(&["znodes", "get", &name, &child, "-o", "table"]).await.contains("quota 2 of 9 znodes, 7 of 10000000 bytes"));
     run_ok(&["znodes", "quota", &name, &root, "--reason", "CHG-1"]).await;
     assert!(run_ok(&["znodes", "find", &name, "TWO", "--below", &root]).await.contains(&child));
     run_ok(&["znodes", "acl", &name, &root, "world:anyone:cdrwa", "ip:10.0.0.0/8:r", "--all", "2", "--reason", "CHG-1"]).await;
@@ -45,7 +45,7 @@ async fn znode_tree_round_trips_through_directory() {
     let other_root = format!("{root}-other");
     assert!(run_ok(&["znodes", "import", &name, export_dir, "--under", &other_root, "--dry-run"]).await.starts_with("created 2,"));
     assert!(run_ok(&["znodes", "import", &name, export_dir, "--under", &other_root, "--reason", "CHG-2"]).await.starts_with("created 2,"));
-    assert!(run_ok(&["znodes", "get", &name, &format!("{other_root}/100%")]).await.ends_with("three\n"));
+    assert_eq!(run_ok(&["znodes", "get", &name, &format!("{other_root}/100%")]).await, "three");
     let reimport = run_ok(&["znodes", "import", &name, export_dir, "--under", &root, "--reason", "CHG-2"]).await;
     assert!(reimport.contains("unchanged 1") && reimport.contains(&child), "{reimport}");
 

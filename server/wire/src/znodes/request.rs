@@ -38,7 +38,7 @@ pub struct CreateZnode {
     pub reason: String,
 }
 
-/// A request to replace a znode's data.
+/// A request to replace a znode's data. It needs `text`, `base64` or `null`.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(example = json!({"path": "/config/orders", "version": 3, "text": "{\"retries\": 5}", "reason": "CHG-1103"}))]
