@@ -230,6 +230,8 @@ pub enum AppError {
     },
     /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
+    /// The change was made, but Postgres didn't take its outcome. Menagerie keeps trying to record it.
+    NotRecorded,
     /// The cluster's API server doesn't respond.
     #[serde(rename = "cluster_silent")]
     #[strum(serialize = "cluster_silent")]
@@ -296,7 +298,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 64] = [
+    pub const KINDS: [&'static str; 65] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -344,6 +346,7 @@ impl AppError {
         "not_requester",
         "too_many_requests",
         "cannot_record",
+        "not_recorded",
         "cluster_silent",
         "ensemble_silent",
         "ensemble_refuses",
@@ -422,7 +425,7 @@ impl AppError {
             AppError::Changed => 412,
             AppError::TooLarge => 413,
             AppError::NoJson | AppError::NoArchive => 415,
-            AppError::Internal { .. } => 500,
+            AppError::Internal { .. } | AppError::NotRecorded => 500,
             AppError::Starting
             | AppError::OidcUnavailable
             | AppError::CannotRecord

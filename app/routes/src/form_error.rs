@@ -77,7 +77,7 @@ impl FormError {
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
             "sign_in_slowed" | "too_fast" => Some(429),
             "cannot_record" | "cluster_silent" | "ensemble_silent" | "company_fails" => Some(503),
-            "internal" => Some(500),
+            "internal" | "not_recorded" => Some(500),
             _ => Some(400),
         }
     }

@@ -267,8 +267,8 @@ pub(super) fn all() -> Vec<ErrorResponse> {
         response(
             "Broken",
             500,
-            "An internal error. Search the server log for `requestId`.",
-            vec![AppError::Internal { request_id: "0199c0de0000700080000000000000a1".into() }],
+            "An internal error. Search the server log for `requestId`. With `not_recorded`, the change was made.",
+            vec![AppError::Internal { request_id: "0199c0de0000700080000000000000a1".into() }, AppError::NotRecorded],
         ),
         response(
             "Away",

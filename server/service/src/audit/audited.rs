@@ -2,20 +2,29 @@
 //!
 //! Nothing runs without an audit record, and the outcome is recorded even if the client disconnects.
 
-use std::future::Future;
+use std::{future::Future, time::Duration};
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{EnsembleName, Timestamp, audit::AuditAction, error::AppError};
-use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_store::{AuditIntent, AuditOutcome, Store};
 use serde_json::Value;
-use tokio::task::JoinHandle;
+use tokio::{
+    task::JoinHandle,
+    time::{Instant, sleep, timeout},
+};
 use tracing::{Instrument, error};
 
 use super::AuditService;
 use crate::{Services, access::account::Visitor, opensaola::ChangeOutcome, operations};
+
+/// How long a caller waits for Postgres to take an outcome.
+const RECORD_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long the outcome is offered to Postgres in the background.
+const RECORD_RETRY_PERIOD: Duration = Duration::from_secs(24 * 3600);
+const RECORD_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// A pending change, as described in the audit log.
 pub struct Change<'a> {
@@ -95,6 +104,8 @@ impl AuditService {
     }
 
     /// Runs a change in its own task, then writes the outcome to audit record `number`.
+    ///
+    /// A change that was made fails with [`AppError::NotRecorded`] if its outcome can't be written.
     pub(crate) fn spawn_and_record<T: Send + 'static>(
         &self,
         cx: &RequestContext,
@@ -103,7 +114,7 @@ impl AuditService {
         to_outcome: fn(&T, Timestamp) -> AuditOutcome,
     ) -> JoinHandle<Result<T>> {
         let services = self.clone();
-        let request_id = cx.request_id.clone();
+        let cx = cx.clone();
         let run_and_record = async move {
             let result = task.await;
             let now = services.clock.now();
@@ -111,11 +122,44 @@ impl AuditService {
                 Ok(result) => to_outcome(result, now),
                 Err(error) => AuditOutcome::failed(now, error.kind.key()),
             };
-            if let Err(error) = services.store.complete_audit(number, &outcome).await {
-                error!(request.id = request_id, error = %error, audit.number = number, "could not record how a change ended");
-            }
-            result
+            let complete = move |store: Store| {
+                let outcome = outcome.clone();
+                async move { store.complete_audit(number, &outcome).await }
+            };
+            let recorded = services.record_afterwards(&cx, number, complete).await;
+            result.and_then(|value| recorded.map(|()| value))
         };
         tokio::spawn(run_and_record.in_current_span())
+    }
+
+    /// Writes something about change `number`, which has already been made. While Postgres is unavailable, the write is repeated, also
+    /// after this has failed with [`AppError::NotRecorded`].
+    pub(crate) async fn record_afterwards<F: Future<Output = menagerie_store::Result<()>> + Send>(
+        &self,
+        cx: &RequestContext,
+        number: i64,
+        write: impl Fn(Store) -> F + Send + 'static,
+    ) -> Result<()> {
+        let store = self.store.clone();
+        let request_id = cx.request_id.clone();
+        let deadline = Instant::now() + RECORD_RETRY_PERIOD;
+        let retries = async move {
+            loop {
+                let attempt = write(store.clone());
+                match attempt.await {
+                    Ok(()) => return true,
+                    Err(error) if error.is_unavailable() && Instant::now() < deadline => {}
+                    Err(error) => {
+                        error!(request.id = request_id, error = %error, audit.number = number, "could not record how a change ended");
+                        return false;
+                    }
+                }
+                sleep(RECORD_RETRY_DELAY).await;
+            }
+        };
+        match timeout(RECORD_TIMEOUT, tokio::spawn(retries.in_current_span())).await {
+            Ok(Ok(true)) => Ok(()),
+            _ => Err(Error::new(AppError::NotRecorded, format!("could not record how change {number} ended"))),
+        }
     }
 }

@@ -5,6 +5,7 @@ mod clear;
 mod clear_filters;
 mod clients;
 mod counters;
+mod database_outage;
 mod editor;
 mod explorer;
 mod files;

@@ -282,6 +282,13 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
             text!("Too late: the operation has already moved on.", "太晚了：操作已进入下一阶段。"),
             text!("Its page shows the current step.", "它的页面显示当前进度。"),
         ),
+        AppError::NotRecorded => pair(
+            text!("The change was made, but its outcome isn't recorded yet.", "更改已完成，但其结果尚未记录。"),
+            text!(
+                "Don't repeat it. The database does not respond, and Menagerie records the outcome once it does.",
+                "请勿重复此更改。数据库没有应答，恢复后 Menagerie 会记录结果。"
+            ),
+        ),
         AppError::CannotRecord => pair(
             text!("The database does not respond.", "数据库没有应答。"),
             text!(

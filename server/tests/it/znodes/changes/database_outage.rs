@@ -1,0 +1,50 @@
+//! Postgres fails in the middle of a change. A trigger picks the moment, and answers as a server that shuts down does.
+
+use sqlx::Executor;
+
+use super::*;
+
+impl Fixture {
+    /// Fails each new audit row that meets the condition.
+    async fn fail_audit_rows(&self, condition: &str) {
+        let trigger = format!(
+            "create function fail_audit() returns trigger language plpgsql as $$ begin
+                 if {condition} then raise exception 'shutting down' using errcode = '57P01'; end if;
+                 return new;
+             end $$;
+             create trigger fail_audit before insert on audit_event for each row execute function fail_audit()"
+        );
+        self.database.pool.execute(sqlx::AssertSqlSafe(trigger)).await.unwrap();
+    }
+
+    async fn last_change(&self) -> Value {
+        self.editor.get(&format!("{}/znode/changes?path={}", self.ensemble_url, self.root)).await.1["items"][0].take()
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unrecorded_outcome_is_reported_and_recorded_later() {
+    let fixture = Fixture::new("late-outcome").await;
+    fixture.fail_audit_rows("new.kind = 'outcome'").await;
+    let (code, output) = fixture.command("set", &[&fixture.root, "--text", "new", "--reason", "x"]).await;
+    assert!(code == 1 && output.contains("was made") && !output.contains("Nothing was changed"), "{code} {output}");
+    assert_eq!(fixture.bytes("").await.unwrap(), b"new");
+    fixture.database.pool.execute("drop trigger fail_audit on audit_event").await.unwrap();
+    fixture.server.wait_until("the outcome is recorded", async || fixture.last_change().await["result"] == "done").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn undo_of_delete_without_outcome_creates_what_is_missing() {
+    let fixture = Fixture::new("no-outcome").await;
+    fixture.kazoo(&["for name in 'abc': zk.create(f'{root}/t/{name}', b'precious', makepath=True)"]).await;
+    fixture.fail_audit_rows("exists (select from audit_event where number = new.intent and action = 'delete_znode')").await;
+    fixture.request("delete", json!({ "path": fixture.path("/t"), "below": 4 })).await;
+    // As if the delete had stopped before these two, and a client had written since.
+    fixture.kazoo(&["zk.create(root + '/t/a', b'theirs', makepath=True)"]).await;
+
+    let change = fixture.last_change().await;
+    let (status, problem) = fixture.undo(&change).await;
+    assert_eq!((status, &change["result"], &change["undoable"]), (200, &json!("started"), &json!(true)), "{problem}");
+    let data = fixture.kazoo(&["result = [zk.get(f'{root}/t/{name}')[0].decode() for name in 'abc']"]).await;
+    assert_eq!(data, json!(["theirs", "precious", "precious"]));
+}
