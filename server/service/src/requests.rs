@@ -6,7 +6,7 @@
 //!   current policies and ceilings.
 //! - A request starts at most once, whichever replicas try.
 
-mod admission;
+pub(crate) mod admission;
 mod bulk;
 mod changes;
 mod decide;

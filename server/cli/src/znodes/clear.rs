@@ -43,7 +43,7 @@ pub struct ClearArgs {
     /// Delete only this many, the first by name.
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
     limit: Option<u64>,
-    /// Children per batch. Each batch is one change in the audit, and can be undone if it has at most 5,000 znodes.
+    /// The most children per batch. No batch has more than 10,000, so that its undo is read in time.
     #[arg(long, default_value_t = 50_000)]
     batch: u64,
     /// Show how many children match, their size, the first of them, and whether their deletion could be undone.
@@ -56,9 +56,13 @@ impl ClearArgs {
         self.older_than.is_some() || self.no_children || self.no_data || self.name.is_some() || self.keep_newest.is_some()
     }
 
+    fn batch_size(&self) -> u64 {
+        self.batch.min(MAX_WRITES as u64)
+    }
+
     /// Returns the size of the next batch.
     fn batch_after(&self, deleted: u64) -> u32 {
-        u32::try_from(self.batch.min(self.limit.unwrap_or(u64::MAX) - deleted)).unwrap_or(u32::MAX)
+        u32::try_from(self.batch_size().min(self.limit.unwrap_or(u64::MAX) - deleted)).unwrap_or(u32::MAX)
     }
 
     async fn first_request(&self, client: &ApiClient) -> Result<ClearZnode, Failure> {
@@ -118,7 +122,7 @@ async fn delete_batches(
 ) -> Result<Option<ChildrenCleared>, Failure> {
     let submit = &args.target.submit;
     let limit = args.limit.unwrap_or(u64::MAX);
-    let request_size = args.batch.min(MAX_WRITES as u64);
+    let request_size = args.batch_size();
     let mut totals = ChildrenCleared::default();
     // The children that stayed in batches which aren't examined again.
     let mut passed = 0;

@@ -24,6 +24,8 @@ use crate::{Services, access::account::Visitor, opensaola::ChangeOutcome, operat
 const RECORD_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the outcome is offered to Postgres in the background.
 const RECORD_RETRY_PERIOD: Duration = Duration::from_secs(24 * 3600);
+/// The same after any other error, such as a lock or statement timeout.
+const RECORD_ERROR_RETRY_PERIOD: Duration = Duration::from_secs(600);
 const RECORD_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// A pending change, as described in the audit log.
@@ -142,13 +144,14 @@ impl AuditService {
     ) -> Result<()> {
         let store = self.store.clone();
         let request_id = cx.request_id.clone();
-        let deadline = Instant::now() + RECORD_RETRY_PERIOD;
+        let start = Instant::now();
         let retries = async move {
             loop {
                 let attempt = write(store.clone());
                 match attempt.await {
                     Ok(()) => return true,
-                    Err(error) if error.is_unavailable() && Instant::now() < deadline => {}
+                    Err(error) if error.is_unavailable() && start.elapsed() < RECORD_RETRY_PERIOD => {}
+                    Err(_) if start.elapsed() < RECORD_ERROR_RETRY_PERIOD => {}
                     Err(error) => {
                         error!(request.id = request_id, error = %error, audit.number = number, "could not record how a change ended");
                         return false;

@@ -17,6 +17,7 @@ mod editor;
 mod history;
 mod inverse;
 mod page;
+mod parts;
 mod prepare;
 mod preview;
 mod submit;
@@ -24,7 +25,7 @@ mod undo;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName, Verb,
@@ -36,7 +37,7 @@ use menagerie_model::{
         change::{MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode},
     },
 };
-use menagerie_store::{AuditIntent, AuditOutcome};
+use menagerie_store::{AuditIntent, AuditOutcome, Store};
 use menagerie_view::{
     requests::page::Submitted,
     znodes::change::{ZnodeChange, clear::ClearOutcome, summary::ObservedZxids},
@@ -47,7 +48,7 @@ use menagerie_zookeeper::{
 };
 use serde_json::Value;
 
-use self::inverse::Inverse;
+use self::{inverse::Inverse, parts::Part};
 use super::{ZnodeAccessError, ZnodeService, counters};
 
 pub(super) use prepare::quota_writes;
@@ -160,7 +161,25 @@ impl ZnodeService {
         writes: Vec<Write>,
         record: ChangeRecord<'_>,
     ) -> Result<AppliedChange> {
-        let undo = self.check_size_and_undo(name, &session, &writes, &record).await?;
+        let part = self.check_size_and_undo(name, &session, &writes, &record).await?;
+        if part.len < writes.len() {
+            return self.delete_in_parts(cx, name, session, writes, record, part).await;
+        }
+        self.write_part(cx, name, session, writes, record, part.undo, None).await
+    }
+
+    /// Records and applies writes that have one undo. `first_part` is the number of the delete's first part, if they continue one.
+    #[expect(clippy::too_many_arguments, reason = "the first five are those of every change")]
+    async fn write_part(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        session: Session,
+        writes: Vec<Write>,
+        record: ChangeRecord<'_>,
+        undo: Result<Inverse, NoUndo>,
+        first_part: Option<i64>,
+    ) -> Result<AppliedChange> {
         let mut no_undo = undo.as_ref().err().copied();
         let mut undo = undo.ok();
         // The undo of a change that creates znodes is stored once they are known.
@@ -170,7 +189,11 @@ impl ZnodeService {
             .with_reason(record.reason)
             .with_change(None, Some(record.details));
         let uid = self.status_of(name)?.uid.clone();
-        let number = self.store.begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref()).await?;
+        if let Some(undone) = record.undoes {
+            // If this undo stops halfway, the next one must accept the znodes that it has brought back.
+            self.store.mark_znode_change_uncertain(undone).await?;
+        }
+        let number = self.store.begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref(), first_part).await?;
         let services = self.clone();
         let actor = cx.clone();
         let name = name.clone();
@@ -192,10 +215,15 @@ impl ZnodeService {
                 services.fill_czxids(&actor, &name, &mut created).await;
             }
             let undo_json = |done: usize| undo.as_ref().and_then(|undo| undo.to_json(done, &created));
-            if let Err(error) = &result
-                && let AppError::ZnodeBlocked { blocker: ZnodeBlocker::Partial { done, .. }, .. } = error.kind
-            {
-                services.store.save_partial_undo(number, undo_json(done as usize).as_deref()).await?;
+            let update = match result.as_ref().err().map(|error| &error.kind) {
+                Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Partial { done, .. }, .. }) => {
+                    Some(UndoUpdate::Partial(undo_json(*done as usize)))
+                }
+                Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Unknown, .. }) => Some(UndoUpdate::Uncertain),
+                _ => None,
+            };
+            if let Some(update) = update {
+                services.update_undo(&actor, number, update).await.ok_or_warn("could not record how far a change got");
             }
             result?;
             let path = match created.first() {
@@ -205,46 +233,56 @@ impl ZnodeService {
             if !skipped.is_empty() && skipped.len() == writes.len() {
                 no_undo = Some(NoUndo::NothingDeleted);
             }
+            let mut recorded = Ok(());
             if !created.is_empty() || !skipped.is_empty() {
                 let final_undo = undo_json(writes.len());
                 no_undo = no_undo.or(final_undo.is_none().then_some(NoUndo::Unreadable));
-                services.store.save_undo(number, &path, final_undo.as_deref()).await?;
+                recorded = services.update_undo(&actor, number, UndoUpdate::Final(path.clone(), final_undo)).await;
             }
             if let Some(undone) = undoes {
-                services.store.mark_znode_change_undone(undone, number).await?;
+                recorded = recorded.and(services.update_undo(&actor, undone, UndoUpdate::UndoneBy(number)).await);
             }
             let mut budget = counters::MAX_STEPS;
             let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
             let cleared = clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
-            Ok(AppliedChange { number, next_path: path_to_show(&writes, &path), path, no_undo, cleared, counters_behind })
+            // The change is done, and is audited as such, even if its undo is yet to be stored.
+            Ok(recorded.map(|()| AppliedChange {
+                number,
+                next_path: path_to_show(&writes, &path),
+                path,
+                no_undo,
+                cleared,
+                counters_behind,
+            }))
         };
-        self.audit().run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await
+        self.audit().run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await?
     }
 
-    /// Returns the undo. Fails if a write is too large for the ensemble, or a promised undo can't be stored.
+    async fn update_undo(&self, cx: &RequestContext, number: i64, update: UndoUpdate) -> Result<()> {
+        self.audit().record_afterwards(cx, number, move |store| update.clone().save(store, number)).await
+    }
+
+    /// Returns the first part with its undo. Fails if a write is too large for the ensemble, or a promised undo can't be stored.
     async fn check_size_and_undo(
         &self,
         name: &EnsembleName,
         session: &Session,
         writes: &[Write],
         record: &ChangeRecord<'_>,
-    ) -> Result<Result<Inverse, NoUndo>> {
+    ) -> Result<Part> {
         self.check_sizes(name, session, writes).await.map_err(|error| error.into_error(name, &record.path))?;
-        match self.prepare_undo(session, writes).await.map_err(|error| error.into_error(name, &record.path))? {
-            Err(reason) if record.needs_undo => Err(blocked(&record.path, ZnodeBlocker::NoUndo(reason))),
-            undo => Ok(undo),
-        }
+        let part = self.prepare_first_part(session, writes).await.map_err(|error| error.into_error(name, &record.path))?;
+        part.require_undo(record)?;
+        Ok(part)
     }
 
     pub(crate) fn is_secret(&self, path: &ZnodePath) -> bool {
         self.config.znodes.secret.iter().any(|secret| secret.contains(path))
     }
 
-    async fn prepare_undo(&self, session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
-        if writes.iter().any(|write| self.is_secret(write.path())) {
-            return Ok(Err(NoUndo::Secret));
-        }
-        inverse::build(session, writes).await
+    /// Returns why a change couldn't be undone.
+    async fn preview_undo(&self, session: &Session, writes: &[Write]) -> Result<Option<NoUndo>, ZnodeAccessError> {
+        Ok(self.prepare_first_part(session, writes).await?.undo.err())
     }
 }
 
@@ -263,6 +301,28 @@ pub struct ChangeRecord<'a> {
     pub needs_undo: bool,
     /// The planned counts, if the writes clear a batch of children. Such deletes skip znodes that have changed.
     pub clears: Option<ClearOutcome>,
+}
+
+/// What is known about a change's undo only after its writes.
+#[derive(Clone)]
+enum UndoUpdate {
+    /// The resulting znode, and the undo as JSON.
+    Final(ZnodePath, Option<String>),
+    /// The undo of the writes before a failure.
+    Partial(Option<String>),
+    Uncertain,
+    UndoneBy(i64),
+}
+
+impl UndoUpdate {
+    async fn save(self, store: Store, number: i64) -> menagerie_store::Result<()> {
+        match self {
+            Self::Final(path, undo) => store.save_undo(number, &path, undo.as_deref()).await,
+            Self::Partial(undo) => store.save_partial_undo(number, undo.as_deref()).await,
+            Self::Uncertain => store.mark_znode_change_uncertain(number).await,
+            Self::UndoneBy(undo) => store.mark_znode_change_undone(number, undo).await,
+        }
+    }
 }
 
 /// Returns the znode to show next: `path` or, if the writes deleted it, its new location or else its parent.

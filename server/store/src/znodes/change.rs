@@ -22,6 +22,8 @@ pub struct Undo {
     pub is_undone: bool,
     /// When the change, or a part of it, was completed; `None` if it failed or never ended.
     pub completed_at: Option<Timestamp>,
+    /// Whether it is a delete of which an unknown part is still to be undone: its outcome is unknown, or its undo stopped or came too early.
+    pub is_uncertain_delete: bool,
 }
 
 /// One particular ensemble among those that have had the same name over time.
@@ -35,6 +37,8 @@ pub struct Incarnation {
 
 impl Store {
     /// Records a change and its undo data before the change is applied. Returns its audit number.
+    ///
+    /// `first_part` is the number of the first part of a delete that this change continues.
     pub async fn begin_znode_change(
         &self,
         intent: &AuditIntent,
@@ -42,13 +46,14 @@ impl Store {
         uid: &Uid,
         path: &ZnodePath,
         undo: Option<&str>,
+        first_part: Option<i64>,
     ) -> Result<i64> {
         run_query("record a znode change", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             let query = sqlx::query!(
-                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo, ensemble_uid)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8)",
+                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo, ensemble_uid, first_part)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
                 number,
                 name.cluster,
                 name.namespace,
@@ -57,6 +62,7 @@ impl Store {
                 intent.at.to_datetime(),
                 undo,
                 uid.as_str(),
+                first_part,
             );
             query.execute(&mut *tx).await?;
             tx.commit().await?;
@@ -79,6 +85,13 @@ impl Store {
         Ok(())
     }
 
+    /// Marks a change whose writes may or may not be in effect, because their response was lost or their undo has begun.
+    pub async fn mark_znode_change_uncertain(&self, number: i64) -> Result<()> {
+        let query = sqlx::query!("update znode_change set is_uncertain = true where number = $1", number);
+        run_query("mark a znode change as uncertain", query.execute(&self.pool)).await?;
+        Ok(())
+    }
+
     /// Records that a change was undone by another change.
     pub async fn mark_znode_change_undone(&self, number: i64, undone_by: i64) -> Result<()> {
         let query = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, undone_by);
@@ -86,12 +99,28 @@ impl Store {
         Ok(())
     }
 
+    /// Returns the numbers of all parts of the delete that a change belongs to, newest first. Any other change is its own only part.
+    pub async fn znode_change_parts(&self, number: i64) -> Result<Vec<i64>> {
+        let query = sqlx::query_scalar!(
+            "select p.number from znode_change c
+               join znode_change p on coalesce(c.first_part, c.number) in (p.number, p.first_part)
+             where c.number = $1 order by p.number desc",
+            number
+        );
+        run_query("read the parts of a znode change", query.fetch_all(&self.pool)).await
+    }
+
     /// Returns the undo data for one of an ensemble's znode changes.
     pub async fn find_undo(&self, name: &EnsembleName, incarnation: &Incarnation, number: i64) -> Result<Option<Undo>> {
         let row = sqlx::query!(
-            r#"select c.path, c.undo, c.undone_by is not null as "is_undone!", o.at as "completed_at?"
+            r#"select c.path, c.undo, c.undone_by is not null as "is_undone!",
+                      case when o.result = 'done' or c.is_part then o.at end as "completed_at?",
+                      i.action = 'delete_znode'
+                        and coalesce(c.undone_by < o.number, o.number is null or (c.is_uncertain and c.undone_by is null))
+                        as "is_uncertain_delete!"
                from znode_change c
-                 left join audit_event o on o.intent = c.number and o.kind = 'outcome' and (o.result = 'done' or c.is_part)
+                 join audit_event i on i.number = c.number
+                 left join audit_event o on o.intent = c.number and o.kind = 'outcome'
                where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4 and coalesce(c.ensemble_uid = $5, c.at >= $6)"#,
             number,
             name.cluster,
@@ -107,6 +136,7 @@ impl Store {
                 writes: row.undo,
                 is_undone: row.is_undone,
                 completed_at: row.completed_at.map(Timestamp::from),
+                is_uncertain_delete: row.is_uncertain_delete,
             })
         })
         .transpose()
@@ -123,7 +153,9 @@ impl Store {
         let prefix = if root.as_str() == "/" { "/".to_owned() } else { format!("{root}/") };
         let rows = sqlx::query!(
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!", coalesce(o.result, 'started') as "result!",
-                      c.undo is not null as "has_undo!", c.undone_by is not null as "is_undone!", c.is_part
+                      c.undo is not null as "has_undo!", c.undone_by is not null as "is_undone!", c.is_part,
+                      i.action = 'delete_znode' and coalesce(c.undone_by < o.number, c.undone_by is null and (o.number is null or c.is_uncertain))
+                        as "is_uncertain_delete!"
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
@@ -151,7 +183,7 @@ impl Store {
                 action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
                 path: parse_path(&row.path)?,
                 result,
-                undoable: row.has_undo && !row.is_undone && (result == AuditResult::Done || row.is_part),
+                undoable: row.has_undo && (row.is_uncertain_delete || (!row.is_undone && (result == AuditResult::Done || row.is_part))),
                 undone: row.is_undone,
             })
         });

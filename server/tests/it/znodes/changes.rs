@@ -9,6 +9,7 @@ mod database_outage;
 mod editor;
 mod explorer;
 mod files;
+mod large_deletes;
 mod null_data;
 mod raw_data;
 mod reasons;

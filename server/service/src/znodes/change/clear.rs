@@ -51,7 +51,6 @@ struct BatchSize {
     children: u32,
     znodes: usize,
     path_bytes: usize,
-    data_bytes: usize,
 }
 
 impl BatchSize {
@@ -64,11 +63,6 @@ impl BatchSize {
         self.children += 1;
         self.znodes += branch.deletes.len();
         self.path_bytes += branch.path_bytes;
-        self.data_bytes += branch.data_bytes;
-    }
-
-    const fn is_too_large_to_undo(&self) -> bool {
-        self.znodes > inverse::MAX_WRITES || self.path_bytes + self.data_bytes > inverse::MAX_BYTES
     }
 }
 
@@ -150,7 +144,7 @@ pub(crate) async fn without_newest(
     Ok((writes, cleared))
 }
 
-fn is_child(parent: &ZnodePath, delete: &Write) -> bool {
+pub(super) fn is_child(parent: &ZnodePath, delete: &Write) -> bool {
     delete.path().depth() == parent.depth() + 1
 }
 
@@ -158,7 +152,7 @@ fn is_child(parent: &ZnodePath, delete: &Write) -> bool {
 #[derive(Default)]
 struct Tally {
     preview: ClearPreview,
-    /// The first batch, for as long as it is small enough to be undone.
+    /// The deletes of the first children, about as many as one undo holds.
     first_deletes: Vec<Write>,
     is_too_large_to_undo: bool,
 }
@@ -166,26 +160,19 @@ struct Tally {
 impl Tally {
     async fn count(&mut self, session: &Session, selection: &Selection<'_>) -> Result<(), ReadError> {
         let mut scan = selection.scan(session, "").await?;
-        let mut size = BatchSize::default();
-        let mut is_first_batch = true;
         while let Some(Child { path, branch }) = scan.next().await? {
             let Some(branch) = branch else {
                 self.preview.skipped += 1;
                 continue;
             };
-            if !size.has_room(&branch, selection.batch_size) {
-                size = BatchSize::default();
-                is_first_batch = false;
-            }
-            size.add(&branch);
-            self.is_too_large_to_undo |= size.is_too_large_to_undo();
+            self.is_too_large_to_undo |= branch.is_too_large_to_undo;
             self.preview.children += 1;
             self.preview.znodes += branch.deletes.len() as u64;
             self.preview.bytes += branch.data_bytes as u64;
             if self.preview.samples.len() < MAX_SAMPLES {
                 self.preview.samples.push(path);
             }
-            if is_first_batch && !self.is_too_large_to_undo {
+            if self.first_deletes.len() < inverse::MAX_WRITES {
                 self.first_deletes.extend(branch.deletes);
             }
         }
@@ -194,7 +181,7 @@ impl Tally {
 }
 
 impl ZnodeService {
-    /// Counts what all batches would delete, and returns why one of them couldn't be undone. Only the first one's ACLs are read.
+    /// Counts what all batches would delete, and returns why one of them couldn't be undone. Only the first children's ACLs are read.
     pub(super) async fn preview_clear(
         &self,
         session: &Session,
@@ -206,7 +193,7 @@ impl ZnodeService {
             Err(_) => tally.preview.is_partial = true,
         }
         let no_undo =
-            if tally.is_too_large_to_undo { Some(NoUndo::TooLarge) } else { self.prepare_undo(session, &tally.first_deletes).await?.err() };
+            if tally.is_too_large_to_undo { Some(NoUndo::TooLarge) } else { self.preview_undo(session, &tally.first_deletes).await? };
         Ok((tally.preview, no_undo))
     }
 }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use menagerie_model::znodes::{
-    Acl, ZnodePath,
+    Acl, Stat, ZnodePath,
     change::{NoUndo, ZnodeMode},
 };
 use menagerie_zookeeper::{
@@ -11,13 +11,22 @@ use menagerie_zookeeper::{
     znodes::{Created, ReadError, StatResult, Write, quota},
 };
 
-use super::{super::join_within_bytes, ZnodeAccessError};
+use super::{
+    super::{join_limited, join_within_bytes},
+    ZnodeAccessError,
+};
 
-/// No undo is stored for a change with more writes than this, or more than `MAX_BYTES`.
+/// One undo holds this many writes, and `MAX_BYTES`.
 pub const MAX_WRITES: usize = 5_000;
 pub const MAX_BYTES: usize = 4 << 20;
 
+/// Returns whether a znode's data alone is more than an undo holds.
+pub const fn is_too_large(stat: &Stat) -> bool {
+    stat.data_length.unsigned_abs() as usize > MAX_BYTES
+}
+
 /// The undo step of each write.
+#[derive(Default)]
 pub struct Inverse(Vec<Step>);
 
 enum Step {
@@ -55,6 +64,34 @@ impl Inverse {
         }
         undo.reverse();
         if undo.is_empty() { None } else { serde_json::to_string(&undo).ok() }
+    }
+}
+
+/// Returns why one of these deletes couldn't be undone, even in a part of its own. Reads no data.
+pub(crate) async fn find_obstacle(session: &Session, deletes: &[Write]) -> Result<Option<NoUndo>, ZnodeAccessError> {
+    for deletes in deletes.chunks(MAX_WRITES) {
+        let paths: Vec<ZnodePath> = deletes.iter().map(|delete| delete.path().clone()).collect();
+        let mut checks = Vec::new();
+        for (path, result) in paths.iter().zip(session.stats(&paths).await?) {
+            match result {
+                StatResult::Stat(stat) if stat.is_ephemeral() => {}
+                StatResult::Stat(stat) if is_too_large(&stat) => return Ok(Some(NoUndo::TooLarge)),
+                StatResult::Stat(_) | StatResult::Denied => checks.push(check_acl(session, path)),
+                StatResult::NotFound => {}
+            }
+        }
+        match join_limited(checks).await {
+            Err(ReadError::NoAuth) => return Ok(Some(NoUndo::Unreadable)),
+            checked => drop(checked?),
+        }
+    }
+    Ok(None)
+}
+
+async fn check_acl(session: &Session, path: &ZnodePath) -> Result<(), ReadError> {
+    match read_unmasked_acl(session, path).await {
+        Err(ReadError::NoNode) => Ok(()),
+        acl => acl.map(drop),
     }
 }
 

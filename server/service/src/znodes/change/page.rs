@@ -96,7 +96,7 @@ impl ZnodeService {
         let mut clear = None;
         let mut no_undo = None;
         if action != ZnodeAction::Clear {
-            no_undo = self.prepare_undo(session, &placeholder_writes(action, &znodes)).await?.err();
+            no_undo = self.preview_undo(session, &placeholder_writes(action, &znodes)).await?;
         } else if let Ok(filter) = form.clear_filter() {
             let batch_size = form.batch_size().unwrap_or_else(|_| default_batch_size(&stat));
             let selection = Selection { parent: path, filter: &filter, newest: Some(stat.pzxid), batch_size, now: self.clock.now() };
@@ -182,7 +182,7 @@ fn placeholder_writes(action: ZnodeAction, znodes: &[WalkEntry]) -> Vec<Write> {
     }
 }
 
-/// Returns the size of the largest batch of plain children that can be undone.
+/// Returns the size of the largest batch of plain children that is one change.
 fn default_batch_size(parent: &Stat) -> u32 {
     parent.num_children.unsigned_abs().clamp(1, inverse::MAX_WRITES as u32)
 }

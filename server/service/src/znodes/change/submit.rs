@@ -69,7 +69,7 @@ impl ZnodeService {
         {
             return Err(blocked(secret.path(), ZnodeBlocker::SecretNeedsKey));
         }
-        let no_undo = self.check_size_and_undo(name, &session, &writes, &record).await?.err();
+        let no_undo = self.check_size_and_undo(name, &session, &writes, &record).await?.undo.err();
         let effect = Effect::Znodes(describe(selected, &writes, &record, |verb| cx.rights().paths(verb, name)));
         // An undo is the only change that takes no reason.
         let reason = record.undoes.map_or_else(|| record.reason.to_owned(), |number| format!("undo #{number}"));

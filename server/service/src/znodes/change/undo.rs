@@ -12,45 +12,112 @@ use menagerie_model::{
     error::AppError,
     znodes::{ZnodePath, change::ZnodeBlocker},
 };
+use menagerie_store::Undo;
 use menagerie_view::requests::page::Submitted;
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{StatResult, Write},
+    znodes::{Counter, StatResult, Write},
 };
 use serde_json::json;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
-use crate::znodes::ZnodeService;
+use crate::{
+    requests::admission::Admission,
+    znodes::{ZnodeService, counters::MAX_STEPS},
+};
 
 /// How far the leader's clock may be ahead of Menagerie's.
 const CLOCK_SKEW_MS: i64 = 1_000;
 
 impl ZnodeService {
     /// Restores the state before a completed change, or before the completed part of one.
+    ///
+    /// A delete in parts is undone as a whole, the last part first because it has the parents. A repeat continues an interrupted undo.
     pub async fn undo_znode_change(&self, cx: &RequestContext, name: &EnsembleName, number: i64) -> Result<Submitted<AppliedChange>> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let undo = self
-            .store
-            .find_undo(name, &self.ensembles().incarnation(&cx.rights(), name), number)
-            .await?
-            .ok_or_else(|| blocked(&ZnodePath::root(), ZnodeBlocker::NoUndoData))?;
-        cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
-        if undo.is_undone {
-            return Err(blocked(&undo.path, ZnodeBlocker::Superseded));
+        let parts = self.store.znode_change_parts(number).await?;
+        let is_in_parts = parts.len() > 1;
+        let mut result = Err(blocked(&ZnodePath::root(), ZnodeBlocker::NoUndoData));
+        let mut counters = Vec::new();
+        for part in parts {
+            let incarnation = self.ensembles().incarnation(&cx.rights(), name);
+            let Some(undo) = self.store.find_undo(name, &incarnation, part).await? else { break };
+            cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
+            let mut writes = self.parse_undo(part, &undo)?;
+            if is_in_parts {
+                self.refuse_request(cx, name, &undo.path).await?;
+                counters.extend(writes.iter_mut().filter_map(take_counter));
+            }
+            match Box::pin(self.undo_part(cx, name, part, &undo, writes)).await? {
+                PartUndo::Submitted(submitted @ Submitted::Requested(_)) => return Ok(submitted),
+                PartUndo::Submitted(Submitted::Started(applied)) => result = Ok(applied),
+                PartUndo::Nothing(blocker) if result.is_err() => result = Err(blocked(&undo.path, blocker)),
+                PartUndo::Nothing(_) => {}
+            }
         }
-        let completed_at = undo.completed_at.ok_or_else(|| blocked(&undo.path, ZnodeBlocker::NotCompleted))?;
+        let mut applied = result?;
+        // Each child that is created advances its parent's counter, so the counters follow the last part.
+        if !counters.is_empty() {
+            let session = self.require_session(cx, name, &applied.path).await?;
+            let mut budget = MAX_STEPS;
+            applied.counters_behind = self.advance_counters(name, &session, &counters, &mut budget).await;
+        }
+        Ok(Submitted::Started(applied))
+    }
+
+    /// Fails if an undo would have to wait as a request, which holds only one part.
+    async fn refuse_request(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
+        let decision = self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await?;
+        match self.requests().admit(cx, decision.as_ref()) {
+            Ok(Admission::Request) => Err(blocked(path, ZnodeBlocker::TooLargeToRequest)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns no writes if none were kept. In a part, that means that it deleted nothing that can come back.
+    fn parse_undo(&self, number: i64, undo: &Undo) -> Result<Vec<Write>> {
+        let Some(writes) = &undo.writes else { return Ok(Vec::new()) };
         // The parser's message could quote the data of a znode.
-        let parse = |writes| serde_json::from_str::<Vec<Write>>(writes).map_err(|_| "the writes that undo it are not understood");
-        let stored = undo.writes.as_deref().and_then(|writes| self.store.unreadable.check("znode_change", number, parse(writes)).ok());
-        let mut writes = stored.ok_or_else(|| blocked(&undo.path, ZnodeBlocker::NoUndoData))?;
+        let parsed = serde_json::from_str::<Vec<Write>>(writes).map_err(|_| "the writes that undo it are not understood");
+        self.store.unreadable.check("znode_change", number, parsed).map_err(|_| blocked(&undo.path, ZnodeBlocker::NoUndoData))
+    }
+
+    async fn undo_part(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        number: i64,
+        undo: &Undo,
+        mut writes: Vec<Write>,
+    ) -> Result<PartUndo> {
+        let completed_at = match undo.completed_at {
+            _ if undo.is_uncertain_delete => None,
+            _ if undo.is_undone => return Ok(PartUndo::Nothing(ZnodeBlocker::Superseded)),
+            None => return Ok(PartUndo::Nothing(ZnodeBlocker::NotCompleted)),
+            completed_at => completed_at,
+        };
+        if writes.is_empty() {
+            return Ok(PartUndo::Nothing(ZnodeBlocker::NoUndoData));
+        }
         for write in &writes {
             let (verb, path) = required_verb(write);
             cx.authorize_at(verb, name, &path)?;
         }
         self.status_of(name)?;
         let session = self.require_session(cx, name, &undo.path).await?;
-        let counters = check_unchanged(&session, &mut writes, completed_at).await.map_err(|error| error.into_error(name, &undo.path))?;
-        raise_counters(&mut writes, &undo.path, &counters);
+        let map_error = |error: ZnodeAccessError| error.into_error(name, &undo.path);
+        let mut counters = Vec::new();
+        if let Some(completed_at) = completed_at {
+            let current = check_unchanged(&session, &mut writes, completed_at).await.map_err(map_error)?;
+            raise_counters(&mut writes, &undo.path, &current);
+        } else {
+            // An interrupted undo may have created a parent without its counter.
+            counters.extend(writes.iter_mut().filter_map(take_counter));
+            writes = keep_missing(&session, writes).await.map_err(map_error)?;
+            if writes.is_empty() {
+                return Ok(PartUndo::Nothing(ZnodeBlocker::Exists));
+            }
+        }
         let details = json!({ "znode": undo.path, "undoes": number });
         let record = ChangeRecord {
             action: AuditAction::UndoZnodeChange,
@@ -58,12 +125,31 @@ impl ZnodeService {
             path: undo.path.clone(),
             details,
             undoes: Some(number),
-            counters: Vec::new(),
+            counters,
             needs_undo: false,
             clears: None,
         };
-        self.submit_writes(cx, name, &undo.path, session, writes, record).await.map_err(as_superseded)
+        self.submit_writes(cx, name, &undo.path, session, writes, record).await.map(PartUndo::Submitted).map_err(as_superseded)
     }
+}
+
+enum PartUndo {
+    Submitted(Submitted<AppliedChange>),
+    /// The part has nothing to undo, for this reason.
+    Nothing(ZnodeBlocker),
+}
+
+fn take_counter(write: &mut Write) -> Option<Counter> {
+    let Write::Create { path, sequence, .. } = write else { return None };
+    Some(Counter { next: sequence.take()?, parent: path.clone() })
+}
+
+/// Returns the writes whose znodes don't exist.
+async fn keep_missing(session: &Session, writes: Vec<Write>) -> Result<Vec<Write>, ZnodeAccessError> {
+    let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
+    session.sync().await?;
+    let results = session.stats(&paths).await?;
+    Ok(writes.into_iter().zip(results).filter(|(_, result)| *result == StatResult::NotFound).map(|(write, _)| write).collect())
 }
 
 /// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway. Returns their counters.

@@ -104,7 +104,7 @@ async fn plan_reports_whether_undo_is_available() {
     let hidden = "zk.create(root + '/hidden', acl=[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)])";
     fixture.kazoo(&[hidden, "for n in range(5): zk.create(f'{root}/large/{n}', bytes(900_000), makepath=True)"]).await;
     fixture.apply("create", json!({ "path": fixture.path("/small") })).await;
-    for (subpath, reason) in [("/small", Value::Null), ("/hidden", json!("unreadable")), ("/large", json!("too_large"))] {
+    for (subpath, reason) in [("/small", Value::Null), ("/hidden", json!("unreadable")), ("/large", Value::Null)] {
         assert_eq!(fixture.apply("delete?dryRun=true", json!({ "path": fixture.path(subpath) })).await["noUndo"], reason);
         let page = fixture.form("delete", subpath).await;
         assert_eq!([page.contains("You can undo this"), !page.contains("be undone.")], [reason.is_null(); 2], "{subpath}");

@@ -5,8 +5,8 @@ use tokio::time::timeout;
 use zookeeper_client::{Error, Stat};
 
 use super::{
-    MAX_TRANSACTION_BYTES, MAX_TRANSACTION_WRITES, PER_TRANSACTION_BYTES, PER_WRITE_BYTES, WRITE_TIMEOUT, Write, WriteError, convert,
-    write_transaction,
+    MAX_TRANSACTION_BYTES, MAX_TRANSACTION_WRITES, PER_TRANSACTION_BYTES, PER_WRITE_BYTES, ReadError, WRITE_TIMEOUT, Write, WriteError,
+    convert, map_error, write_transaction,
 };
 use crate::session::Session;
 
@@ -69,6 +69,13 @@ impl Session {
             }
         }
         Ok(())
+    }
+
+    /// Returns whether a child and everything below it are as these deletes expect them.
+    pub async fn is_branch_unchanged(&self, deletes: &[Write]) -> Result<bool, ReadError> {
+        let branches = [Branch { first_index: 0, deletes }];
+        let states = timeout(WRITE_TIMEOUT, self.compare_branches(&branches)).await.unwrap_or(Err(Error::Timeout));
+        Ok(states.map_err(map_error)? == [BranchState::Unchanged])
     }
 
     async fn compare_branches(&self, branches: &[Branch<'_>]) -> Result<Vec<BranchState>, Error> {

@@ -14,7 +14,7 @@ use menagerie_zookeeper::{
 };
 use regex::Regex;
 
-use super::super::{MAX_CHANGED_ZNODES, prepare::MAX_PATH_BYTES};
+use super::super::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES};
 
 /// The number of stats after which the search for the newest children gives way to the ensemble's own clients.
 const STATS_PER_ROUND: usize = 2_048;
@@ -149,6 +149,8 @@ pub struct Branch {
     pub deletes: Vec<Write>,
     pub path_bytes: usize,
     pub data_bytes: usize,
+    /// Whether one of its znodes has more data than an undo holds.
+    pub is_too_large_to_undo: bool,
 }
 
 impl Branch {
@@ -160,6 +162,7 @@ impl Branch {
         }
         self.path_bytes += znode.path.as_str().len();
         self.data_bytes += znode.bytes().len();
+        self.is_too_large_to_undo |= inverse::is_too_large(&znode.stat);
         self.deletes.push(Write::Delete { path: znode.path, version: znode.stat.version, czxid: Some(znode.stat.czxid) });
         Some(self)
     }
