@@ -15,7 +15,7 @@ use super::{
     },
     TargetArgs,
     run::fetch_stat,
-    submit::too_many_batches,
+    submit::{interrupted, too_many_batches},
 };
 
 /// Limit on consecutive batches that delete nothing because clients changed the znodes first. Only older servers repeat a batch.
@@ -145,6 +145,7 @@ async fn delete_batches(
                     Some(count) if has_started || count == 0 || args.has_filter() => {
                         Ok(Some(ChildrenCleared { skipped: passed + count, remaining: 0, ..totals }))
                     }
+                    _ if totals.deleted > 0 => Err(interrupted(failure, &format!("after {} children", totals.deleted))),
                     _ => Err(failure),
                 };
             }

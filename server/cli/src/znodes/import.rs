@@ -14,7 +14,7 @@ use super::{
         table,
     },
     ImportArgs,
-    submit::too_many_batches,
+    submit::{interrupted, too_many_batches},
 };
 
 const MAX_BATCH_BYTES: usize = 1_500_000;
@@ -60,6 +60,17 @@ impl<'a> Import<'a> {
 
     /// Queues a znode, and sends the batch if it is full. Parents must come first.
     pub async fn add(&mut self, mut znode: ZnodeRecord) -> Result<(), Failure> {
+        let bytes = self.prepare(&mut znode).map_err(|failure| self.with_progress(failure))?;
+        if self.batch.len() >= MAX_BATCH_ZNODES || self.batch_bytes + bytes > MAX_BATCH_BYTES {
+            self.send(&[]).await?;
+        }
+        self.batch_bytes += bytes;
+        self.batch.push(znode);
+        Ok(())
+    }
+
+    /// Gives a znode its target path, sets its counter aside, and returns its size in a request.
+    fn prepare(&mut self, znode: &mut ZnodeRecord) -> Result<usize, Failure> {
         if let Some(under) = &self.under {
             let source = parse_path("path", &znode.path)?;
             let root = self.root.get_or_insert_with(|| source.clone());
@@ -73,17 +84,12 @@ impl<'a> Import<'a> {
         if let Some(text) = znode.text.take_if(|text| text.len() > MAX_BATCH_BYTES) {
             znode.base64 = Some(STANDARD.encode(text));
         }
-        let bytes = serde_json::to_vec(&znode).map_err(|error| Failure::Failed(format!("could not encode a znode: {error}")))?.len();
+        let bytes = serde_json::to_vec(znode).map_err(|error| Failure::Failed(format!("could not encode a znode: {error}")))?.len();
         if bytes > MAX_DATA_BYTES / 3 * 4 + MAX_BATCH_BYTES / 2 {
             let path = &znode.path;
             return Err(Failure::Usage(format!("{path} has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one znode")));
         }
-        if self.batch.len() >= MAX_BATCH_ZNODES || self.batch_bytes + bytes > MAX_BATCH_BYTES {
-            self.send(&[]).await?;
-        }
-        self.batch_bytes += bytes;
-        self.batch.push(znode);
-        Ok(())
+        Ok(bytes)
     }
 
     /// Sends the last batch and the counters, and prints the totals. An import of a single batch can become a request.
@@ -130,7 +136,13 @@ impl<'a> Import<'a> {
         if self.options.dry_run {
             return self.client.post(&self.endpoint, &[("dryRun", "true")], body).await.map(Some);
         }
-        self.options.submit.post_batch(self.client, &self.endpoint, body).await
+        self.options.submit.post_batch(self.client, &self.endpoint, body).await.map_err(|failure| self.with_progress(failure))
+    }
+
+    /// Adds to a failure how many znodes were written before it.
+    pub fn with_progress(&self, failure: Failure) -> Failure {
+        let written = self.totals.created + self.totals.replaced;
+        if written == 0 || self.options.dry_run { failure } else { interrupted(failure, &format!("after {written} znodes")) }
     }
 
     fn show_progress(&self) {

@@ -122,7 +122,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let (znodes, total) = source::read(from, options.under.is_some())?;
             import.expected = total;
             for znode in znodes {
-                import.add(znode?).await?;
+                let znode = znode.map_err(|failure| import.with_progress(failure))?;
+                import.add(znode).await?;
             }
             import.finish(output).await
         }
@@ -133,7 +134,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let mut import = Import::new(client, to, options)?;
             let mut export = Export::start(client, ensemble, path).await?;
             export.shows_progress = false;
-            while let Some(znode) = export.next().await? {
+            while let Some(znode) = export.next().await.map_err(|failure| import.with_progress(failure))? {
                 import.add(znode).await?;
             }
             import.finish(output).await

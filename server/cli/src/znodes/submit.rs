@@ -3,6 +3,7 @@
 //! A command that sends several batches can't become a request, because each batch depends on the one before.
 
 use clap::Args;
+use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 
@@ -62,6 +63,26 @@ pub(super) fn too_many_batches(changed: u64, way_out: &str) -> Failure {
         "{progress}: this change has to wait for an approval, the end of a freeze or --at, and is too large for one request. \
          {way_out}, or ask an administrator to relax the policy meanwhile"
     ))
+}
+
+/// Adds to the failure of a later batch what the earlier ones have done, such as `after 1000 znodes`.
+pub(super) fn interrupted(failure: Failure, progress: &str) -> Failure {
+    let prefix = format!("stopped {progress}; run the command again to continue. The cause");
+    match failure {
+        Failure::Refused(mut problem) => {
+            problem.title = format!("{prefix}: {}", problem.title);
+            // Its detail says that nothing was changed, which is true only of the last batch.
+            if problem.kind == AppError::CannotRecord.key() {
+                problem.detail.clear();
+            }
+            Failure::Refused(problem)
+        }
+        Failure::Usage(text) => Failure::Usage(format!("{prefix}: {text}")),
+        Failure::Failed(text) => Failure::Failed(format!("{prefix}: {text}")),
+        Failure::Gateway(text) => Failure::Gateway(format!("{prefix}: {text}")),
+        Failure::Unreachable(text) => Failure::Unreachable(format!("{prefix}: {text}")),
+        other => other,
+    }
 }
 
 /// Some znode endpoints of older servers ignore unknown parameters, and would make a scheduled change at once.

@@ -48,3 +48,15 @@ async fn undo_of_delete_without_outcome_creates_what_is_missing() {
     let data = fixture.kazoo(&["result = [zk.get(f'{root}/t/{name}')[0].decode() for name in 'abc']"]).await;
     assert_eq!(data, json!(["theirs", "precious", "precious"]));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn interrupted_import_says_how_far_it_got() {
+    let fixture = Fixture::new("half-import").await;
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let lines: String = (0..1_100).map(|n| format!("{}\n", json!({ "path": fixture.path(&format!("/{n}")), "text": "" }))).collect();
+    std::fs::write(&file, lines).unwrap();
+    fixture.fail_audit_rows("new.action = 'import_znodes' and exists (select from audit_event where action = 'import_znodes')").await;
+    let (code, output) = fixture.command("import", &[file.path().to_str().unwrap(), "--reason", "x"]).await;
+    assert!(code == 1 && output.contains("after 1000 znodes") && !output.contains("Nothing was changed"), "{code} {output}");
+    assert_eq!(fixture.kazoo(&["result = len(zk.get_children(root))"]).await, 1_000);
+}
