@@ -253,7 +253,7 @@ pub struct TargetArgs {
     /// The reason, recorded in the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
-    /// The znode's name. Required if a client or an operator relies on the znode.
+    /// The znode's name. Required if a client or an operator relies on the znode, or if a copy or move would lose a sequence counter.
     #[arg(long, default_value = "")]
     pub confirm: String,
     /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left unchanged.

@@ -20,3 +20,6 @@ pub const MAX_ZNODES: u32 = 100_000;
 
 /// The maximum number of the newest children that a deletion can be told to keep. Each batch holds their names in memory.
 pub const MAX_KEPT_CHILDREN: u16 = 10_000;
+
+/// The maximum number of counter increments (steps) per request, across all parents. Each step costs two ZooKeeper operations.
+pub const MAX_COUNTER_STEPS: u32 = 200_000;

@@ -1,7 +1,10 @@
 //! Imports znodes in batches. Existing znodes are skipped, so an interrupted import can be run again.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znodes::{ZnodePath, change::MAX_DATA_BYTES};
+use menagerie_model::znodes::{
+    ZnodePath,
+    change::{MAX_COUNTER_STEPS, MAX_DATA_BYTES},
+};
 use menagerie_wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
 use serde_json::json;
 
@@ -111,15 +114,21 @@ impl<'a> Import<'a> {
             }
         };
         self.add_to_totals(imported);
-        for counters in std::mem::take(&mut self.counters).chunks(MAX_BATCH_COUNTERS) {
-            self.send(counters).await?;
+        let counters = std::mem::take(&mut self.counters);
+        let mut rest = counters.as_slice();
+        while !rest.is_empty() {
+            let batch;
+            (batch, rest) = rest.split_at(count_fitting(rest));
+            self.send(batch).await?;
         }
+        let behind = if self.options.dry_run { 0 } else { self.totals.counters_behind.len() };
         let mut json = json!(self.totals);
         // Each batch has its own audit number, so the totals have none.
         if let Some(fields) = json.as_object_mut() {
             fields.remove("number");
         }
-        show(output, &Reply { body: self.totals, json }, table::import_totals)
+        show(output, &Reply { body: self.totals, json }, table::import_totals).or_else(Failure::ignore_closed_output)?;
+        check_counters(behind)
     }
 
     async fn send(&mut self, counters: &[ZnodeCounter]) -> Result<(), Failure> {
@@ -178,6 +187,24 @@ impl<'a> Import<'a> {
         self.totals.counters_behind.extend(imported.counters_behind);
         self.show_progress();
     }
+}
+
+/// Returns how many of the first counters go into one request, in which they share a budget of steps.
+fn count_fitting(counters: &[ZnodeCounter]) -> usize {
+    let mut steps = 0;
+    let fitting = counters.iter().take(MAX_BATCH_COUNTERS).take_while(|counter| {
+        steps += u64::from(counter.sequence);
+        steps <= u64::from(MAX_COUNTER_STEPS)
+    });
+    fitting.count().max(1)
+}
+
+/// Fails if the sequence counters of any parents were not carried over.
+pub(super) fn check_counters(behind: usize) -> Result<(), Failure> {
+    if behind == 0 {
+        return Ok(());
+    }
+    Err(Failure::Failed(format!("the znodes were written, but {behind} of their sequence counters were reset")))
 }
 
 fn parse_path(field: &str, text: &str) -> Result<ZnodePath, Failure> {

@@ -26,7 +26,7 @@ use super::{
     clear::clear,
     export::Export,
     folder,
-    import::Import,
+    import::{Import, check_counters},
     source,
 };
 use crate::{progress, requests::Schedule};
@@ -268,8 +268,9 @@ async fn post_change(
     action: &str,
     body: &impl Serialize,
 ) -> Result<(), Failure> {
-    let applied = submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await?;
-    applied.map_or(Ok(()), |applied| show(output, &applied, table::change_result))
+    let Some(applied) = submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await? else { return Ok(()) };
+    show(output, &applied, table::change_result).or_else(Failure::ignore_closed_output)?;
+    check_counters(applied.body.counters_behind.len())
 }
 
 fn parse_amount(option: &str, input: Option<&str>) -> Result<Option<u64>, Failure> {

@@ -61,7 +61,7 @@ const MAX_CHANGED_ZNODES: usize = MAX_ZNODES as usize;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Confirmation<'a> {
     pub reason: &'a str,
-    /// The znode's name as the user typed it. Required to clear a znode, or to change one that a session or operator owns.
+    /// The znode's name as the user typed it. Required to clear a znode, to change one that a session or operator owns, or to lose a counter.
     pub typed_name: &'a str,
     pub expected: ObservedZxids,
     /// Whether the change is refused if no undo can be stored.
@@ -109,6 +109,12 @@ impl ZnodeService {
             .map_err(|error| error.into_error(name, change.path()))?;
         if !is_name_confirmed && let Some(by) = prepared.owner {
             return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
+        }
+        if !is_name_confirmed {
+            let lost = counters::lost_by_writes(&session, &prepared.writes).await.map_err(|error| error.into_error(name, change.path()))?;
+            if let Some((first, more)) = lost.split_first() {
+                return Err(blocked(first, ZnodeBlocker::LosesCounters { more: more.len() as u64 }));
+            }
         }
         // An export of the copy would reveal digests that an export of the source hides.
         if let ZnodeChange::Copy { path, .. } = change

@@ -3,7 +3,10 @@
 use std::collections::HashMap;
 
 use menagerie_core::error::LogError;
-use menagerie_model::{EnsembleName, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName,
+    znodes::{ZnodePath, change::MAX_COUNTER_STEPS},
+};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, WalkEntry, Write},
@@ -11,8 +14,7 @@ use menagerie_zookeeper::{
 
 use super::{ZnodeAccessError, ZnodeService};
 
-/// The maximum number of counter increments (steps) per request, across all parents. Each step costs two ZooKeeper operations.
-pub const MAX_STEPS: u32 = 200_000;
+pub const MAX_STEPS: u32 = MAX_COUNTER_STEPS;
 /// The size of a transaction that advances a counter.
 const TRANSACTION_BYTES: usize = 100_000;
 
@@ -52,6 +54,13 @@ pub(crate) async fn missing_after(session: &Session, counters: &[Counter], write
     }
     let missing = counters.iter().zip(session.missing_steps(counters).await?);
     Ok(missing.map(|(counter, steps)| steps.saturating_sub(children.get(&counter.parent).copied().unwrap_or(0))).collect())
+}
+
+/// Returns the parents among these writes whose counters won't be carried over.
+pub(crate) async fn lost_by_writes(session: &Session, writes: &[Write]) -> Result<Vec<ZnodePath>, ZnodeAccessError> {
+    let counters: Vec<Counter> = from_writes(writes).collect();
+    let missing = missing_after(session, &counters, writes).await?;
+    Ok(over_budget(counters.iter().map(|counter| &counter.parent).zip(missing)))
 }
 
 impl ZnodeService {

@@ -10,6 +10,7 @@ mod editor;
 mod explorer;
 mod files;
 mod large_deletes;
+mod many_counters;
 mod null_data;
 mod raw_data;
 mod reasons;

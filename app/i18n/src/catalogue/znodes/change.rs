@@ -465,6 +465,16 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
                 ),
             },
         ),
+        ZnodeBlocker::LosesCounters { more } => {
+            let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
+            (
+                message,
+                message!(
+                    "{advice} To lose these sequence counters, type the source's name.",
+                    "{advice}如确要放弃这些顺序计数器，请输入源节点的名称。"
+                ),
+            )
+        }
         ZnodeBlocker::CountersBehind { more } => {
             let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
             (message!("The change was made. {message}", "修改已完成。{message}"), advice)

@@ -90,6 +90,10 @@ pub enum ZnodeBlocker {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         denied: Option<AclPermission>,
     },
+    /// The user must confirm by typing the name, because the sequence counters of this parent and `more` others would start again.
+    LosesCounters {
+        more: u64,
+    },
     /// The change was made, but the sequence counters of this parent and `more` others weren't carried over.
     CountersBehind {
         more: u64,

@@ -164,7 +164,7 @@ pub fn confirmations(page: &ZnodeChangePage) -> AnyView {
     let action = page.action;
     let subtree = if matches!(action, ZnodeAction::Acl | ZnodeAction::Delete) { page.subtree.as_ref() } else { None };
     let recursive = subtree.map(|subtree| view! { <RecursiveCheckbox action count=subtree.count checked=form.recursive/> });
-    let name_field = (owner.is_some() || action == ZnodeAction::Clear)
+    let name_field = (owner.is_some() || action == ZnodeAction::Clear || !page.counters_behind.is_empty())
         .then(|| view! { <Field name="typed" label=(text.confirm_name)(path.name()) value=form.confirmation.clone()/> });
     let lockout = page.locks_out.then(|| {
         view! { <label class="check"><input type="checkbox" name="lockout" value="yes" checked=form.lockout/><span>{text.accept_lockout}</span></label> }
