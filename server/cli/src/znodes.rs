@@ -71,6 +71,9 @@ pub enum ZnodeCommand {
         /// the actual count.
         #[arg(long)]
         all: Option<u64>,
+        /// Set the ACL without asking, even if it may leave Menagerie without READ or ADMIN.
+        #[arg(long)]
+        allow_lockout: bool,
     },
     /// Replace a znode's data with --text, --file or --null.
     Set {
@@ -127,6 +130,9 @@ pub enum ZnodeCommand {
         /// Show what would be deleted, and whether that could be undone.
         #[arg(long)]
         dry_run: bool,
+        /// Delete without asking, even if that can't be undone.
+        #[arg(long)]
+        without_undo: bool,
     },
     /// Delete the children of a znode in batches, however many there are. Give its name with --confirm.
     ///

@@ -14,7 +14,7 @@ use super::{
         table::{self, or_dash},
     },
     TargetArgs,
-    run::fetch_stat,
+    run::{confirm_undo, fetch_stat},
     submit::{interrupted, too_many_batches},
 };
 
@@ -49,6 +49,9 @@ pub struct ClearArgs {
     /// Show how many children match, their size, the first of them, and whether their deletion could be undone.
     #[arg(long)]
     dry_run: bool,
+    /// Delete without asking, even if that can't be undone.
+    #[arg(long)]
+    without_undo: bool,
 }
 
 impl ClearArgs {
@@ -98,11 +101,10 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, args: &ClearArgs) 
             return show(output, &plan, |plan| table::deletion_plan(plan) + &limit);
         }
         progress::note(&(table::deletion_summary(&plan.body) + &limit));
-        // Scripts from before the filters don't expect a refusal.
-        body.needs_undo = args.has_filter() && plan.body.no_undo.is_none();
+        body.needs_undo = confirm_undo(&plan.body, args.without_undo)?;
         expected = plan.body.to_clear.filter(|preview| !preview.partial).map(|preview| preview.children);
     } else {
-        progress::note("a batch can be undone only if it has at most 5,000 znodes and 4 MB; --dry-run tells");
+        body.needs_undo = !args.without_undo;
     }
     let Some(totals) = delete_batches(client, output, args, &endpoint, body, expected).await? else { return Ok(()) };
     let ChildrenCleared { deleted, skipped, remaining, .. } = totals;

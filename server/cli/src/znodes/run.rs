@@ -8,7 +8,7 @@ use std::{
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::kubernetes::quantity::Quantity;
+use menagerie_model::{kubernetes::quantity::Quantity, znodes::change::NoUndo};
 use menagerie_wire::{
     CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, Restore, SetZnodeAcl, SetZnodeQuota, Stat, UndoZnodeChange, WriteZnode, Znode,
     ZnodeChangeResult,
@@ -60,9 +60,9 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             post_change(client, output, &target.ensemble, &target.submit, "create", &body).await
         }
         ZnodeCommand::Set { target, data, version } => set(client, output, target, data, *version).await,
-        ZnodeCommand::Acl { target, entries, version, all } => {
+        ZnodeCommand::Acl { target, entries, version, all, allow_lockout } => {
             let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
-            warn_of_lockout(client, target, entries).await?;
+            confirm_lockout(client, target, entries, *allow_lockout).await?;
             let body = SetZnodeAcl {
                 path: target.path.clone(),
                 czxid: target.czxid.clone().unwrap_or_default(),
@@ -96,7 +96,9 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             post_change(client, output, &target.ensemble, &target.submit, "move", &copy_body(target, to)).await
         }
         ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
-        ZnodeCommand::Delete { target, all, newest, .. } => delete(client, output, target, *all, newest.as_deref()).await,
+        ZnodeCommand::Delete { target, all, newest, without_undo, .. } => {
+            delete(client, output, target, *all, newest.as_deref(), *without_undo).await
+        }
         ZnodeCommand::Clear(args) => clear(client, output, args).await,
         ZnodeCommand::Changes { ensemble, path } => {
             let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
@@ -185,8 +187,15 @@ async fn plan_deletion(client: &ApiClient, target: &TargetArgs) -> Result<Reply<
     client.post(&ensemble_path(&target.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
 }
 
-/// Deletes a znode or subtree. Prompts first if the deletion can't be undone; otherwise requires the server to keep an undo.
-async fn delete(client: &ApiClient, output: Output, target: &TargetArgs, all: Option<u64>, newest: Option<&str>) -> Result<(), Failure> {
+/// Deletes a znode or subtree. Needs a confirmation if the deletion can't be undone; otherwise requires the server to keep an undo.
+async fn delete(
+    client: &ApiClient,
+    output: Output,
+    target: &TargetArgs,
+    all: Option<u64>,
+    newest: Option<&str>,
+    without_undo: bool,
+) -> Result<(), Failure> {
     let plan = plan_deletion(client, target).await?;
     let subtree = plan.body.below.as_ref();
     let newest = newest.or(subtree.and_then(|subtree| subtree.newest.as_deref()));
@@ -200,17 +209,21 @@ async fn delete(client: &ApiClient, output: Output, target: &TargetArgs, all: Op
         ..DeleteZnode::default()
     };
     if subtree.map_or(1, |subtree| subtree.count) == all.unwrap_or(1) {
-        match &plan.body.no_undo {
-            // An older server rejects this field, which is safer than a deletion that it may be unable to undo.
-            None => body.needs_undo = true,
-            Some(reason) => warn_and_confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "nothing was deleted")?,
-        }
+        body.needs_undo = confirm_undo(&plan.body, without_undo)?;
     }
     post_change(client, output, &target.ensemble, &target.submit, "delete", &body).await
 }
 
-/// Prompts for confirmation if the ACL may lock Menagerie out.
-async fn warn_of_lockout(client: &ApiClient, target: &TargetArgs, entries: &[String]) -> Result<(), Failure> {
+/// Returns whether the server must keep an undo. A deletion whose plan has none needs a confirmation.
+pub(super) fn confirm_undo(plan: &ZnodeChangeResult, without_undo: bool) -> Result<bool, Failure> {
+    let Some(reason) = &plan.no_undo else { return Ok(!without_undo) };
+    // Such a znode would end with its session anyway, and its name is a confirmation already.
+    let is_confirmed = without_undo || reason == NoUndo::Ephemeral.key();
+    confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), is_confirmed, "--without-undo")?;
+    Ok(false)
+}
+
+async fn confirm_lockout(client: &ApiClient, target: &TargetArgs, entries: &[String], is_allowed: bool) -> Result<(), Failure> {
     let endpoint = ensemble_path(&target.ensemble, &["znode", "acl"])?;
     let body = SetZnodeAcl { path: target.path.clone(), acl: entries.to_vec(), ..SetZnodeAcl::default() };
     let plan: ZnodeChangeResult = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
@@ -218,14 +231,18 @@ async fn warn_of_lockout(client: &ApiClient, target: &TargetArgs, entries: &[Str
         return Ok(());
     }
     let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", target.path);
-    warn_and_confirm(&warning, "the ACL was not changed")
+    confirm(&warning, is_allowed, "--allow-lockout")
 }
 
-/// Prints a warning and prompts for confirmation. Skips the prompt without a terminal, so that scripts continue.
-fn warn_and_confirm(warning: &str, if_declined: &str) -> Result<(), Failure> {
+/// Prints a warning, and asks unless `flag` has confirmed it. Without a terminal, nobody can answer.
+fn confirm(warning: &str, is_confirmed: bool, flag: &str) -> Result<(), Failure> {
     progress::note(&format!("warning: {warning}"));
-    if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
+    if is_confirmed {
         return Ok(());
+    }
+    let refusal = Failure::Blocked(format!("nothing was changed. To go ahead anyway, add {flag}"));
+    if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
+        return Err(refusal);
     }
     let mut answer = String::new();
     let prompt = || {
@@ -233,7 +250,7 @@ fn warn_and_confirm(warning: &str, if_declined: &str) -> Result<(), Failure> {
         std::io::stdin().read_line(&mut answer)
     };
     progress::suspend(prompt).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
-    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Blocked(if_declined.into())) }
+    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(refusal) }
 }
 
 /// Returns the given version, or else `field` of the znode's current stat.

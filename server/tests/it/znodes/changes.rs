@@ -14,6 +14,7 @@ mod many_counters;
 mod null_data;
 mod raw_data;
 mod reasons;
+mod scripts;
 mod state_machine;
 mod trees;
 mod undo;

@@ -39,7 +39,7 @@ async fn lockout_warning_appears_despite_unreadable_child() {
     assert!(page.contains("Save ACL"), "{page}");
     let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
     let path = fixture.path("/a");
-    let arguments = ["znodes", "acl", ensemble, &path, restricted_acl, "--reason", "x", "2>&1"];
+    let arguments = ["znodes", "acl", ensemble, &path, restricted_acl, "--allow-lockout", "--reason", "x", "2>&1"];
     let (code, output) = Shell::new(&fixture.server.url, &fixture.editor.secret).run_piped(&arguments, "cat").await;
     assert!(code == 0 && output.contains("may lock Menagerie out"), "{code} {output}");
 }
