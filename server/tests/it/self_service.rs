@@ -5,6 +5,7 @@ mod policy_rules;
 
 mod account_control;
 mod apply;
+mod apply_race;
 mod clusters;
 mod command_output;
 mod onboarding;

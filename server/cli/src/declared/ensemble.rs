@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use menagerie_model::actions::ActionKind;
+use menagerie_model::{actions::ActionKind, error::AppError};
 use menagerie_wire::{
     self as wire, ChangeRequest, Operation, OperationRow, Plan, PodTemplate, RequestPreview, Settings,
     declared::{Ensemble, Pods},
@@ -24,6 +24,7 @@ use crate::{
 
 /// How long the status that a replica reports may take to show the result of an operation.
 const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
+const MAX_REPLANS: u32 = 5;
 
 /// A step that has passed its dry run.
 struct Checked {
@@ -73,6 +74,7 @@ async fn check_matching_fields(client: &ApiClient, declared: &Ensemble, current:
 /// Starts the next step or, with `--wait`, runs them all. No action runs twice, even if the ensemble never comes to match.
 pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
     let mut done = Vec::new();
+    let mut replans = 0;
     let mut settled_at = Instant::now();
     loop {
         let current = observe(cx.client, declared).await?;
@@ -96,6 +98,11 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
             continue;
         }
         match start(cx, declared, step, checked?).await {
+            // An earlier entry's operation can change the plan, as by creating the namespace.
+            Err(Failure::Refused(problem)) if problem.kind == AppError::PlanOutdated.key() && replans < MAX_REPLANS => {
+                replans += 1;
+                continue;
+            }
             Err(Failure::Requested(_)) => return Ok(Outcome::Requested),
             result => ignore_closed_output(result)?,
         }
