@@ -6,6 +6,7 @@ pub mod plan;
 pub mod pod_template;
 mod security;
 pub mod settings;
+mod takeover;
 
 subject! {
     /// The use cases of planning the actions on an ensemble.

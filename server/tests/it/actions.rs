@@ -5,4 +5,5 @@ mod create_checks;
 mod expand_volumes;
 mod helm_release;
 mod nodes;
+mod takeover;
 mod writes;

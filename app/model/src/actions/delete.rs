@@ -16,4 +16,17 @@ pub enum DeleteFact {
     /// The data should be retained, but deleting this object deletes the volumes.
     #[serde(rename = "VolumesNotKept")]
     VolumesNotRetained { object: String },
+    /// How the ensemble runs, for the one that takes over its volumes.
+    LastRun(Box<LastRun>),
+}
+
+/// The version and the sizes with which an ensemble ran until its deletion. Each value is written as in the forms, and `None` if unknown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LastRun {
+    pub version: String,
+    pub cpu: Option<String>,
+    pub memory: Option<String>,
+    pub heap_mb: Option<String>,
+    /// Also `None` if `jute.maxbuffer` wasn't set.
+    pub max_buffer: Option<String>,
 }

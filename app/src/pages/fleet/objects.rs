@@ -72,8 +72,8 @@ fn Body(page: ObjectsPage, refetch: Callback<()>) -> impl IntoView {
 
 fn retained_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
     let text = &messages().objects;
-    let RetainedRow { retained, can_reuse, can_remove } = row;
-    let form = CreateForm {
+    let RetainedRow { retained, last_run, can_reuse, can_remove } = row;
+    let mut form = CreateForm {
         driver: if retained.by_operator { DriverKind::Pravega.key().into() } else { DriverKind::StatefulSet.key().into() },
         cluster: retained.ensemble.cluster.clone(),
         namespace: retained.ensemble.namespace.clone(),
@@ -83,6 +83,12 @@ fn retained_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
         reuse_volumes: true,
         ..CreateForm::default()
     };
+    if let Some(last) = last_run {
+        form.version = last.version;
+        form.cpu = last.cpu.unwrap_or(form.cpu);
+        form.memory = last.memory.unwrap_or(form.memory);
+        form.heap_mb = last.heap_mb.unwrap_or(form.heap_mb);
+    }
     let reuse = can_reuse.then(|| view! { <a class="btn s" href=routes::create(&form).to_string()>{text.reuse}</a> });
     let remove = routes::object(&retained.ensemble, ObjectAction::Remove).to_string();
     let remove = can_remove.then(|| view! { <a class="btn s" href=remove>{(text.action_label)(ObjectAction::Remove)}</a> });

@@ -1,6 +1,10 @@
 //! ZooKeeper objects that belong to no listed ensemble.
 
-use menagerie_model::{EnsembleName, Timestamp, actions::create::RetainedVolumes, self_service::policy::PolicyDecision};
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    actions::{create::RetainedVolumes, delete::LastRun},
+    self_service::policy::PolicyDecision,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::fleet::object_action::ObjectAction;
@@ -23,6 +27,9 @@ pub struct ObjectsPage {
 pub struct RetainedRow {
     #[serde(rename = "kept")]
     pub retained: RetainedVolumes,
+    /// `None` unless Menagerie deleted the ensemble.
+    #[serde(default)]
+    pub last_run: Option<LastRun>,
     /// Whether the viewer can create an ensemble that reuses the volumes.
     pub can_reuse: bool,
     pub can_remove: bool,

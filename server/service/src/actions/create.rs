@@ -207,8 +207,9 @@ impl ActionService {
         errors
     }
 
-    pub(crate) async fn plan_create(&self, cx: &RequestContext, name: EnsembleName, spec: CreateSpec) -> Result<Plan> {
+    pub(crate) async fn plan_create(&self, cx: &RequestContext, name: EnsembleName, mut spec: CreateSpec) -> Result<Plan> {
         self.authorize_intent(cx, &name, &Intent::Create(Box::new(spec.clone())))?;
+        let takeover_guards = Box::pin(self.check_takeover(&name, &mut spec)).await;
         let cluster = self.cluster(&name.cluster)?;
         let mut options = cluster.offer();
         if spec.package.is_some() {
@@ -242,7 +243,7 @@ impl ActionService {
         // The API server rejects every dry run in a namespace that doesn't exist yet.
         let can_dry_run = context.namespace_exists;
         let mut plan = create::plan(name, spec.clone(), context);
-        for guard in check_new_settings(&spec) {
+        for guard in check_new_settings(&spec).into_iter().chain(takeover_guards) {
             plan.add_guard(guard);
         }
         if let Some(source) = spec.security.certificate_source()

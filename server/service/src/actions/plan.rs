@@ -57,6 +57,7 @@ impl ActionService {
         self.self_service().apply_policies(&mut plan).await?;
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan, inputs).await;
+            Box::pin(self.add_last_run(cx, &mut plan)).await;
             self.dry_run(&mut plan).await?;
         }
         if plan.verdict != PlanVerdict::Blocked {
@@ -188,7 +189,7 @@ impl ActionService {
         }
     }
 
-    fn plan_context<'a>(
+    pub(super) fn plan_context<'a>(
         &self,
         status: &'a EnsembleStatus,
         observed: &'a ObservedEnsemble,

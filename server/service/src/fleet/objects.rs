@@ -9,12 +9,17 @@ use menagerie_core::{
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Permission, Verb,
-    actions::{ActionKind, create::RetainedVolumes},
+    actions::{
+        ActionKind,
+        create::RetainedVolumes,
+        delete::{DeleteFact, LastRun},
+    },
     audit::AuditAction,
     ensemble::driver::ScalingMethod,
     error::AppError,
     form_field::{Field, FieldError},
-    operations::OperationState,
+    operations::{Operation, OperationState},
+    plan::GuardFact,
     requests::direct_change::{Claim, Effect},
 };
 use menagerie_view::{
@@ -36,6 +41,20 @@ use crate::{
 
 const DELETE_SECRET: Permission = Permission::new("delete", "", "secrets");
 
+fn roles_at(deletion: &Operation) -> Option<(u16, u16)> {
+    let members = &deletion.plan.now;
+    // Without a quorum, the voters in the plan may be a guess from the replicas.
+    let is_certain = deletion.row.state == OperationState::Succeeded && members.has_quorum();
+    is_certain.then_some((members.voters.len() as u16, members.observers.len() as u16))
+}
+
+fn run_at(deletion: Operation) -> Option<LastRun> {
+    deletion.plan.guards.into_iter().find_map(|guard| match guard.fact {
+        GuardFact::Delete(DeleteFact::LastRun(last_run)) => Some(*last_run),
+        _ => None,
+    })
+}
+
 impl FleetService {
     /// Adds the backups of deleted ensembles to [`Self::list_objects`], unless Postgres fails.
     pub async fn get_objects_page(&self, cx: &RequestContext) -> ObjectsPage {
@@ -54,15 +73,18 @@ impl FleetService {
             .iter()
             .flat_map(|cluster| cluster.retained_volumes())
             .filter(|retained| rights.may(Verb::View, &retained.ensemble));
-        let mut retained: Vec<RetainedVolumes> = retained.collect();
-        for retained in &mut retained {
-            retained.last_size = self.last_size(retained).await;
+        let retained: Vec<RetainedVolumes> = retained.collect();
+        let mut rows = Vec::new();
+        for mut retained in retained {
+            let deletion = self.last_deletion(&retained).await;
+            retained.last_size = deletion.as_ref().and_then(roles_at).map(|(voters, _)| voters);
+            rows.push(RetainedRow {
+                can_reuse: retained.members().is_some() && rights.may(Verb::Create, &retained.ensemble),
+                can_remove: rights.may(required_verb(ObjectAction::Remove), &retained.ensemble),
+                last_run: deletion.and_then(run_at),
+                retained,
+            });
         }
-        let retained = retained.into_iter().map(|retained| RetainedRow {
-            can_reuse: retained.members().is_some() && rights.may(Verb::Create, &retained.ensemble),
-            can_remove: rights.may(required_verb(ObjectAction::Remove), &retained.ensemble),
-            retained,
-        });
         let hidden =
             self.clusters.iter().flat_map(|cluster| cluster.hidden_stateful_sets()).filter(|set| rights.may(Verb::View, &set.name));
         let hidden = hidden.map(|set| HiddenRow {
@@ -71,25 +93,25 @@ impl FleetService {
             image: set.image,
             is_labelled: set.is_opted_out,
         });
-        ObjectsPage { retained: retained.collect(), hidden: hidden.collect(), store: None, now: self.clock.now() }
+        ObjectsPage { retained: rows, hidden: hidden.collect(), store: None, now: self.clock.now() }
     }
 
-    /// Reads the number of voters from the deletion that left these volumes. `None` if that isn't the name's last operation,
-    /// or can't be read.
-    async fn last_size(&self, retained: &RetainedVolumes) -> Option<u16> {
-        self.last_roles(retained).await.map(|(voters, _)| voters)
-    }
-
-    /// Like [`Self::last_size`], with the number of observers.
+    /// Returns the numbers of voters and observers at the deletion that left these volumes.
     pub(crate) async fn last_roles(&self, retained: &RetainedVolumes) -> Option<(u16, u16)> {
+        roles_at(&self.last_deletion(retained).await?)
+    }
+
+    pub(crate) async fn last_run(&self, retained: &RetainedVolumes) -> Option<LastRun> {
+        run_at(self.last_deletion(retained).await?)
+    }
+
+    /// Reads the deletion that left these volumes. `None` if that isn't the name's last operation, or can't be read.
+    async fn last_deletion(&self, retained: &RetainedVolumes) -> Option<Operation> {
         let last = self.store.recent_operations(&retained.ensemble, 1).await.ok_or_warn("could not read the last operation")?.pop()?;
         if last.action != ActionKind::Delete || retained.created_at.is_some_and(|created_at| created_at > last.requested_at) {
             return None;
         }
-        let deletion = self.store.find_operation(&last.id).await.ok_or_warn("could not read the last operation")??;
-        // Without a quorum, the voters in the plan may be a guess from the replicas.
-        let is_certain = last.state == OperationState::Succeeded && deletion.plan.now.has_quorum();
-        is_certain.then_some((deletion.plan.now.voters.len() as u16, deletion.plan.now.observers.len() as u16))
+        self.store.find_operation(&last.id).await.ok_or_warn("could not read the last operation")?
     }
 
     /// Lists the objects that an action would change.

@@ -28,6 +28,7 @@ pub fn guard(fact: &DeleteFact) -> String {
         DeleteFact::ChrootsLost { objects } => {
             message!("Znodes of other programs are lost: {}.", "其他程序的 znode 将丢失：{}。", list(objects))
         }
+        DeleteFact::LastRun(last) => message!("The data is from ZooKeeper {}.", "数据来自 ZooKeeper {}。", last.version),
         DeleteFact::VolumesRetained { claims } => message!("{} will be kept.", "将保留 {}。", count::volumes(claims.len() as u64)),
         DeleteFact::VolumesNotRetained { object } => message!("{object} takes its volumes with it.", "{object} 会连同卷一起删除。"),
     }
@@ -37,6 +38,9 @@ pub fn guard_note(fact: &DeleteFact) -> Option<String> {
     Some(match fact {
         DeleteFact::SeveralObjects { .. } => {
             message!("Delete them with kubectl, then their volumes.", "Menagerie 一次只删除一个对象。请用 kubectl 删除它们，然后再删除卷。")
+        }
+        DeleteFact::LastRun(_) => {
+            message!("A new ensemble on these volumes can't run an older minor release.", "重用这些卷的新集群不能运行更旧的次要版本。")
         }
         DeleteFact::VolumesDeleted { claims } => message!("All data is lost: {}.", "所有数据都会丢失：{}。", claims.join(COMMA)),
         DeleteFact::VolumesRetained { claims } => plural!(
