@@ -26,7 +26,7 @@ use menagerie_core::{
 };
 use menagerie_integrations::archive::{Archive, Content};
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleName, EnsembleStatus, MemberState, Timestamp, Verb,
     access::{Rights, Scope},
     backups::{Backup, BackupBlocker, BackupState, Restore},
     error::AppError,
@@ -130,21 +130,28 @@ impl BackupService {
         Ok(())
     }
 
-    /// Returns the serving ensembles that have no backup for the current period.
+    /// Returns the reachable ensembles that have no backup for the current period.
     pub fn due_backups(&self) -> Vec<EnsembleName> {
         let cache = self.backups.cache.latest.borrow().clone();
         let now = self.clock.now();
-        // A retry in the same period would only hit the limit again.
-        let hit_limit = |name: &EnsembleName| {
-            let failed =
-                cache.get(name).and_then(|latest| latest.failed.as_ref()).filter(|failed| failed.at.ms() >= self.period_start(name, now));
-            failed.is_some_and(|failed| failed.is_over_limit)
-        };
         let is_due = |name: &EnsembleName| {
             self.is_backed_up(name) && cache.get(name).and_then(|latest| latest.period) < Some(self.period_start(name, now))
         };
-        let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
-        serving.map(|status| status.name.clone()).filter(|name| is_due(name) && !hit_limit(name)).collect()
+        let statuses = self.state.statuses.statuses();
+        statuses.iter().filter(|status| is_due(&status.name) && self.is_reachable(status)).map(|status| status.name.clone()).collect()
+    }
+
+    /// Returns whether a session can be expected. Polls don't tell: a tenant has no members, and some members answer only sessions.
+    fn is_reachable(&self, status: &EnsembleStatus) -> bool {
+        let name = match &status.tenant {
+            Some(tenant) if tenant.stage != TenantStage::Ready => return false,
+            Some(tenant) => &tenant.host,
+            None => &status.name,
+        };
+        let addresses = self.state.observed(name).and_then(|observed| observed.addresses.clone());
+        addresses.is_some_and(|addresses| !addresses.accepted_at.is_empty())
+            // A read-only member is cut off, so its data may be old.
+            || self.znodes().connectable_members(name).iter().any(|member| member.state != MemberState::ReadOnly)
     }
 
     /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps periods ordered when their length changes.

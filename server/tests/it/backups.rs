@@ -1,6 +1,8 @@
 //! Tests of backups and restores.
 
 mod archive;
+mod every_kind;
+mod fixture;
 mod past_znodes;
 mod portable;
 mod restored_files;

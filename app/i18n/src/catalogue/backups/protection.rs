@@ -19,7 +19,10 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
         Protection::Off => [text!("No", "否"), text!("No new backups are made.", "不会创建新的备份。")],
         Protection::Waiting => [
             text!("Not yet", "尚未"),
-            text!("The first backup starts within a minute while a member serves.", "只要有成员在服务，首次备份会在一分钟内开始。"),
+            text!(
+                "The first backup starts within a minute once Menagerie can connect.",
+                "Menagerie 能够连接后，首次备份会在一分钟内开始。"
+            ),
         ],
         Protection::Failing => {
             [text!("At risk", "有风险"), text!("The last backup has failed. Its row says why.", "最近一次备份失败，原因见其所在行。")]
