@@ -6,4 +6,5 @@ mod fixture;
 mod past_znodes;
 mod portable;
 mod restored_files;
+mod retries;
 mod stored;

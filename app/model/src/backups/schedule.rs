@@ -2,10 +2,16 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::timestamp::{HOUR, MINUTE};
+
 /// The longest interval that can be set for one ensemble: 30 days.
 pub const MAX_EVERY_HOURS: u16 = 720;
 /// The highest retention that can be set for one ensemble, unless it or the default keeps more. A week of hourly backups fits.
 pub const MAX_KEEP: u16 = 200;
+/// How long after its failure a scheduled backup is tried again.
+pub const RETRY_DELAY_MS: i64 = 2 * MINUTE;
+/// The same for one that exceeded `backup.max_mib` or `backup.max_minutes`. It will likely do so again, and loads the ensemble meanwhile.
+pub const RETRY_DELAY_AFTER_LIMIT_MS: i64 = HOUR;
 
 /// An interval and a retention. Neither is zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

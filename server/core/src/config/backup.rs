@@ -31,9 +31,9 @@ pub struct BackupConfig {
     pub every_hours: u16,
     /// Number of backups retained per ensemble.
     pub keep: u16,
-    /// A backup that takes longer fails, and is not repeated until the next is due.
+    /// A backup that takes longer fails, and is tried again after an hour.
     pub max_minutes: u16,
-    /// Maximum compressed size. A larger backup fails.
+    /// Maximum compressed size. A larger backup fails, and is tried again after an hour.
     pub max_mib: u32,
     /// The scopes that always get portable backups: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub ensembles: Vec<Scope>,

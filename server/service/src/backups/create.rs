@@ -15,7 +15,10 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Verb,
     audit::AuditAction,
-    backups::{Backup, BackupBlocker, BackupState},
+    backups::{
+        Backup, BackupBlocker, BackupState,
+        schedule::{RETRY_DELAY_AFTER_LIMIT_MS, RETRY_DELAY_MS},
+    },
 };
 use menagerie_store::{AuditIntent, AuditOutcome, BackupClaim};
 use tokio::time::Instant;
@@ -24,10 +27,7 @@ use tracing::{info, warn};
 use super::{BackupService, archive_key, blocked, file::RecordReader, retention, state_after};
 use crate::{Services, znodes::Export};
 
-/// The interval between progress reports. After `STALE_AFTER_MS` without one, another replica starts the backup again. A failed backup is
-/// retried after the same delay.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
-const STALE_AFTER_MS: i64 = 600_000;
 
 impl BackupService {
     /// Runs the scheduled backup, unless another replica has claimed it.
@@ -79,7 +79,7 @@ impl BackupService {
             let at = self.clock.now().floor_to_second();
             let claim = BackupClaim { name: name.clone(), uid: uid.clone(), slot_ms: at.ms(), at };
             let is_free = self.store.backups(name).await?.iter().all(|backup| backup.at != at);
-            if is_free && self.store.begin_backup(&claim, at.plus_ms(-STALE_AFTER_MS)).await? {
+            if is_free && self.store.begin_backup(&claim, at.plus_ms(-RETRY_DELAY_MS)).await? {
                 break claim;
             }
             tokio::time::sleep(Duration::from_secs(1)).await;
@@ -92,8 +92,9 @@ impl BackupService {
     /// file.
     async fn claim_backup(&self, claim: &BackupClaim) -> Result<bool> {
         let conflicts = |backup: &Backup| backup.state == BackupState::Running || backup.at == claim.at;
-        let is_free = !self.store.backups(&claim.name).await?.iter().any(conflicts);
-        Ok(is_free && self.store.begin_backup(claim, claim.at.plus_ms(-STALE_AFTER_MS)).await?)
+        let backups = self.store.backups(&claim.name).await?;
+        let delay_ms = if backups.first().is_some_and(|last| last.is_over_limit) { RETRY_DELAY_AFTER_LIMIT_MS } else { RETRY_DELAY_MS };
+        Ok(!backups.iter().any(conflicts) && self.store.begin_backup(claim, claim.at.plus_ms(-delay_ms)).await?)
     }
 
     async fn create_backup(&self, claim: &BackupClaim) -> Result<()> {

@@ -2,7 +2,10 @@
 
 use menagerie_model::{
     EnsembleName, Timestamp, Uid, Zxid,
-    backups::exact::{BackupCause, Contents, ExactBackup, Ownership},
+    backups::{
+        exact::{BackupCause, Contents, ExactBackup, Ownership},
+        schedule::{RETRY_DELAY_AFTER_LIMIT_MS, RETRY_DELAY_MS},
+    },
 };
 use serde_json::json;
 
@@ -14,8 +17,8 @@ const MAX_NAME_CHARS: usize = 253;
 impl Store {
     /// Records the start of a backup, and returns whether this replica may make it. Only one runs per ensemble.
     ///
-    /// With `unless_since`, there must be no finished one from that time on, and no recent failure. A failure counts for ten minutes,
-    /// or ten times as long as the attempt took.
+    /// With `unless_since`, there must be no finished one from that time on, and no failure whose retry isn't due yet.
+    /// The error of one that exceeded a limit names that limit's key.
     pub async fn begin_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup, unless_since: Option<Timestamp>) -> Result<bool> {
         let (cause, origin) = split_cause(backup.cause);
         let query = sqlx::query!(
@@ -25,7 +28,7 @@ impl Store {
              where $8::timestamptz is null or not exists (
                  select from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $5 and cause <> 'restore'
                  and (state = 'done' and began_at >= $8 and (cause = 'gap') = ($6 = 'gap')
-                     or state = 'failed' and alive_at + greatest(interval '10 minutes', (alive_at - began_at) * 10) > $4))
+                     or state = 'failed' and alive_at > case when error like '%(backup.max%' then $11::timestamptz else $12 end))
              on conflict do nothing",
             name.cluster,
             name.namespace,
@@ -37,6 +40,8 @@ impl Store {
             unless_since.map(Timestamp::to_datetime),
             origin,
             backup.assigned_uid.as_deref(),
+            backup.at.plus_ms(-RETRY_DELAY_AFTER_LIMIT_MS).to_datetime(),
+            backup.at.plus_ms(-RETRY_DELAY_MS).to_datetime(),
         );
         Ok(run_query("begin an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
