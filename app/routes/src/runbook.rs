@@ -40,6 +40,7 @@ pub enum Runbook {
     LoadJump,
     Unserved,
     Tenant,
+    BackupOverdue,
 }
 
 impl Runbook {
@@ -64,6 +65,7 @@ impl Runbook {
             Self::Clock => "runbooks/deadlines.md#a-clock-differs",
             Self::Unreachable => "runbooks/unreachable.md",
             Self::MenagerieDown => "runbooks/menagerie-down.md",
+            Self::BackupOverdue => "runbooks/backup-overdue.md",
             Self::Risks => "runbooks/risks.md",
             Self::Tenant => "teams/tenants.md#findings",
             Self::Operator => "runbooks/operator-problem.md",
@@ -109,6 +111,7 @@ impl Runbook {
             Rule::Quota => Self::Quota,
             Rule::ClientsRefused => Self::ClientsRefused,
             Rule::Growth => Self::Growth,
+            Rule::BackupOverdue => Self::BackupOverdue,
             Rule::Database => Self::MenagerieDown,
         }
     }

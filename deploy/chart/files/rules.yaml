@@ -122,6 +122,11 @@ groups:
         for: 300s
         labels: {severity: warning}
         annotations: {"description":"Do: open the ensemble, whose finding has the evidence and the next step.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Heap full soon"}
+      - alert: ZooKeeperBackupOverdue
+        expr: 'max by (cluster, namespace, ensemble) (menagerie_ensemble_backup_overdue)'
+        for: 1800s
+        labels: {severity: warning}
+        annotations: {"description":"Do: open the Backups tab, which says why the last backup failed. If none was tried, check that Menagerie can connect.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Backup overdue"}
       - alert: MenagerieClusterSilent
         expr: 'max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) (menagerie_cluster_ready) == 0'
         for: 60s

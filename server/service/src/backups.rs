@@ -11,6 +11,7 @@ mod earlier;
 mod exact;
 mod file;
 mod mode;
+mod overdue;
 mod replaced;
 mod restore;
 mod retention;
@@ -18,7 +19,13 @@ mod schedule;
 mod slots;
 mod snapshot;
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::HashMap,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+};
 
 use menagerie_core::{
     context::RequestContext,
@@ -85,6 +92,8 @@ pub struct Download {
 /// A cache of each ensemble's latest backups and schedule.
 #[derive(Default)]
 pub struct BackupCache {
+    /// Whether a refresh has succeeded. Until then, a missing backup is unknown.
+    is_loaded: AtomicBool,
     latest: watch::Sender<Arc<HashMap<EnsembleName, LatestBackups>>>,
     schedules: watch::Sender<schedule::Schedules>,
     modes: watch::Sender<Arc<BackupModes>>,
@@ -127,6 +136,7 @@ impl BackupService {
             }
         }
         self.backups.cache.latest.send_replace(Arc::new(cache));
+        self.backups.cache.is_loaded.store(true, Ordering::Release);
         Ok(())
     }
 

@@ -126,6 +126,7 @@ const fn rule(rule: Rule) -> &'static str {
         Rule::Quota => text!("Quota used", "配额用量"),
         Rule::ClientsRefused => text!("Clients refused", "客户端被拒绝"),
         Rule::Growth => text!("Heap full soon", "堆内存即将占满"),
+        Rule::BackupOverdue => text!("Backup overdue", "备份逾期"),
         Rule::ClusterSilent => text!("Kubernetes API unreachable", "无法连接 Kubernetes API"),
         Rule::Network => text!("No connection to the pods", "无法连接 Pod"),
         Rule::Database => text!("No connection to Postgres", "无法连接 Postgres"),
@@ -178,6 +179,10 @@ const fn advice(rule: Rule) -> &'static str {
         Rule::ClientsRefused | Rule::Growth => {
             text!("open the ensemble, whose finding has the evidence and the next step.", "打开集群页面，其中的问题列出了证据和下一步。")
         }
+        Rule::BackupOverdue => text!(
+            "open the Backups tab, which says why the last backup failed. If none was tried, check that Menagerie can connect.",
+            "打开“备份”页查看上次备份失败的原因。若从未尝试备份，请检查 Menagerie 能否连接。"
+        ),
         Rule::ClusterSilent => {
             text!(
                 "check the API server and Menagerie's credentials. Known members are still polled where their pods have a route.",

@@ -2,7 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::timestamp::{HOUR, MINUTE};
+use crate::{
+    Timestamp,
+    timestamp::{HOUR, MINUTE},
+};
 
 /// The longest interval that can be set for one ensemble: 30 days.
 pub const MAX_EVERY_HOURS: u16 = 720;
@@ -12,6 +15,8 @@ pub const MAX_KEEP: u16 = 200;
 pub const RETRY_DELAY_MS: i64 = 2 * MINUTE;
 /// The same for one that exceeded `backup.max_mib` or `backup.max_minutes`. It will likely do so again, and loads the ensemble meanwhile.
 pub const RETRY_DELAY_AFTER_LIMIT_MS: i64 = HOUR;
+/// How long a due backup may be queued and running before it counts as overdue.
+const GRACE_MS: i64 = 2 * HOUR;
 
 /// An interval and a retention. Neither is zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +26,11 @@ pub struct BackupSchedule {
 }
 
 impl BackupSchedule {
+    /// Returns the earliest time of a backup whose successor isn't overdue at `now`.
+    pub fn recent_since(self, now: Timestamp) -> Timestamp {
+        now.plus_ms(-i64::from(self.every_hours) * HOUR - GRACE_MS)
+    }
+
     /// Returns a schedule that backs up as often as either, and reaches as far back as either.
     ///
     /// It may exceed [`MAX_KEEP`], because a cap would delete backups that one of the two keeps.

@@ -102,6 +102,7 @@ fn group_title(rule: Rule) -> &'static str {
         | Rule::Counter
         | Rule::Quota
         | Rule::Growth => forecasts,
+        Rule::BackupOverdue => availability,
         _ if rule.is_health_rule() => availability,
         _ if rule.is_ensemble_rule() => load,
         _ => own,

@@ -3,13 +3,9 @@
 use menagerie_model::{
     Timestamp,
     backups::{BackupState, exact::Ownership},
-    timestamp::HOUR,
 };
 
 use super::page::BackupsPage;
-
-/// How long a due backup may be queued and running before it counts as overdue.
-const GRACE_MS: i64 = 2 * HOUR;
 
 /// Whether an ensemble is protected. Only `Protected` means yes, and it requires a recent, complete backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +35,7 @@ struct Attempt<'a> {
 impl BackupsPage {
     pub fn protection(&self) -> Protection {
         let (Some(coverage), Some(schedule)) = (&self.coverage, self.schedule) else { return Protection::Off };
-        let due_since = self.read_at.plus_ms(-i64::from(schedule.effective().every_hours) * HOUR - GRACE_MS);
+        let due_since = schedule.effective().recent_since(self.read_at);
         let newest = self.newest_own_backup();
         let is_recent_and_whole = |attempt: Attempt<'_>| *attempt.state == BackupState::Done && attempt.is_whole && attempt.at >= due_since;
         let failed = self.own_attempts().filter(|attempt| attempt.state.failure_reason().is_some()).map(|attempt| attempt.at).max();
@@ -96,6 +92,7 @@ mod tests {
             mode::{BackupMode, Coverage},
             schedule::BackupSchedule,
         },
+        timestamp::HOUR,
     };
 
     use super::{Protection::*, *};

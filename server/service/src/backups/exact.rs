@@ -197,7 +197,7 @@ impl BackupService {
         AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details))
     }
 
-    fn newest_exact_backup(&self, uid: &Uid) -> Option<(Timestamp, Option<Timestamp>)> {
+    pub(super) fn newest_exact_backup(&self, uid: &Uid) -> Option<(Timestamp, Option<Timestamp>)> {
         self.backups.cache.exact.newest.borrow().get(uid).copied()
     }
 

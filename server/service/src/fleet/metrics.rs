@@ -19,6 +19,7 @@ impl FleetService {
                 open_operations,
                 last_backups: self.backups().last_backups(),
                 last_exact_backups: self.backups().last_exact_backups(),
+                overdue_backups: self.backups().overdue_backups(),
                 unreadable_rows: self.store.unreadable.counts(),
             },
             self.clock.now(),

@@ -36,6 +36,7 @@ fn expression(rule: Rule) -> String {
         (Rule::MemberDown, _) => format!("{} and {not_serving}", verdict("degraded")),
         (Rule::Degraded, _) => format!("{} unless {not_serving}", verdict("degraded")),
         (Rule::Unreachable, _) => format!("{} unless on (cluster) ({unreachable} or {network})", verdict("unknown")),
+        (Rule::BackupOverdue, _) => return format!("max by ({ENSEMBLE_LABELS}) (menagerie_ensemble_backup_overdue)"),
         (Rule::ClusterSilent, _) => unreachable.into(),
         (Rule::Network, _) => format!("({network}) unless ({unreachable})"),
         _ => "max(menagerie_can_record) == 0".into(),

@@ -18,6 +18,7 @@ pub struct Snapshot {
     /// The last backup of each ensemble.
     pub last_backups: Vec<LastBackup>,
     pub last_exact_backups: Vec<LastExactBackup>,
+    pub overdue_backups: Vec<EnsembleName>,
     /// The number of stored rows that this process could not read, by table.
     pub unreadable_rows: Vec<(&'static str, usize)>,
 }
@@ -55,6 +56,7 @@ pub(super) struct StateGauges {
     open_operations: Gauges<0>,
     backup_timestamp: Gauges<3>,
     backup_complete: Gauges<3>,
+    backup_overdue: Gauges<3>,
     exact_backup_timestamp: Gauges<3>,
     rehearsal_timestamp: Gauges<3>,
     logs_shipped_timestamp: Gauges<3>,
@@ -81,6 +83,8 @@ impl StateGauges {
             "0 if ACLs excluded znodes or digests from the last backup.",
             self.backup_complete.clone(),
         );
+        let help = "1 while an ensemble lacks a backup or shipped logs that it should have by now.";
+        registry.register("ensemble_backup_overdue", help, self.backup_overdue.clone());
         let help = "When the last scheduled or requested exact backup of an ensemble began, in seconds since 1970; 0 if there is none.";
         registry.register("ensemble_exact_backup_timestamp_seconds", help, self.exact_backup_timestamp.clone());
         let help = "Until when an ensemble's transaction logs are shipped, in seconds since 1970; 0 during a gap.";
@@ -101,6 +105,7 @@ impl StateGauges {
         self.open_operations.clear();
         self.backup_timestamp.clear();
         self.backup_complete.clear();
+        self.backup_overdue.clear();
         self.exact_backup_timestamp.clear();
         self.logs_shipped_timestamp.clear();
         self.rehearsal_timestamp.clear();
@@ -116,6 +121,9 @@ impl StateGauges {
             if backup.ships_logs {
                 self.logs_shipped_timestamp.get_or_create(&labels).set(backup.shipped_until.map_or(0, |at| at.ms() / 1000));
             }
+        }
+        for name in &snapshot.overdue_backups {
+            self.backup_overdue.get_or_create(&ensemble_labels(name)).set(1);
         }
         for backup in &snapshot.last_backups {
             self.backup_timestamp.get_or_create(&ensemble_labels(&backup.ensemble)).set(backup.complete_at.map_or(0, |at| at.ms() / 1000));

@@ -85,6 +85,7 @@ fn snapshot() -> Snapshot {
             is_complete: true,
             complete_at: Some(Timestamp::from_ms(1_795_442_537_250)),
         }],
+        overdue_backups: vec![EnsembleName::new("alpha", "prod", "orders")],
         unreadable_rows: vec![("timeline", 2)],
     }
 }

@@ -35,7 +35,11 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         let has_cluster_alert = with_cluster_alert.contains(&status.name.cluster);
         let evaluations = rules().map(|rule| {
             let settings = rule.effective_settings(&thresholds, &scope, observed.as_ref().map_or(&no_labels, |observed| &observed.labels));
-            (rule, settings, evaluate_ensemble(rule, settings, status, has_cluster_alert, now.wall))
+            let evaluation = match rule {
+                Rule::BackupOverdue => services.backups().is_backup_overdue(status).map_or(Evaluation::Undecided, Evaluation::from_bool),
+                _ => evaluate_ensemble(rule, settings, status, has_cluster_alert, now.wall),
+            };
+            (rule, settings, evaluation)
         });
         tracker.update(&scope, evaluations, now);
     }

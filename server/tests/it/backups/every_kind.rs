@@ -123,3 +123,49 @@ async fn scheduled_backup_reaches_every_kind_of_ensemble() {
         assert!(backup.contains(r#"{"path":"/order","text":"paid""#), "{name}: {backup}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn overdue_backup_raises_an_alert_for_every_kind_of_ensemble() {
+    let mut all = EveryKind::start(false).await;
+    all.names.sort();
+    let fixture = &all.fixture;
+    let (status, threshold) = fixture.admin.post("/alert-thresholds", &json!({"scope": "*", "rule": "backup_overdue", "seconds": 1})).await;
+    assert_eq!(status, 201, "{threshold}");
+    let overdue = async || {
+        let alerts = crate::support::alerts::items(&fixture.admin, "/alerts").await;
+        let alerts = alerts.iter().filter(|alert| alert["rule"] == "backup_overdue");
+        let mut scopes: Vec<String> = alerts.map(|alert| alert["scope"].as_str().unwrap().to_owned()).collect();
+        scopes.sort();
+        scopes
+    };
+    wait_until("ensembles without any backup have an alert", 120, async || overdue().await == all.names).await;
+
+    std::fs::remove_file(fixture.store()).unwrap();
+    for name in &all.names {
+        fixture.back_up(name).await;
+    }
+    wait_until("the alerts resolve", 120, async || overdue().await.is_empty()).await;
+
+    std::fs::rename(fixture.store(), fixture.folder.path().join("moved")).unwrap();
+    std::fs::write(fixture.store(), "no folder").unwrap();
+    let has_aged = async || {
+        fixture.execute("update backup set began_at = began_at - interval '27 hours' where began_at > now() - interval '1 hour'").await;
+        overdue().await == all.names
+    };
+    wait_until("ensembles with an old backup have an alert", 120, has_aged).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn incomplete_backup_does_not_stand_in_for_an_overdue_complete_one() {
+    let fixture = Fixture::start(|_| {}).await;
+    let backups = fixture.server.app.services.backups();
+    fixture.back_up(SOURCE).await;
+    let hide = ["zk.create(root, acl=[make_digest_acl('app', 'sesame', all=True)])"];
+    kazoo(&fixture.machine.connect_string(), "/app", &hide).await;
+    fixture.back_up(SOURCE).await;
+    backups.refresh_backups().await.unwrap();
+    wait_until("no backup is overdue", 60, async || backups.overdue_backups().is_empty()).await;
+
+    fixture.execute("update backup set began_at = began_at - interval '27 hours' where denied = 0").await;
+    wait_until("the complete backup is overdue", 60, async || backups.overdue_backups() == [EnsembleName::by_address("vm", "zk")]).await;
+}
