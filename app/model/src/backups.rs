@@ -18,7 +18,7 @@ pub struct Backup {
     pub at: Timestamp,
     pub state: BackupState,
     pub znodes: u64,
-    /// The file size.
+    /// The size of the file as it is downloaded.
     pub bytes: u64,
     /// Number of subtrees skipped because an ACL denied access.
     pub denied: u64,
@@ -29,6 +29,9 @@ pub struct Backup {
     /// Whether the backup failed because it exceeded the configured size or time limit.
     #[serde(skip)]
     pub is_over_limit: bool,
+    /// Whether the stored file is encrypted.
+    #[serde(skip)]
+    pub is_encrypted: bool,
     /// `None` for backups created by older releases.
     #[serde(skip)]
     pub ensemble_uid: Option<Uid>,
@@ -46,6 +49,7 @@ impl Backup {
             hidden_digests: 0,
             precedes_drop: false,
             is_over_limit: false,
+            is_encrypted: false,
             ensemble_uid: None,
         }
     }

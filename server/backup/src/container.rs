@@ -92,7 +92,7 @@ impl<W: Write> Writer<W> {
     pub fn finish(mut self) -> io::Result<()> {
         let checksums = std::mem::take(&mut self.checksums);
         self.append(CHECKSUMS, checksums.len() as u64, checksums.as_bytes())?;
-        self.archive.into_inner()?.finish()?.finish()
+        self.archive.into_inner()?.finish()?.finish().map(drop)
     }
 
     fn append(&mut self, path: &str, bytes: u64, content: impl Read) -> io::Result<()> {

@@ -84,9 +84,14 @@ impl<W: Write> Encryptor<W> {
         Ok(Self { target, key: Some(key), chunk: Vec::with_capacity(CHUNK_BYTES + TAG_BYTES) })
     }
 
-    pub fn finish(mut self) -> io::Result<()> {
+    pub const fn get_mut(&mut self) -> &mut W {
+        &mut self.target
+    }
+
+    pub fn finish(mut self) -> io::Result<W> {
         self.seal(true)?;
-        self.target.flush()
+        self.target.flush()?;
+        Ok(self.target)
     }
 
     fn seal(&mut self, is_last: bool) -> io::Result<()> {
@@ -124,21 +129,47 @@ pub fn decrypt<'a>(mut source: impl Read + 'a, keys: &Keys) -> Result<(Box<dyn R
     if start != MAGIC {
         return Ok((Box::new(Cursor::new(start).chain(source)), false));
     }
-    let mut header = [0; SALT_BYTES + KEY_ID_BYTES];
-    source.read_exact(&mut header)?;
-    let (salt, id) = header.split_at(SALT_BYTES);
-    for secret in &keys.0 {
-        let key = FileKey::derive(secret, salt)?;
-        if key.id == id {
-            return Ok((Box::new(Decryptor { source, key, chunk: Cursor::default(), has_ended: false }), true));
+    start.resize(ChunkDecryptor::HEADER_BYTES, 0);
+    source.read_exact(&mut start[MAGIC.len()..])?;
+    let chunks = ChunkDecryptor::new(&start, keys)?;
+    Ok((Box::new(Decryptor { source, chunks, chunk: Cursor::default(), has_ended: false }), true))
+}
+
+/// Decrypts a file whose chunks the caller reads, which needn't block a thread.
+pub struct ChunkDecryptor(FileKey);
+
+impl ChunkDecryptor {
+    pub const HEADER_BYTES: usize = MAGIC.len() + SALT_BYTES + KEY_ID_BYTES;
+    /// The stored size of each chunk but the last.
+    pub const CHUNK_BYTES: usize = CHUNK_BYTES + TAG_BYTES;
+
+    /// Chooses the key for the file that begins with `header`.
+    pub fn new(header: &[u8], keys: &Keys) -> Result<Self, Error> {
+        let fields = header.strip_prefix(MAGIC).and_then(|rest| rest.split_at_checked(SALT_BYTES));
+        let (salt, id) = fields.ok_or_else(|| io::Error::other("the file isn't encrypted"))?;
+        for secret in &keys.0 {
+            let key = FileKey::derive(secret, salt)?;
+            if key.id == id {
+                return Ok(Self(key));
+            }
         }
+        Err(Error::UnknownKey)
     }
-    Err(Error::UnknownKey)
+
+    /// Decrypts the next chunk in place, and returns whether it was the last.
+    pub fn decrypt(&mut self, chunk: &mut Vec<u8>) -> io::Result<bool> {
+        let is_last = chunk.len() < Self::CHUNK_BYTES;
+        let nonce = self.0.next_nonce(is_last);
+        let plain = self.0.key.open_in_place(nonce, Aad::empty(), chunk);
+        let length = plain.map_err(|_| io::Error::other("the encrypted file is damaged or cut off"))?.len();
+        chunk.truncate(length);
+        Ok(is_last)
+    }
 }
 
 struct Decryptor<R> {
     source: R,
-    key: FileKey,
+    chunks: ChunkDecryptor,
     chunk: Cursor<Vec<u8>>,
     has_ended: bool,
 }
@@ -148,13 +179,9 @@ impl<R: Read> Read for Decryptor<R> {
         if self.chunk.position() == self.chunk.get_ref().len() as u64 && !self.has_ended {
             let mut chunk = std::mem::take(&mut self.chunk).into_inner();
             chunk.clear();
-            let is_last = self.source.by_ref().take((CHUNK_BYTES + TAG_BYTES) as u64).read_to_end(&mut chunk)? < CHUNK_BYTES + TAG_BYTES;
-            let nonce = self.key.next_nonce(is_last);
-            let plain = self.key.key.open_in_place(nonce, Aad::empty(), &mut chunk);
-            let length = plain.map_err(|_| io::Error::other("the encrypted file is damaged or cut off"))?.len();
-            chunk.truncate(length);
+            self.source.by_ref().take(ChunkDecryptor::CHUNK_BYTES as u64).read_to_end(&mut chunk)?;
+            self.has_ended = self.chunks.decrypt(&mut chunk)?;
             self.chunk = Cursor::new(chunk);
-            self.has_ended = is_last;
         }
         self.chunk.read(buffer)
     }

@@ -2,7 +2,7 @@
 //!
 //! [`write_backup`] and [`write_segment`] copy from a member's [`Volume`]. A [`Point`] reads a backup and its segments up to a chosen
 //! moment: it verifies them, walks their tree, or writes it as a snapshot for a server.
-//! A [`WriteTree`] counts the writes in segments, or in the [`LogSpan`] of a member.
+//! A [`WriteTree`] counts the writes in segments, or in the [`LogSpan`] of a member. Portable backups share the [`Encryptor`].
 //!
 //! The crate does blocking I/O through the readers and writers that it is given. It knows neither Kubernetes nor where files are stored.
 //!
@@ -31,7 +31,7 @@ mod writes;
 
 pub use container::{Manifest, read_manifest};
 pub use copy::{Copied, LogPosition, last_write, write_backup, write_segment};
-pub use encryption::Keys;
+pub use encryption::{ChunkDecryptor, Encryptor, Keys, decrypt};
 pub use error::Error;
 pub use folder::Folder;
 pub use idle::has_only_sessions;

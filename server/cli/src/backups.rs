@@ -1,5 +1,6 @@
 //! `menagerie backups`: exact backups.
 
+mod decrypt;
 mod rehearsals;
 mod stored;
 mod unpack;
@@ -120,6 +121,8 @@ pub enum Backups {
     },
     /// Turn a backup's file into ZooKeeper's own files. Needs no server and no database.
     Unpack(unpack::UnpackArgs),
+    /// Decrypt a file of the store, such as a portable backup to import. Needs no server and no database.
+    Decrypt(decrypt::DecryptArgs),
 }
 
 impl Backups {
@@ -174,6 +177,7 @@ impl Backups {
                 print(&format!("Deleted the upload of {at}"))
             }
             Self::Unpack(args) => unpack::run(args),
+            Self::Decrypt(args) => decrypt::run(args),
         }
     }
 }

@@ -8,6 +8,7 @@ mod check;
 mod choose;
 mod create;
 mod earlier;
+mod encryption;
 mod exact;
 mod file;
 mod mode;
@@ -265,11 +266,11 @@ impl BackupService {
         Ok(())
     }
 
-    /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty.
+    /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty. It is decrypted, because callers lack the key.
     pub async fn download_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
         self.authorize_reading(cx, name)?;
         let backup = self.find_backup(cx, name, at).await?;
-        let content = self.backup_content(name, backup.at).await?;
+        let content = self.backup_content(name, &backup).await?;
         Ok(Download { name: format!("{}-{}", name.name, Backup::file_name(backup.at)), bytes: Some(backup.bytes), content })
     }
 
@@ -279,8 +280,8 @@ impl BackupService {
         self.visible_backups(cx, name).await?.into_iter().find(is_requested).ok_or_else(|| blocked(BackupBlocker::NoBackup))
     }
 
-    async fn backup_content(&self, name: &EnsembleName, at: Timestamp) -> Result<Content<'static>> {
-        self.archive()?.get(&archive_key(name, at)).await.map_err(file::unreadable)
+    async fn backup_content(&self, name: &EnsembleName, backup: &Backup) -> Result<Content<'static>> {
+        self.open_file(&archive_key(name, backup), backup.is_encrypted).await
     }
 
     /// Returns the storage for backup files, or an error if backups are disabled.
@@ -314,8 +315,12 @@ impl BackupService {
 }
 
 /// Returns the key of a backup's file in the archive.
-fn archive_key(name: &EnsembleName, at: Timestamp) -> String {
-    format!("{name}/{}", Backup::file_name(at))
+fn archive_key(name: &EnsembleName, backup: &Backup) -> String {
+    format!("{name}/{}{}", Backup::file_name(backup.at), key_suffix(backup.is_encrypted))
+}
+
+const fn key_suffix(is_encrypted: bool) -> &'static str {
+    if is_encrypted { ".enc" } else { "" }
 }
 
 fn blocked(blocker: BackupBlocker) -> Error {

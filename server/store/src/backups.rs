@@ -66,7 +66,7 @@ impl Store {
         let reason = backup.state.failure_reason().map(|reason| sanitize_text(reason, 300));
         let query = sqlx::query!(
             "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12,
-                 is_over_limit = $13, is_checked = true
+                 is_over_limit = $13, is_encrypted = $14, is_checked = true
              where cluster = $1 and namespace = $2 and ensemble = $3 and span = $4 and began_at = $5 and state = 'running'",
             claim.name.cluster,
             claim.name.namespace,
@@ -81,6 +81,7 @@ impl Store {
             reason,
             backup.hidden_digests.cast_signed(),
             backup.is_over_limit,
+            backup.is_encrypted,
         );
         Ok(run_query("save a backup's progress", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -90,7 +91,7 @@ impl Store {
         let rows = sqlx::query_as!(
             Row,
             "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid,
-                is_over_limit
+                is_over_limit, is_encrypted
              from backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
             name.cluster,
             name.namespace,
@@ -106,7 +107,7 @@ impl Store {
             Row,
             "select distinct on (cluster, namespace, ensemble, state, denied + hidden_digests = 0)
                 cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid,
-                is_over_limit
+                is_over_limit, is_encrypted
              from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0, began_at desc"
         );
         let mut rows = run_query("read the newest backups", rows.fetch_all(&self.pool)).await?;
@@ -201,6 +202,7 @@ struct Row {
     hidden_digests: i64,
     precedes_drop: bool,
     is_over_limit: bool,
+    is_encrypted: bool,
     why: Option<String>,
     ensemble_uid: Option<String>,
 }
@@ -218,6 +220,7 @@ impl Row {
             hidden_digests,
             precedes_drop: self.precedes_drop,
             is_over_limit: self.is_over_limit,
+            is_encrypted: self.is_encrypted,
             ensemble_uid: self.ensemble_uid.clone().map(Uid::from),
         })
     }

@@ -1,6 +1,7 @@
 //! Tests of backups and restores.
 
 mod archive;
+mod encrypted;
 mod every_kind;
 mod fixture;
 mod past_znodes;

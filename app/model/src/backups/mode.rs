@@ -63,8 +63,6 @@ pub struct Coverage {
     pub may_read_files: Option<bool>,
     /// Whether it is a tenant or outside Kubernetes, so that no role would give access to its files.
     pub lacks_pods: bool,
-    /// Whether a key encrypts backups. Portable ones can't be encrypted, so Menagerie then never chooses them.
-    pub is_encrypted: bool,
 }
 
 impl Coverage {
@@ -77,17 +75,15 @@ impl Coverage {
         self.configured.logs || self.requested() == Some(BackupMode::Continuous)
     }
 
-    /// Returns whether missing exact backups should raise an alert: they are on, have stopped for lack of a permission, or are the only
-    /// kind that is possible.
+    /// Returns whether missing exact backups should raise an alert: they are on, or have stopped for lack of a permission.
     pub fn expects_exact(&self, has_made_one: bool) -> bool {
-        let kinds = self.kinds();
-        kinds.exact || (self.requested().is_some() && (has_made_one || !kinds.portable))
+        self.kinds().exact || (self.requested().is_some() && has_made_one)
     }
 
     pub fn kinds(&self) -> BackupKinds {
         let is_requested = self.requested().is_some();
         let exact = self.configured.exact || (is_requested && self.may_read_files == Some(true));
-        let portable = self.configured.portable || (is_requested && !exact && !self.is_encrypted);
+        let portable = self.configured.portable || (is_requested && !exact);
         BackupKinds { portable, exact, logs: exact && self.wants_logs() }
     }
 }
@@ -103,15 +99,14 @@ mod tests {
 
     #[test]
     fn exact_backups_are_chosen_where_files_can_be_read() {
-        for (own, may_read_files, is_encrypted, expected) in [
-            (None, Some(true), false, [false, false, false]),
-            (Some(Scheduled), Some(true), false, [false, true, false]),
-            (Some(Continuous), Some(true), true, [false, true, true]),
-            (Some(Continuous), Some(false), false, [true, false, false]),
-            (Some(Scheduled), None, false, [true, false, false]),
-            (Some(Scheduled), Some(false), true, [false, false, false]),
+        for (own, may_read_files, expected) in [
+            (None, Some(true), [false, false, false]),
+            (Some(Scheduled), Some(true), [false, true, false]),
+            (Some(Continuous), Some(true), [false, true, true]),
+            (Some(Continuous), Some(false), [true, false, false]),
+            (Some(Scheduled), None, [true, false, false]),
         ] {
-            let coverage = Coverage { has_storage: true, own, may_read_files, is_encrypted, ..Coverage::default() };
+            let coverage = Coverage { has_storage: true, own, may_read_files, ..Coverage::default() };
             assert_eq!(kinds(&coverage), expected, "{coverage:?}");
         }
     }
@@ -120,7 +115,6 @@ mod tests {
     fn exact_backups_stay_expected_when_the_permission_is_lost() {
         let lost = Coverage { has_storage: true, own: Some(Scheduled), may_read_files: Some(false), ..Coverage::default() };
         assert_eq!([true, false].map(|has_made_one| lost.expects_exact(has_made_one)), [true, false]);
-        assert!(Coverage { is_encrypted: true, ..lost.clone() }.expects_exact(false));
         assert!(!Coverage { own: None, ..lost }.expects_exact(true));
     }
 

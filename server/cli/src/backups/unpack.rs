@@ -126,7 +126,7 @@ fn check_clock(point: &Point<'_>) -> Option<String> {
     }
 }
 
-fn read_keys(file: &Path) -> Result<Keys, Failure> {
+pub(super) fn read_keys(file: &Path) -> Result<Keys, Failure> {
     let text = fs::read_to_string(file).map_err(|error| Failure::Usage(format!("could not read {}: {error}", file.display())))?;
     Keys::parse(&text).map_err(|problem| Failure::Usage(format!("--key-file {problem}")))
 }

@@ -54,7 +54,7 @@ pub struct ExactBackupConfig {
     pub ship_logs: Vec<Scope>,
     /// Interval at which the logs are shipped.
     pub ship_every_s: u16,
-    /// A file with one secret per line, read at each use. The first encrypts the backups.
+    /// A file with one secret per line, read at each use. The first encrypts all backups, also the portable ones.
     pub key_file: Option<PathBuf>,
     /// Inline alternative to `key_file`, intended for the environment.
     pub key: Option<SecretString>,

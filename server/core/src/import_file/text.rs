@@ -10,6 +10,7 @@ use super::{Limits, Result, at_line, too_large};
 /// Long enough to include tar's magic number.
 const HEAD_BYTES: u64 = 512;
 const GZIP_MAGIC: &[u8] = &[0x1f, 0x8b];
+const ENCRYPTED_MAGIC: &[u8] = b"menagerie-enc-";
 const ARCHIVE_MAGICS: [&[u8]; 5] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
 
 pub struct Line {
@@ -42,6 +43,7 @@ impl<'a> Lines<'a> {
         }
         let encoding = match head[..] {
             [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => return Err(ZnodeInputError::File(ImportFileError::ServerData)),
+            _ if head.starts_with(ENCRYPTED_MAGIC) => return Err(ZnodeInputError::File(ImportFileError::Encrypted)),
             _ if is_archive(&head) => return Err(ZnodeInputError::File(ImportFileError::Archive)),
             [0xff, 0xfe, ..] | [1..0x80, 0, ..] => Encoding::Utf16Le,
             [0xfe, 0xff, ..] | [0, 1..0x80, ..] => Encoding::Utf16Be,

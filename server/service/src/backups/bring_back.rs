@@ -88,7 +88,7 @@ impl BackupService {
     async fn read_portable_znodes(&self, cx: &RequestContext, name: &EnsembleName, at: &str, mut file: SubtreeFile) -> Result<SubtreeFile> {
         let backup = self.find_backup(cx, name, at).await?;
         let _permit = self.acquire_read(cx).await?;
-        let mut reader = RecordReader::new(self.backup_content(name, backup.at).await?);
+        let mut reader = RecordReader::new(self.backup_content(name, &backup).await?);
         while !file.is_too_large()
             && let Some(records) = reader.next().await.map_err(unreadable)?
         {

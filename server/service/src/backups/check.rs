@@ -1,7 +1,7 @@
 //! Finds out whether backups of earlier releases are complete. Those didn't count hidden digests.
 
 use menagerie_core::error::Result;
-use menagerie_model::{EnsembleName, Timestamp};
+use menagerie_model::{EnsembleName, Timestamp, backups::Backup};
 use tracing::warn;
 
 use super::{
@@ -28,7 +28,8 @@ impl BackupService {
     }
 
     async fn count_hidden_digests(&self, name: &EnsembleName, at: Timestamp) -> Result<u64> {
-        let mut file = RecordReader::new(self.backup_content(name, at).await?);
+        // Those releases encrypted no portable backup.
+        let mut file = RecordReader::new(self.backup_content(name, &Backup::started(at)).await?);
         let mut count = 0;
         while let Some(records) = file.next().await.map_err(unreadable)? {
             count += records.iter().filter(|record| record.has_hidden_digests()).count() as u64;

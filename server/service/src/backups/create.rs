@@ -103,13 +103,13 @@ impl BackupService {
 
     async fn write_backup(&self, claim: &BackupClaim, export: Export) -> Result<()> {
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
-        let mut writer =
-            BackupWriter { services: self, claim, export, encoder, backup: Backup::started(claim.at), reported_at: Instant::now() };
+        let backup = Backup { is_encrypted: self.encrypts_files(), ..Backup::started(claim.at) };
+        let key = archive_key(&claim.name, &backup);
+        let mut writer = BackupWriter { services: self, claim, export, encoder, backup, reported_at: Instant::now() };
         let content = stream::try_unfold(&mut writer, |writer| async { Ok(writer.next().await?.map(|bytes| (bytes, writer))) }).boxed();
-        let result = self.archive()?.put(&archive_key(&claim.name, claim.at), content).await;
-        let result = match result {
+        let result = match self.put_file(&key, content).await {
             Ok(()) => writer.verify().await,
-            Err(error) => Err(Error::internal("could not write the backup").with_source(error)),
+            Err(error) => Err(error),
         };
         let backup = Backup { state: state_after(&result), ..writer.backup };
         self.store.update_backup(claim, self.clock.now(), &backup).await?;
@@ -135,13 +135,13 @@ impl BackupService {
         let mut in_use = self.store.requested_backups(name).await?;
         let restores = self.store.restores(name).await?;
         in_use.extend(restores.iter().filter(|restore| restore.state == BackupState::Running).map(|restore| restore.backup_at));
-        let expired = retention::expired(&retention::facts(&self.current_backups(name).await?), keep, &unchecked);
-        for at in expired.into_iter().filter(|at| !in_use.contains(at)) {
-            self.archive()?
-                .remove(&archive_key(name, at))
-                .await
-                .map_err(|error| Error::internal("could not remove a file").with_source(error))?;
-            self.store.remove_backup(name, at).await?;
+        let backups = self.current_backups(name).await?;
+        let expired = retention::expired(&retention::facts(&backups), keep, &unchecked);
+        for backup in &backups {
+            if expired.contains(&backup.at) && !in_use.contains(&backup.at) {
+                self.remove_file(&archive_key(name, backup)).await?;
+                self.store.remove_backup(name, backup.at).await?;
+            }
         }
         Ok(())
     }
@@ -190,7 +190,7 @@ impl BackupWriter<'_> {
     /// Reads the stored file as a restore would, and removes it if that fails.
     async fn verify(&mut self) -> Result<()> {
         let Err(error) = self.read_back().await else { return Ok(()) };
-        if let Err(error) = self.services.backups().archive()?.remove(&archive_key(&self.claim.name, self.claim.at)).await {
+        if let Err(error) = self.services.backups().archive()?.remove(&archive_key(&self.claim.name, &self.backup)).await {
             warn!(ensemble = %self.claim.name, %error, "could not remove an unreadable backup");
         }
         Err(Error::internal("could not read the backup back").with_source(error))
@@ -198,7 +198,7 @@ impl BackupWriter<'_> {
 
     async fn read_back(&mut self) -> io::Result<()> {
         let mut file =
-            RecordReader::new(self.services.backups().backup_content(&self.claim.name, self.claim.at).await.map_err(io::Error::other)?);
+            RecordReader::new(self.services.backups().backup_content(&self.claim.name, &self.backup).await.map_err(io::Error::other)?);
         let mut znodes = 0;
         while let Some(records) = file.next().await? {
             znodes += records.len() as u64;

@@ -162,7 +162,7 @@ impl BackupService {
             self.remove_exact_backup(name, backup).await?;
         }
         for backup in &earlier.portable {
-            self.remove_file(&archive_key(name, backup.at)).await?;
+            self.remove_file(&archive_key(name, backup)).await?;
             self.store.remove_backup(name, backup.at).await?;
         }
         Ok(())

@@ -50,10 +50,7 @@ use menagerie_view::backups::page::ExactBackups;
 use parking_lot::Mutex;
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
-use tokio::{
-    sync::{Semaphore, watch},
-    task::spawn_blocking,
-};
+use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
 use super::{BackupService, Download, blocked, file::unreadable};
@@ -262,14 +259,10 @@ impl BackupService {
         names
     }
 
-    /// Returns the storage and the keys for the files. The keys are read each time, so that they rotate without a restart.
+    /// Returns the storage and the keys for the files.
     async fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
         let archive = self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
-        let config = self.config.backup.exact.clone();
-        let keys = spawn_blocking(move || read_keys(&config))
-            .await
-            .map_err(|error| Error::internal("could not read the keys").with_source(error))?;
-        Ok((archive, keys?))
+        Ok((archive, self.current_keys().await?))
     }
 }
 

@@ -93,20 +93,17 @@ impl BackupService {
             own: modes.ensembles.get(name).copied(),
             may_read_files: self.may_read_files(name),
             lacks_pods: !name.has_pods(),
-            is_encrypted: config.exact.has_key(),
         }
     }
 
-    /// Returns whether this is a tenant that gets backups because its shared ensemble does. If those are all encrypted, it gets none.
+    /// Returns whether this is a tenant that gets backups because its shared ensemble does.
     fn follows_host(&self, name: &EnsembleName) -> bool {
-        let Some(host) = self.tenant_of(name).map(|tenant| self.coverage(&tenant.host)) else { return false };
-        host.kinds().portable || (host.kinds().exact && !host.is_encrypted)
+        self.tenant_of(name).is_some_and(|tenant| self.coverage(&tenant.host).kinds().any())
     }
 
     /// Returns whether a portable backup may be stored on request, although none may be scheduled.
     pub(crate) fn can_save(&self, name: &EnsembleName) -> bool {
-        let coverage = self.coverage(name);
-        coverage.has_storage && (coverage.kinds().portable || !coverage.is_encrypted)
+        self.coverage(name).has_storage
     }
 
     pub(super) fn may_read_files(&self, name: &EnsembleName) -> Option<bool> {

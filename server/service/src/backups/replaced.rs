@@ -10,26 +10,21 @@ use futures::{StreamExt, stream};
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{EnsembleName, OperationId};
 
-use super::{BackupService, file::RecordReader};
+use super::{BackupService, file::RecordReader, key_suffix};
 use crate::{Services, znodes::Export};
 
 impl BackupService {
-    /// Returns whether there is storage for such a file. It isn't encrypted, so storage that only gets encrypted backups doesn't count.
-    pub(crate) fn can_export_member(&self, name: &EnsembleName) -> bool {
-        self.backups.archive.is_some() && (self.is_backed_up(name) || !self.config.backup.exact.has_key())
-    }
-
     /// Exports the member in `pod`, reads the file back, and returns its key. Fails if an ACL hides any znode.
     pub async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
         let session =
             self.znodes().member_session(name, pod).await.map_err(|error| Error::internal("could not connect").with_source(error))?;
-        let key = format!("{name}/replaced/{pod}-{operation}.jsonl.gz");
+        let key = format!("{name}/replaced/{pod}-{operation}.jsonl.gz{}", key_suffix(self.encrypts_files()));
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let mut writer = MemberWriter { services: self, export: Export::of_member(name.clone(), session), encoder, znodes: 0, bytes: 0 };
         let content = stream::try_unfold(&mut writer, |writer| async { Ok(writer.next().await?.map(|bytes| (bytes, writer))) }).boxed();
-        self.archive()?.put(&key, content).await.map_err(|error| Error::internal("could not write the file").with_source(error))?;
+        self.put_file(&key, content).await?;
         let failed = || Error::internal("could not read the file back");
-        let content = self.archive()?.get(&key).await.map_err(|error| failed().with_source(error))?;
+        let content = self.open_file(&key, self.encrypts_files()).await.map_err(|error| failed().with_source(error))?;
         let znodes = count_records(RecordReader::new(content)).await.map_err(|error| failed().with_source(error))?;
         if znodes != writer.znodes {
             return Err(failed().with_source(format!("it has {znodes} of {} znodes", writer.znodes)));

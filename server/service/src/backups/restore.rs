@@ -42,7 +42,7 @@ const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
 pub(crate) struct CheckedRestore {
     backup: Backup,
     target: EnsembleName,
-    /// The failed restores that this one resumes.
+    /// The failed restores that this one resumes, newest first.
     attempts: Vec<Restore>,
 }
 
@@ -149,21 +149,20 @@ impl BackupService {
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        CheckedRestore { backup, target, attempts }: CheckedRestore,
+        checked: CheckedRestore,
         substitute: Vec<Acl>,
         reason: &str,
     ) -> Result<Restore> {
+        let CheckedRestore { backup, target, .. } = &checked;
         let at = self.clock.now();
         let details = audit_details(name, backup.at);
-        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
-            .with_ensemble(&target)
-            .with_reason(reason)
-            .with_change(None, Some(details));
+        let intent =
+            AuditIntent::new(cx, AuditAction::RestoreBackup, at).with_ensemble(target).with_reason(reason).with_change(None, Some(details));
         let number = self.store.begin_audit(&intent).await?;
         let initial = Restore {
             number,
             backup_at: backup.at,
-            into: target,
+            into: target.clone(),
             actor: cx.actor.clone(),
             at,
             state: BackupState::Running,
@@ -181,7 +180,7 @@ impl BackupService {
         let reason = reason.to_owned();
         let mut restore = initial.clone();
         let task = async move {
-            let result = passes::run(&services, &actor, &name, &reason, &substitute, &attempts, &mut restore).await;
+            let result = passes::run(&services, &actor, &name, &reason, &substitute, &checked, &mut restore).await;
             services.store.save_restore(&name, &Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
             result
         };

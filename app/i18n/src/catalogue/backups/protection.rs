@@ -139,15 +139,12 @@ fn describe_choice(coverage: &Coverage) -> String {
         Some(false) => text!("it lacks the role menagerie-files in this namespace", "它在此命名空间中没有角色 menagerie-files"),
         None => text!("it doesn't know yet whether it may read the members' files", "它尚不清楚自己是否有权读取成员的文件"),
     };
-    match (coverage.kinds().portable, coverage.wants_logs()) {
-        (true, false) => message!("Menagerie makes portable backups, because {obstacle}.", "Menagerie 创建可移植备份，因为{obstacle}。"),
-        (true, true) => message!(
+    if coverage.wants_logs() {
+        message!(
             "Menagerie makes portable backups and ships no logs, because {obstacle}.",
             "Menagerie 创建可移植备份，且不归档日志，因为{obstacle}。"
-        ),
-        (false, _) => message!(
-            "Menagerie makes no backups, because {obstacle}, and portable backups can't be encrypted.",
-            "Menagerie 不会创建备份，因为{obstacle}，而可移植备份无法加密。"
-        ),
+        )
+    } else {
+        message!("Menagerie makes portable backups, because {obstacle}.", "Menagerie 创建可移植备份，因为{obstacle}。")
     }
 }

@@ -93,6 +93,10 @@ pub fn file_error(error: &ImportFileError) -> String {
         ImportFileError::Damaged => {
             message!("The file is cut off or damaged. Download or export it again.", "文件不完整或已损坏。请重新下载或导出。")
         }
+        ImportFileError::Encrypted => message!(
+            "This backup is encrypted. Download it from Menagerie, or open it with menagerie backups decrypt.",
+            "此备份已加密。请从 Menagerie 下载，或使用 menagerie backups decrypt 解密。"
+        ),
         ImportFileError::Encoding => {
             message!(
                 "The text is neither UTF-8 nor UTF-16. Save the file as UTF-8.",

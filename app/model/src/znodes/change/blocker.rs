@@ -184,6 +184,8 @@ pub enum ImportFileError {
     Unknown,
     /// The file is truncated or corrupt.
     Damaged,
+    /// A backup as it is stored with a key.
+    Encrypted,
     /// Neither UTF-8 nor UTF-16.
     Encoding,
     /// The decompressed size exceeds the limit, in bytes.

@@ -162,7 +162,7 @@ impl ActionService {
         let node_is_lost = node.is_some_and(|node| cluster.is_node_lost(node) == Some(true));
         let mut resources = MemberResources { claim_uid, log_claim, node_is_lost, ..MemberResources::default() };
         if status.differs(myid) {
-            resources.can_export = self.backups().can_export_member(name);
+            resources.can_export = self.backups().is_enabled();
             resources.volume_fate = VolumeFate::Retained;
             let data_claim = member.volume.as_ref().map(|volume| &volume.claim);
             for claim in data_claim.into_iter().chain(replace::log_claim(member)) {

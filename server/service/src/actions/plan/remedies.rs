@@ -68,10 +68,8 @@ impl ActionService {
         let Ok((status, observed)) = self.ensemble_state(name) else { return Vec::new() };
         let may = |verb| rights.is_none_or(|rights| rights.may(verb, name));
         // Whether a volume is retained would have to be read, so only an export counts as a way to keep data that differs.
-        let resources = MemberResources {
-            can_export: status.has_data_difference() && self.backups().can_export_member(name),
-            ..MemberResources::default()
-        };
+        let resources =
+            MemberResources { can_export: status.has_data_difference() && self.backups().is_enabled(), ..MemberResources::default() };
         let inputs = PlanInputs { resources, ..PlanInputs::default() };
         let can_plan = |intent: Intent| {
             may(intent.action().descriptor().verb) && self.compute_plan(name, &intent, &inputs).is_ok_and(|plan| plan.blocker().is_none())

@@ -8,14 +8,17 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    backups::Restore,
+    backups::{Backup, Restore},
     tenants::is_tenant_user,
     znodes::{Acl, ZnodePath},
 };
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
 
-use super::super::file::{RecordReader, unreadable};
+use super::{
+    super::file::{RecordReader, unreadable},
+    CheckedRestore,
+};
 use crate::{
     Services,
     znodes::{Record, RestoreTarget, is_client_znode, substitute_hidden_digests},
@@ -29,20 +32,18 @@ const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
 const MAX_CHECKED_SCHEMES: usize = 16;
 
 /// Checks the file against the target, creates the znodes, advances their counters and versions, compares them, and sets narrow ACLs last.
-///
-/// `attempts` are the failed restores that this one continues, newest first.
 pub(crate) async fn run(
     services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
     reason: &str,
     substitute: &[Acl],
-    attempts: &[Restore],
+    CheckedRestore { backup, attempts, .. }: &CheckedRestore,
     restore: &mut Restore,
 ) -> Result<()> {
     let into = restore.into.clone();
     let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
-    let mut passes = Passes { services, name, substitute, restore, earlier_user: None, reported_at: Instant::now() };
+    let mut passes = Passes { services, name, backup, substitute, restore, earlier_user: None, reported_at: Instant::now() };
     let CheckResult { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
 
@@ -89,6 +90,7 @@ struct Passes<'a> {
     services: &'a Services,
     /// The ensemble that was backed up.
     name: &'a EnsembleName,
+    backup: &'a Backup,
     substitute: &'a [Acl],
     restore: &'a mut Restore,
     /// The user of the tenant that was backed up, as the ACL of its chroot names it.
@@ -169,7 +171,7 @@ impl Passes<'_> {
     }
 
     async fn open(&self) -> Result<RecordReader> {
-        Ok(RecordReader::new(self.services.backups().backup_content(self.name, self.restore.backup_at).await?))
+        Ok(RecordReader::new(self.services.backups().backup_content(self.name, self.backup).await?))
     }
 
     /// Returns the next records as they are to be restored.
