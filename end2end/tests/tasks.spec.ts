@@ -173,7 +173,7 @@ for (const width of [1440, 390])
       await task.link('Znodes');
       await task.znode('brokers');
       await expect(page.locator('#znode')).toHaveText('/brokers');
-      await task.on('main details:has(a[download]) summary');
+      await task.on('main details:has(a[href*="/znodes/export"]) summary');
       const [file] = await Promise.all([page.waitForEvent('download'), task.link('Export with everything below')]);
       expect(readFileSync(await file.path(), 'utf8')).toContain('"/brokers/topics/returns"');
       expect(task.clicks()).toBe(4);

@@ -55,6 +55,7 @@ pub fn router(state: AppState) -> Router {
             "/ensembles/{cluster}/{namespace}/{name}/znodes/import",
             post(znodes::import::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
         )
+        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/export", get(znodes::export::export_znodes))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(znodes::copy_compared_znodes))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(znodes::undo_znode_change))
         .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(fleet::notes::bookmark_znode))

@@ -85,8 +85,8 @@ pub use self_service::policies::{delete_policy, edit_policy, new_team, policies,
 pub use self_service::teams::{team, team_with, teams, teams_csv, teams_with};
 pub use timeline::{diagnosis_file, logs, logs_file, logs_in, timeline, timeline_in};
 pub use znodes::{
-    bookmark_znode, clear_znode, compare_znodes, copy_znodes, export_znodes, find_znodes, import_znodes, undo_znode_change, znode,
-    znode_change, znode_data, znode_usage, znodes,
+    bookmark_znode, clear_znode, compare_znodes, copy_znodes, download_znodes, export_znodes, find_znodes, import_znodes,
+    undo_znode_change, znode, znode_change, znode_data, znode_usage, znodes,
 };
 
 /// The maximum length of an upstream error message in a URL.

@@ -72,8 +72,14 @@ pub fn znode_data(name: &EnsembleName, path: &str) -> Href {
     znode_file(name, "/znode/data", path)
 }
 
-/// Links to the export of a subtree.
+/// Links to the export of a subtree. It leads to the download, or back to the znode with what stops the export.
 pub fn export_znodes(name: &EnsembleName, path: &str) -> Href {
+    let query = ZnodeQuery { path: path.to_owned(), ..ZnodeQuery::default() };
+    Href(format!("{}{}", ensemble_path(name, "/znodes/export"), query::suffix(&query)))
+}
+
+/// Links to the download of a subtree.
+pub fn download_znodes(name: &EnsembleName, path: &str) -> Href {
     znode_file(name, "/znode/export", path)
 }
 

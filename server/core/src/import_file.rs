@@ -53,7 +53,7 @@ pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>
     let is_json_lines = json::is_export_line(start);
     let lines = iter::once(Ok(first)).chain(lines);
     if is_json_lines {
-        let znodes = lines.map(move |line| json::read_line(&line?, limits.in_memory));
+        let znodes = json::read_lines(lines, limits.in_memory);
         let until_error = znodes.scan(false, |has_failed, znode| (!std::mem::replace(has_failed, znode.is_err())).then_some(znode));
         return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
     }

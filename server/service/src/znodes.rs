@@ -57,7 +57,7 @@ use menagerie_zookeeper::{
     znodes::{ReadError, StatResult},
 };
 
-pub use batch::{Batch, Record};
+pub use batch::{Batch, ExportLines, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
 pub use follow::ZnodeSubscription;

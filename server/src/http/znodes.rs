@@ -3,6 +3,7 @@
 //! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly, with the input filled in.
 //! The explorer posts the same forms in the background, and asks for a [`ZnodeReply`] instead.
 
+pub(super) mod export;
 pub(super) mod import;
 
 use std::collections::HashMap;

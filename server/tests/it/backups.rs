@@ -3,6 +3,7 @@
 mod archive;
 mod encrypted;
 mod every_kind;
+mod exports;
 mod fixture;
 mod past_znodes;
 mod portable;

@@ -160,7 +160,7 @@ fn Actions(editing: Editing, name: EnsembleName, path: ZnodePath, actions: Vec<Z
             <div class="float menu">
                 {others}
                 {form}
-                <a href=export rel="external" download=""><Icon name=IconName::Down/>{text.export}</a>
+                <a href=export rel="external"><Icon name=IconName::Down/>{text.export}</a>
                 {import}
                 <a href=compare><Icon name=IconName::Scale/>{messages().znode_compare.open_with}</a>
                 <a href=find><Icon name=IconName::Search/>{messages().znode_search.open_below}</a>

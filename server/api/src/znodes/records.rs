@@ -45,7 +45,8 @@ pub struct ExportParams {
 
 /// Exports a subtree without its ephemeral znodes, one `ZnodeRecord` per line, parents first.
 ///
-/// If a read fails, the connection is aborted. Resume with `after`.
+/// It is whole only if its last line has `last`. If a read fails, the connection is aborted. Resume with `after`: the response then
+/// continues the export, or names what stops it.
 #[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/export", tag = "znodes", operation_id = "exportZnodes", params(EnsemblePath, ExportParams),
     responses((status = 200, content_type = "text/plain", body = String)))]
 pub(crate) async fn export(
@@ -55,13 +56,12 @@ pub(crate) async fn export(
 ) -> Result<Response, ApiError> {
     let mut export = services.znodes().export_znodes(&cx, &name, &params.path, &params.after).await?;
     // Read the first batch before sending anything, so that a failure can still become an error response.
-    let first = export.next(&services, &cx).await?.unwrap_or_default();
+    let first = export.next_lines(&services, &cx).await?.unwrap_or_default();
     let chunks = async_stream::stream! {
-        let format_batch = |records: Vec<Record>| records.iter().map(Record::to_line).collect::<String>();
-        yield Ok::<_, Error>(format_batch(first));
-        while let Some(batch) = export.next(&services, &cx).await.transpose() {
+        yield Ok::<_, Error>(first);
+        while let Some(batch) = export.next_lines(&services, &cx).await.transpose() {
             match batch {
-                Ok(records) => yield Ok(format_batch(records)),
+                Ok(lines) => yield Ok(lines),
                 Err(error) => {
                     error!(request.id = cx.request_id, error = error.chain(), "could not finish a znode export");
                     yield Err(error);

@@ -21,6 +21,8 @@ pub struct Export<'a> {
     /// The last path in the current response. A response that fails before its first znode isn't retried.
     last_path: Option<String>,
     count: u64,
+    /// Whether the first znode has come with its mark, and the last hasn't yet.
+    awaits_last: bool,
     /// Off in a transfer, where the import shows the progress.
     pub shows_progress: bool,
 }
@@ -29,7 +31,7 @@ impl<'a> Export<'a> {
     pub async fn start(client: &'a ApiClient, ensemble: &'a str, root: &'a str) -> Result<Self, Failure> {
         let endpoint = ensemble_path(ensemble, &["znode", "export"])?;
         let lines = client.get_lines(&endpoint, &[("path", root)]).await?;
-        Ok(Self { client, endpoint, root, lines, last_path: None, count: 0, shows_progress: true })
+        Ok(Self { client, endpoint, root, lines, last_path: None, count: 0, awaits_last: false, shows_progress: true })
     }
 
     /// Returns the next znode, or `None` at the end. Fails on an unknown field, which would otherwise be lost.
@@ -40,9 +42,12 @@ impl<'a> Export<'a> {
     async fn next_line(&mut self) -> Result<Option<String>, Failure> {
         loop {
             match self.lines.next().await {
+                Ok(None) if self.awaits_last => return Err(Failure::Failed("the export ended early: run it again".into())),
                 Ok(None) => return Ok(None),
                 Ok(Some(line)) => {
-                    self.last_path = Some(parse_line::<Position>(&line)?.path);
+                    let Position { path, first, last } = parse_line(&line)?;
+                    self.last_path = Some(path);
+                    self.awaits_last = (self.awaits_last || first) && !last;
                     self.count += 1;
                     if self.shows_progress {
                         progress::set(format!("Exported {} znodes", self.count));
@@ -58,13 +63,16 @@ impl<'a> Export<'a> {
         }
     }
 
-    /// Prints each line as it arrives.
+    /// Prints each line as it arrives. After a failure, the output ends in a line that says so, and that no JSON parser accepts.
     pub async fn print(mut self) -> Result<(), Failure> {
         let write = if io::stdout().is_terminal() { print } else { write_line };
-        while let Some(line) = self.next_line().await? {
-            write(&line)?;
+        loop {
+            match self.next_line().await {
+                Ok(Some(line)) => write(&line)?,
+                Ok(None) => return Ok(()),
+                Err(failure) => return write("# This export is incomplete.").and(Err(failure)),
+            }
         }
-        Ok(())
     }
 }
 
@@ -72,6 +80,10 @@ impl<'a> Export<'a> {
 #[derive(Deserialize)]
 struct Position {
     path: String,
+    #[serde(default)]
+    first: bool,
+    #[serde(default)]
+    last: bool,
 }
 
 fn parse_line<T: DeserializeOwned>(line: &str) -> Result<T, Failure> {

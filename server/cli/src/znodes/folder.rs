@@ -22,10 +22,13 @@ const ACL: &str = "%acl";
 const NULL: &str = "%null";
 /// The number of the next sequential child.
 const SEQUENCE: &str = "%sequence";
+/// An empty marker file in the export's root, from its start to its end.
+const INCOMPLETE: &str = "%incomplete";
 
 /// Writes an export into `to`, which represents its root. Znodes left over from an earlier export are removed once the export is complete.
 pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failure> {
     let write_error = |folder: &Path, error| Failure::Failed(format!("could not write {}: {error}", folder.display()));
+    fs::create_dir_all(to).and_then(|()| fs::write(to.join(INCOMPLETE), "")).map_err(|error| write_error(to, error))?;
     let mut stale = BTreeSet::new();
     while let Some(znode) = export.next().await? {
         let path = znode.path.as_str();
@@ -38,7 +41,8 @@ pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failu
         }
         stale.extend(write_znode(&folder, &znode).and_then(|()| subfolders(&folder)).map_err(|error| write_error(&folder, error))?);
     }
-    stale.iter().try_for_each(|folder| remove(folder).map_err(|error| write_error(folder, error)))
+    stale.iter().try_for_each(|folder| remove(folder).map_err(|error| write_error(folder, error)))?;
+    fs::remove_file(to.join(INCOMPLETE)).map_err(|error| write_error(to, error))
 }
 
 fn write_znode(folder: &Path, znode: &ZnodeRecord) -> io::Result<()> {
@@ -75,6 +79,11 @@ pub fn read(from: PathBuf, on_skip: fn(String)) -> impl Iterator<Item = Result<Z
     std::iter::from_fn(move || {
         let (entry, path) = pending.pop()?;
         let mut read = || {
+            if is_incomplete(&entry, path == ZnodePath::root())? {
+                return Err(io::Error::other(format!(
+                    "the export ends early: export it again, or delete {INCOMPLETE} to import this part"
+                )));
+            }
             if !entry.is_dir() {
                 return Ok(new_record(&path, &read_data(&entry)?));
             }
@@ -87,6 +96,12 @@ pub fn read(from: PathBuf, on_skip: fn(String)) -> impl Iterator<Item = Result<Z
         };
         Some(read().map_err(|error: io::Error| Failure::Usage(format!("could not read {}: {error}", entry.display()))))
     })
+}
+
+/// The folder to import may also be a part of an export, so for the root, those above it count too.
+fn is_incomplete(folder: &Path, is_root: bool) -> io::Result<bool> {
+    let has_marker = |folder: &Path| folder.join(INCOMPLETE).is_file();
+    Ok(if is_root { folder.canonicalize()?.ancestors().any(has_marker) } else { has_marker(folder) })
 }
 
 fn is_exported(folder: &Path) -> bool {

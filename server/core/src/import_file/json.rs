@@ -1,5 +1,7 @@
 //! JSON: Menagerie's own export, as lines, an array or indented objects, and the exports of ZooNavigator and zk-shell.
 
+use std::iter;
+
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::znodes::{
     Acl, ZnodePath,
@@ -38,7 +40,39 @@ pub fn is_export_line(text: &str) -> bool {
     text.starts_with('{') && serde_json::from_str::<Value>(text).is_ok_and(|value| value.get("path").is_some())
 }
 
-pub fn read_line(line: &Line, max_bytes: usize) -> Result<Value> {
+/// Follows the marks on the first and the last znode of each export in a file. Exports of earlier releases have none.
+#[derive(Default)]
+struct Marks {
+    awaits_last: bool,
+}
+
+impl Marks {
+    /// Returns the znode without its marks. Fails if it begins an export before the previous one has ended.
+    fn remove_from(&mut self, mut znode: Value) -> Result<Value> {
+        let [is_first, is_last] =
+            ["first", "last"].map(|key| znode.as_object_mut().and_then(|fields| fields.remove(key)) == Some(Value::Bool(true)));
+        if is_first {
+            self.check_end()?;
+        }
+        self.awaits_last = (self.awaits_last || is_first) && !is_last;
+        Ok(znode)
+    }
+
+    fn check_end(&self) -> Result<()> {
+        if self.awaits_last { Err(ZnodeInputError::File(ImportFileError::EndsEarly)) } else { Ok(()) }
+    }
+}
+
+/// Reads JSON lines. The caller must stop at the first error.
+pub fn read_lines(mut lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> impl Iterator<Item = Result<Value>> {
+    let mut marks = Marks::default();
+    iter::from_fn(move || match lines.next() {
+        Some(line) => Some(line.and_then(|line| marks.remove_from(read_line(&line, max_bytes)?))),
+        None => marks.check_end().err().map(Err),
+    })
+}
+
+fn read_line(line: &Line, max_bytes: usize) -> Result<Value> {
     check_parsed_size(&line.text, max_bytes).map_err(|error| at_line(line.number, error))?;
     let znode: Value = serde_json::from_str(line.text.trim()).map_err(|_| ZnodeInputError::Line { line: line.number, error: None })?;
     validate(&znode).map_err(|error| at_line(line.number, error))?;
@@ -51,7 +85,7 @@ pub fn validate(znode: &Value) -> Result<ZnodePath> {
     let path = ZnodePath::parse_input(path).map_err(ZnodeInputError::Path)?;
     for (key, value) in znode.as_object().into_iter().flatten() {
         let is_valid = match (key.as_str(), value) {
-            ("path", _) | ("text" | "base64" | "null", Value::Null) | ("null" | "keepData", Value::Bool(_)) => true,
+            ("path", _) | ("text" | "base64" | "null", Value::Null) | ("null" | "keepData" | "first" | "last", Value::Bool(_)) => true,
             ("text", Value::String(_)) => znode["base64"].is_null(),
             ("base64", Value::String(text)) => STANDARD.decode(text.split_ascii_whitespace().collect::<String>()).is_ok(),
             ("sequence", number) => number.as_u64().is_some_and(|number| u32::try_from(number).is_ok()),
@@ -62,7 +96,7 @@ pub fn validate(znode: &Value) -> Result<ZnodePath> {
                 }
                 true
             }
-            ("text" | "base64" | "null" | "keepData" | "acl", _) => false,
+            ("text" | "base64" | "null" | "keepData" | "first" | "last" | "acl", _) => false,
             _ => return Err(ZnodeInputError::File(ImportFileError::UnknownKey { key: shorten(key) })),
         };
         if !is_valid {
@@ -90,6 +124,7 @@ pub fn read_document(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize
         })?;
         entries.read(value).map_err(|error| ZnodeInputError::Entry { number: entries.count + 1, error: Box::new(error) })?;
     }
+    entries.marks.check_end()?;
     Ok(entries.tree)
 }
 
@@ -97,6 +132,7 @@ pub fn read_document(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize
 struct Entries {
     tree: Tree,
     count: u32,
+    marks: Marks,
 }
 
 impl Entries {
@@ -118,7 +154,7 @@ impl Entries {
     }
 
     fn add(&mut self, znode: Value) -> Result<()> {
-        self.tree.insert(znode)?;
+        self.tree.insert(self.marks.remove_from(znode)?)?;
         self.count += 1;
         Ok(())
     }

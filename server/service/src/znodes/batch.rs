@@ -64,6 +64,10 @@ impl Record {
 
     /// Serialises the record as a JSON line. Readable data is written as text, other data as base64.
     pub fn to_line(&self) -> String {
+        self.to_marked_line(false, false)
+    }
+
+    fn to_marked_line(&self, first: bool, last: bool) -> String {
         // An escaped control character takes six bytes, so a megabyte of them would be more than an import accepts.
         let text = as_text(self.bytes());
         let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
@@ -74,13 +78,15 @@ impl Record {
             null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
             sequence: (self.sequence > 0).then_some(self.sequence),
             acl: self.acl.iter().map(ToString::to_string).collect(),
+            first: first.then_some(true),
+            last: last.then_some(true),
         };
         serde_json::to_string(&line).unwrap_or_default() + "\n"
     }
 
     /// Parses a line written by `to_line`. Returns `None` if it is corrupt.
     pub fn from_line(line: &[u8]) -> Option<Self> {
-        let Line { path, text, base64, null, acl, sequence } = serde_json::from_slice(line).ok()?;
+        let Line { path, text, base64, null, acl, sequence, .. } = serde_json::from_slice(line).ok()?;
         let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
         let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
         Some(Self { sequence: sequence.unwrap_or(0), ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
@@ -99,6 +105,39 @@ struct Line<'a> {
     acl: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     sequence: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    last: Option<bool>,
+}
+
+/// Turns records into the lines of an export. The first and the last are marked, so that a reader notices when the end is missing.
+#[derive(Default)]
+pub struct ExportLines {
+    /// Whether the first line is written, here or in the response that this one continues.
+    has_begun: bool,
+    /// Waits until it is known whether it is the last.
+    held: Option<Record>,
+}
+
+impl ExportLines {
+    pub(super) const fn new(is_resumed: bool) -> Self {
+        Self { has_begun: is_resumed, held: None }
+    }
+
+    /// Takes a record, and returns the line of the one before.
+    pub fn push(&mut self, record: Record) -> Option<String> {
+        self.held.replace(record).map(|previous| self.write(&previous, false))
+    }
+
+    /// Returns the last line, once.
+    pub fn finish(&mut self) -> Option<String> {
+        self.held.take().map(|last| self.write(&last, true))
+    }
+
+    fn write(&mut self, record: &Record, is_last: bool) -> String {
+        record.to_marked_line(!std::mem::replace(&mut self.has_begun, true), is_last)
+    }
 }
 
 /// A batch of exported znodes.

@@ -9,11 +9,11 @@ use menagerie_model::{
     znodes::{Acl, ZnodePath},
 };
 use menagerie_zookeeper::{session::Session, znodes::Walk};
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 
 use super::{
     ZnodeAccessError, ZnodeService,
-    batch::{Batch, Record, read_batch},
+    batch::{Batch, ExportLines, Record, read_batch},
     is_digest_hidden, parse_cursor, parse_path,
     route::{BACKUP_ROLES, global_rights},
 };
@@ -22,6 +22,8 @@ use crate::Services;
 /// The number of attempts per batch, and the delay between them.
 const MAX_ATTEMPTS: u8 = 5;
 const RETRY_DELAY: Duration = Duration::from_secs(3);
+/// How long a page waits for a trial of its export.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// An export in progress.
 pub struct Export {
@@ -32,6 +34,7 @@ pub struct Export {
     walk: Option<Walk>,
     last: Option<ZnodePath>,
     has_ended: bool,
+    lines: ExportLines,
 }
 
 impl ZnodeService {
@@ -47,14 +50,24 @@ impl ZnodeService {
             .stat(&root)
             .await
             .map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
-        Ok(Export { root, last, ..Export::new(name.clone()) })
+        Ok(Export { root, lines: ExportLines::new(last.is_some()), last, ..Export::new(name.clone()) })
+    }
+
+    /// Reads an export for a limited time, and returns what stops it. A browser shows no reason for a download that breaks off.
+    pub async fn check_export(&self, cx: &RequestContext, name: &EnsembleName, from: &str) -> Result<()> {
+        let mut export = self.export_znodes(cx, name, from, "").await?;
+        let read_all = async {
+            while export.next(self, cx).await?.is_some() {}
+            Ok(())
+        };
+        timeout(CHECK_TIMEOUT, read_all).await.unwrap_or(Ok(()))
     }
 }
 
 impl Export {
     /// Starts an export of the entire ensemble.
     pub(crate) fn new(name: EnsembleName) -> Self {
-        Self { name, root: ZnodePath::root(), member: None, walk: None, last: None, has_ended: false }
+        Self { name, root: ZnodePath::root(), member: None, walk: None, last: None, has_ended: false, lines: ExportLines::default() }
     }
 
     /// Starts an export of all that the member of this session has.
@@ -72,6 +85,17 @@ impl Export {
             Some(path) => Err(ZnodeAccessError::Denied(path).into_error(&self.name, &self.root)),
             None => Ok(Some(batch.records)),
         }
+    }
+
+    /// Like [`Self::next`], but returns one or more lines of the export's file.
+    pub async fn next_lines(&mut self, services: &Services, cx: &RequestContext) -> Result<Option<String>> {
+        while let Some(records) = self.next(services, cx).await? {
+            let text: String = records.into_iter().filter_map(|record| self.lines.push(record)).collect();
+            if !text.is_empty() {
+                return Ok(Some(text));
+            }
+        }
+        Ok(self.lines.finish())
     }
 
     /// Returns the next batch of a backup, using all available credentials. A tenant's editors can read its backups, so those use only theirs.

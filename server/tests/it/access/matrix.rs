@@ -63,6 +63,7 @@ const ROUTES: &[(&str, &str, Requirement, Dependency)] = &[
     ("GET", "/ensembles/{e}/audit", Anywhere(Verb::AuditRead), Independent),
     ("GET", "/ensembles/{e}/clients", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/clients/writes", OnEnsemble(Verb::ZnodeRead), Independent),
+    ("GET", "/ensembles/{e}/znodes/export?path=/zookeeper", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/znodes/usage", OnEnsemble(Verb::ZnodeRead), Independent),
     ("GET", "/ensembles/{e}/logs", OnEnsemble(Verb::LogRead), Independent),
     ("GET", "/ensembles/{e}/alerts", OnEnsemble(Verb::View), Independent),

@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 83] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -28,6 +28,7 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
     ("POST", "/ensembles/nothing/nothing/nothing/package"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/import"),
+    ("GET", "/ensembles/nothing/nothing/nothing/znodes/export"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/carry"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/undo/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/bookmark"),

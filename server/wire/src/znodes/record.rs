@@ -34,6 +34,14 @@ pub struct ZnodeRecord {
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]
     pub sequence: u32,
+    /// Marks the first line of an export. `importZnodes` ignores it.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    #[schema(nullable = false)]
+    pub first: bool,
+    /// Marks the last line of an export. Without it, the export has ended early. `importZnodes` ignores it.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    #[schema(nullable = false)]
+    pub last: bool,
 }
 
 /// The sequence counter of a znode.

@@ -93,6 +93,10 @@ pub fn file_error(error: &ImportFileError) -> String {
         ImportFileError::Damaged => {
             message!("The file is cut off or damaged. Download or export it again.", "文件不完整或已损坏。请重新下载或导出。")
         }
+        ImportFileError::EndsEarly => message!(
+            "The export ends early, so znodes are missing. Export it again. To import a part on purpose, remove the key first from its first znode.",
+            "导出提前结束，缺少部分 znode。请重新导出。若确实只想导入其中一部分，请删除第一个 znode 中的键 first。"
+        ),
         ImportFileError::Encrypted => message!(
             "This backup is encrypted. Download it from Menagerie, or open it with menagerie backups decrypt.",
             "此备份已加密。请从 Menagerie 下载，或使用 menagerie backups decrypt 解密。"

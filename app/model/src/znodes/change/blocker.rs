@@ -184,6 +184,8 @@ pub enum ImportFileError {
     Unknown,
     /// The file is truncated or corrupt.
     Damaged,
+    /// An export lacks its last znode.
+    EndsEarly,
     /// A backup as it is stored with a key.
     Encrypted,
     /// Neither UTF-8 nor UTF-16.

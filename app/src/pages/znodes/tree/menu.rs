@@ -75,7 +75,7 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
         let export = routes::export_znodes(&name, path.as_str()).to_string();
         view! {
             <a role="menuitem" tabindex="-1" href=search>{messages().znode_search.open_below}</a>
-            <a role="menuitem" tabindex="-1" href=export rel="external" download="" on:click=move |_| close()>{messages().znode_change.export}</a>
+            <a role="menuitem" tabindex="-1" href=export rel="external" on:click=move |_| close()>{messages().znode_change.export}</a>
         }
     });
     let copy = move |_: MouseEvent| {

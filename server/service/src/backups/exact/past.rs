@@ -38,7 +38,7 @@ use super::{
 use crate::{
     backups::{BackupService, Download, blocked, bring_back::SubtreeFile, slots},
     timeline::time_param::parse_time,
-    znodes::{Record, ZnodeAccessError, parse_path},
+    znodes::{ExportLines, Record, ZnodeAccessError, parse_path},
 };
 
 /// Binary data is shown as hex, which is of little use at length.
@@ -151,10 +151,12 @@ impl BackupService {
         let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
             let _permit = permit;
             let keeps = |path: &str| subtree.contains_str(path) && path.split('/').nth(1) != Some("zookeeper");
-            open(&runtime).walk(keeps, |path, znode| match to_record(path, znode)? {
-                Some(record) => target.write_all(record.to_line().as_bytes()),
+            let mut lines = ExportLines::default();
+            open(&runtime).walk(keeps, |path, znode| match to_record(path, znode)?.and_then(|record| lines.push(record)) {
+                Some(line) => target.write_all(line.as_bytes()),
                 None => Ok(()),
-            })
+            })?;
+            Ok(target.write_all(lines.finish().unwrap_or_default().as_bytes())?)
         });
         let ensemble = name.clone();
         let deadline = self.config.backup.time_limit();
