@@ -7,6 +7,7 @@ mod exports;
 mod fixture;
 mod past_znodes;
 mod portable;
+mod restore_target;
 mod restored_files;
 mod retries;
 mod stored;

@@ -3,6 +3,7 @@
 //! # Invariants
 //!
 //! - A restore brings back everything in the backup, including ACLs.
+//! - One restore runs on a target at a time, which a partial unique index ensures.
 
 mod passes;
 
@@ -131,11 +132,11 @@ impl BackupService {
         let is_empty = self.znodes().is_empty(cx, &target).await.map_err(|error| {
             blocked(if requires_sign_in(&error) { BackupBlocker::NeedsCredential } else { BackupBlocker::NoTarget }).with_source(error)
         })?;
-        let mut earlier = self.store.restores(name).await?;
-        earlier.retain(|earlier| earlier.into == target);
-        if earlier.first().is_some_and(|last| last.state == BackupState::Running) {
+        if self.store.is_restoring_into(&target).await? {
             return Err(blocked(BackupBlocker::Running));
         }
+        let mut earlier = self.store.restores(name).await?;
+        earlier.retain(|earlier| earlier.into == target);
         let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup.at;
         let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
         if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
@@ -173,7 +174,11 @@ impl BackupService {
             has_ledgers: false,
             target_uid: None,
         };
-        self.store.save_restore(name, &initial).await?;
+        if !self.store.begin_restore(name, &initial).await? {
+            let refusal = blocked(BackupBlocker::Running);
+            self.store.complete_audit(number, &AuditOutcome::failed(at, refusal.kind.key())).await?;
+            return Err(refusal);
+        }
         let services = self.clone();
         let actor = cx.clone();
         let name = name.clone();
@@ -181,7 +186,7 @@ impl BackupService {
         let mut restore = initial.clone();
         let task = async move {
             let result = passes::run(&services, &actor, &name, &reason, &substitute, &checked, &mut restore).await;
-            services.store.save_restore(&name, &Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
+            services.store.save_restore(&Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
             result
         };
         self.audit().spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));

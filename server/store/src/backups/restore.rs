@@ -14,16 +14,11 @@ use crate::{Error, Result, Store, error::run_query, sanitize_text};
 const MAX_LISTED: i64 = 20;
 
 impl Store {
-    /// Inserts a restore of the ensemble's backup, or updates its progress.
-    pub async fn save_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<()> {
-        let gaps = &restore.gaps;
-        let parents_behind: Vec<String> = gaps.parents_behind.iter().map(ToString::to_string).collect();
+    /// Records the start of a restore of the ensemble's backup. Returns `false` if another one is running on its target.
+    pub async fn begin_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<bool> {
         let query = sqlx::query!(
-            "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, written, same, different, why,
-                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers, target_uid)
-             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)
-             on conflict (number) do update set alive_at = $8, state = $9, written = $10, same = $11, different = $12, why = $13,
-                 substituted = $15, has_counters = $16, counters_behind = $17, parents_behind = $18, has_ledgers = $19, target_uid = $20",
+            "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, denied)
+             values ($1, $2, $3, $4, $5, $6, $7, $8, 'running', $9) on conflict do nothing",
             restore.number,
             name.cluster,
             name.namespace,
@@ -32,12 +27,35 @@ impl Store {
             restore.into.to_string(),
             restore.actor,
             restore.at.to_datetime(),
+            restore.gaps.denied.cast_signed(),
+        );
+        Ok(run_query("begin a restore", query.execute(&self.pool)).await?.rows_affected() == 1)
+    }
+
+    /// Returns whether a restore from any source is running on the target.
+    pub async fn is_restoring_into(&self, target: &EnsembleName) -> Result<bool> {
+        let query = sqlx::query_scalar!(
+            r#"select exists (select from restore where target = $1 and state = 'running') as "is_running!""#,
+            target.to_string(),
+        );
+        run_query("look for a running restore", query.fetch_one(&self.pool)).await
+    }
+
+    /// Saves a restore's progress or result.
+    pub async fn save_restore(&self, restore: &Restore) -> Result<()> {
+        let gaps = &restore.gaps;
+        let parents_behind: Vec<String> = gaps.parents_behind.iter().map(ToString::to_string).collect();
+        let query = sqlx::query!(
+            "update restore set alive_at = $2, state = $3, written = $4, same = $5, different = $6, why = $7, substituted = $8,
+                 has_counters = $9, counters_behind = $10, parents_behind = $11, has_ledgers = $12, target_uid = $13
+             where number = $1",
+            restore.number,
+            restore.at.to_datetime(),
             restore.state.key(),
             restore.written.cast_signed(),
             restore.same.cast_signed(),
             restore.different.cast_signed(),
             restore.state.failure_reason().map(|reason| sanitize_text(reason, 300)),
-            gaps.denied.cast_signed(),
             gaps.substituted.cast_signed(),
             gaps.has_counters,
             gaps.counters_behind.cast_signed(),

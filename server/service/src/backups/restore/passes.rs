@@ -8,7 +8,8 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName,
-    backups::{Backup, Restore},
+    backups::{Backup, BackupBlocker, Restore},
+    error::AppError,
     tenants::is_tenant_user,
     znodes::{Acl, ZnodePath},
 };
@@ -46,6 +47,11 @@ pub(crate) async fn run(
     let mut passes = Passes { services, name, backup, substitute, restore, earlier_user: None, reported_at: Instant::now() };
     let CheckResult { znodes, needs_login } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
+    // A client, or a restore that ended before this one began, may have written since the target was found empty.
+    if attempts.is_empty() && !services.znodes().is_empty(cx, &into).await? {
+        let kind = AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty };
+        return Err(Error::new(kind, "the target is no longer empty, so nothing was written"));
+    }
 
     passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
     passes.save_progress().await?;
@@ -210,7 +216,7 @@ impl Passes<'_> {
 
     async fn save_progress(&mut self) -> Result<()> {
         self.restore.at = self.services.clock.now();
-        self.services.store.save_restore(self.name, self.restore).await?;
+        self.services.store.save_restore(self.restore).await?;
         self.reported_at = Instant::now();
         Ok(())
     }

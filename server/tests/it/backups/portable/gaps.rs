@@ -263,7 +263,7 @@ async fn refused_restore_does_not_resume_into_live_data() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn refused_restore_does_not_resume_after_concurrent_write() {
+async fn restore_writes_nothing_after_a_concurrent_write() {
     let source = Source::start_alone(&["zk.create('/a')"]).await;
     source.back_up().await;
     let into = source.ensemble.name().to_string();
@@ -282,8 +282,6 @@ async fn refused_restore_does_not_resume_after_concurrent_write() {
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
         client.create("/in-use", b"", &CreateMode::Persistent.with_acls(open)).await.unwrap();
-        let read_and_admin = Permission::READ | Permission::ADMIN;
-        client.set_acl("/", &[Acl::new(read_and_admin, AuthId::anyone())], None).await.unwrap();
         lock.rollback().await.unwrap();
         client
     });
@@ -291,7 +289,7 @@ async fn refused_restore_does_not_resume_after_concurrent_write() {
     let (code, output) = source.run_cli("restore", &arguments).await;
     assert_eq!(code, 1, "{output}");
 
-    interference.await.unwrap().set_acl("/", &open, None).await.unwrap();
+    assert_eq!(interference.await.unwrap().check_stat("/a").await.unwrap(), None);
     let (code, output) = source.run_cli("restore", &arguments).await;
     assert!(code == 5 && output.contains("empty"), "{code} {output}");
 }
