@@ -109,6 +109,8 @@ pub struct S3Config {
     pub region: Option<String>,
     /// Whether the bucket name goes in the host name rather than the path.
     pub virtual_hosted: bool,
+    /// Whether uploads carry a checksum, which a bucket with Object Lock requires. If absent, only Amazon S3 gets one.
+    pub checksums: Option<bool>,
     /// The access key; empty to use the [identity of the pod](../backups/portable.md) or instance.
     pub access_key_id: String,
     /// A one-line file with the secret key, read at each use.
@@ -212,6 +214,12 @@ impl S3Config {
         parse_endpoint("backup.s3.endpoint", &self.endpoint)
     }
 
+    /// Returns whether uploads carry a checksum. Not every compatible store knows the header.
+    pub fn sends_checksums(&self) -> Result<bool, ConfigError> {
+        let is_amazon = |host: &str| host.ends_with(".amazonaws.com") || host.ends_with(".amazonaws.com.cn");
+        Ok(self.checksums.unwrap_or(self.url()?.is_none_or(|url| url.host_str().is_some_and(is_amazon))))
+    }
+
     /// Reads the current secret, if one is configured.
     pub fn read_secret(&self) -> Result<Option<SecretString>, ConfigError> {
         self.has_secret()
@@ -253,4 +261,23 @@ fn parse_endpoint(key: &str, endpoint: &str) -> Result<Option<Url>, ConfigError>
     }
     let url = Url::parse(endpoint).ok().filter(|url| ["http", "https"].contains(&url.scheme()) && url.username().is_empty());
     url.map(Some).ok_or_else(|| invalid(key, "must be a URL like https://s3.example"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_amazon_gets_checksums_by_default() {
+        for (endpoint, checksums, expected) in [
+            ("", None, true),
+            ("https://s3.eu-west-1.amazonaws.com", None, true),
+            ("https://s3.example", None, false),
+            ("https://s3.example", Some(true), true),
+            ("", Some(false), false),
+        ] {
+            let config = S3Config { endpoint: endpoint.into(), checksums, ..S3Config::default() };
+            assert_eq!(config.sends_checksums().unwrap(), expected, "{endpoint} {checksums:?}");
+        }
+    }
 }

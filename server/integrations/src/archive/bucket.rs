@@ -8,7 +8,7 @@ use http_body_util::BodyExt;
 use menagerie_core::config::{AzureConfig, GcsConfig, S3Config};
 use object_store::{
     BackoffConfig, ClientOptions, ObjectStore, ObjectStoreExt, RetryConfig,
-    aws::AmazonS3Builder,
+    aws::{AmazonS3Builder, Checksum},
     azure::MicrosoftAzureBuilder,
     buffered::BufWriter,
     client::{HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpResponseBody, HttpService},
@@ -69,6 +69,9 @@ impl Bucket {
         };
         if let Some(region) = &config.region {
             builder = builder.with_region(region);
+        }
+        if config.sends_checksums().map_err(io::Error::other)? {
+            builder = builder.with_checksum_algorithm(Checksum::SHA256);
         }
         if let Some(mut url) = config.url().map_err(io::Error::other)? {
             if config.virtual_hosted {
@@ -163,7 +166,8 @@ fn redact(error: &(dyn Error + 'static)) -> io::Error {
     }
     let is_missing = status.is_some_and(|status| status.starts_with("404")) && !matches!(code, Some("NoSuchBucket" | "ContainerNotFound"));
     let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
-    io::Error::new(kind, format!("the store answered {} ({:.60})", status.unwrap_or("an error"), code.unwrap_or("no code")))
+    let advice = if root.to_ascii_lowercase().contains("content-md5") { "; with Object Lock, set backup.s3.checksums" } else { "" };
+    io::Error::new(kind, format!("the store answered {} ({:.60}){advice}", status.unwrap_or("an error"), code.unwrap_or("no code")))
 }
 
 impl fmt::Display for Bucket {

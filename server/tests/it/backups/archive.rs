@@ -14,7 +14,7 @@ use menagerie_integrations::archive;
 use parking_lot::Mutex;
 use tokio::net::TcpListener;
 
-use crate::support::bucket::TestBucket;
+use crate::support::bucket::{SECRET, TestBucket};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn put_stores_file_atomically() {
@@ -88,4 +88,38 @@ async fn upload_retries_errors_and_sends_equal_parts() {
     let parts: BTreeMap<_, _> = received.iter().filter(|(query, _)| query.contains("partNumber")).cloned().collect();
     assert_eq!(parts.into_values().collect::<Vec<_>>(), [5 << 20, 5 << 20, 1 << 20]);
     assert_eq!(received.len(), 10, "{received:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn bucket_with_object_lock_gets_checksums() {
+    drop(rustls::crypto::ring::default_provider().install_default());
+    let store = async |method: Method, headers: axum::http::HeaderMap| {
+        if method == Method::PUT && !headers.contains_key("x-amz-checksum-sha256") {
+            let refusal = "<Error><Code>InvalidRequest</Code><Message>Content-MD5 OR x-amz-checksum- HTTP header is required for \
+                           Put Object requests with Object Lock parameters</Message></Error>";
+            return (StatusCode::BAD_REQUEST, [("etag", "a")], refusal);
+        }
+        (StatusCode::OK, [("etag", "a")], "")
+    };
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let endpoint = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, Router::new().fallback(store)).into_future());
+    let put = async |s3: serde_json::Value, bytes: usize| {
+        let config = BackupConfig { s3: Some(serde_json::from_value(s3).unwrap()), ..BackupConfig::default() };
+        let archive = archive::from_config(&config).unwrap().unwrap();
+        archive.put("file", stream::iter([Ok(Bytes::from(vec![0; bytes]))]).boxed()).await
+    };
+    let mut s3 = serde_json::json!({"endpoint": endpoint, "bucket": "backups", "access_key_id": "menagerie", "secret_access_key": SECRET});
+
+    let refusal = put(s3.clone(), 1).await.unwrap_err().to_string();
+    assert!(refusal.contains("backup.s3.checksums"), "{refusal}");
+    s3["checksums"] = true.into();
+    put(s3.clone(), 1).await.unwrap();
+
+    // A real store verifies the checksums, also those of parts.
+    let bucket = TestBucket::start().await;
+    s3["endpoint"] = bucket.config.s3.as_ref().unwrap().endpoint.as_str().into();
+    for bytes in [1, 6 << 20] {
+        put(s3.clone(), bytes).await.unwrap();
+    }
 }
