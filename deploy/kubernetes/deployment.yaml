@@ -55,8 +55,8 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
       volumes:
-        # An uploaded backup waits here while it is checked.
-        - {name: tmp, emptyDir: {}}
+        # An uploaded backup waits here while it is checked. The limit must be above `backup.max_mib`.
+        - {name: tmp, emptyDir: {sizeLimit: 9Gi}}
 ---
 apiVersion: v1
 kind: Service

@@ -72,7 +72,8 @@ spec:
           {{- range $mounts }}{{ if eq (clean .mountPath) "/tmp" }}{{ $hasTmp = true }}{{ end }}{{ end }}
           {{- if not $hasTmp }}
           {{- $mounts = append $mounts (dict "name" "menagerie-tmp" "mountPath" "/tmp") }}
-          {{- $volumes = append $volumes (dict "name" "menagerie-tmp" "emptyDir" dict) }}
+          {{- $tmpMib := add (dig "backup" "max_mib" 8192 (.Values.settings | default dict)) 1024 }}
+          {{- $volumes = append $volumes (dict "name" "menagerie-tmp" "emptyDir" (dict "sizeLimit" (printf "%dMi" $tmpMib))) }}
           {{- end }}
           volumeMounts: {{- toYaml $mounts | nindent 12 }}
       volumes: {{- toYaml $volumes | nindent 8 }}

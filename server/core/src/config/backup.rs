@@ -58,13 +58,13 @@ pub struct ExactBackupConfig {
     pub key_file: Option<PathBuf>,
     /// Inline alternative to `key_file`, intended for the environment.
     pub key: Option<SecretString>,
-    /// How many [uploaded backups](../backups/store.md) an ensemble may have, because retention removes none. Unlimited if absent.
-    pub max_uploads: Option<u8>,
+    /// How many [uploaded backups](../backups/store.md) an ensemble may have, because retention removes none.
+    pub max_uploads: u8,
 }
 
 impl Default for ExactBackupConfig {
     fn default() -> Self {
-        Self { ensembles: Vec::new(), ship_logs: Vec::new(), ship_every_s: 60, key_file: None, key: None, max_uploads: None }
+        Self { ensembles: Vec::new(), ship_logs: Vec::new(), ship_every_s: 60, key_file: None, key: None, max_uploads: 3 }
     }
 }
 

@@ -309,9 +309,7 @@ async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let name = ensemble.name().to_string();
     let store = tempfile::tempdir().unwrap();
-    let exact = ExactBackupConfig { max_uploads: Some(3), ..ExactBackupConfig::default() };
-    let fixture =
-        Fixture::start(BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() }, Some(&ensemble)).await;
+    let fixture = Fixture::start(BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() }, Some(&ensemble)).await;
     let recording = repository("server/datadir/fixtures/recorded/3.9.4");
 
     let snapshot_only = tempfile::tempdir().unwrap();

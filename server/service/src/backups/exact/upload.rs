@@ -234,10 +234,8 @@ impl BackupService {
                 BackupState::Running | BackupState::Done => count += 1,
             }
         }
-        match self.config.backup.exact.max_uploads {
-            Some(max) if count >= usize::from(max) => Err(refused(UploadFault::TooMany { max })),
-            _ => Ok(()),
-        }
+        let max = self.config.backup.exact.max_uploads;
+        if count < usize::from(max) { Ok(()) } else { Err(refused(UploadFault::TooMany { max })) }
     }
 
     /// Starts the backup of the uploaded files, and returns without waiting for its verification.
