@@ -4,6 +4,7 @@ mod earlier;
 mod exact;
 mod log_chain;
 mod mode;
+mod quotas;
 mod rehearsal;
 mod restore;
 mod scan;
@@ -21,6 +22,7 @@ pub use self::{
     earlier::BackupGroup,
     log_chain::{LogChain, LogSegment},
     mode::BackupModes,
+    quotas::SavedQuota,
     rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
 };
 

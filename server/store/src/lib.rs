@@ -40,7 +40,9 @@ pub use alerts::receiver::{ReceiverChange, StoredReceiver};
 pub use alerts::subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use alerts::{AlertChange, ResolvedAlerts};
 pub use audit::{AuditIntent, AuditList, AuditOutcome, ChainState, invalid_audit_field};
-pub use backups::{BackupClaim, BackupGroup, BackupModes, LogChain, LogSegment, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
+pub use backups::{
+    BackupClaim, BackupGroup, BackupModes, LogChain, LogSegment, RehearsalOwner, SavedQuota, StoredRehearsal, StoredRehearsalSchedule,
+};
 pub use clusters::{ConnectionConflict, StoredConnection};
 pub use ensemble::status_link::LinkTarget;
 use error::run_query;

@@ -161,7 +161,12 @@ impl BackupWriter<'_> {
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
         let bytes = match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
-            None => encoder.finish()?,
+            None => {
+                let quotas = self.export.read_quotas(self.services).await.map_err(io::Error::other)?;
+                self.backup.denied += quotas.missing;
+                self.services.store.save_backup_quotas(&self.claim.name, self.claim.at, &quotas.saved).await.map_err(io::Error::other)?;
+                encoder.finish()?
+            }
             Some(batch) => {
                 batch.records.iter().try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
                 self.backup.znodes += batch.records.len() as u64;

@@ -8,7 +8,11 @@ use menagerie_model::{
     access::Rights,
     znodes::{Acl, ZnodePath},
 };
-use menagerie_zookeeper::{session::Session, znodes::Walk};
+use menagerie_store::SavedQuota;
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{Step, Walk, quota},
+};
 use tokio::time::{sleep, timeout};
 
 use super::{
@@ -24,6 +28,15 @@ const MAX_ATTEMPTS: u8 = 5;
 const RETRY_DELAY: Duration = Duration::from_secs(3);
 /// How long a page waits for a trial of its export.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(15);
+const MAX_SAVED_QUOTAS: usize = 20_000;
+
+/// The quotas for a backup.
+#[derive(Default)]
+pub(crate) struct Quotas {
+    pub saved: Vec<SavedQuota>,
+    /// The branches of the quota tree that an ACL hides, and the quotas beyond the limit.
+    pub missing: u64,
+}
 
 /// An export in progress.
 pub struct Export {
@@ -102,6 +115,44 @@ impl Export {
     pub(crate) async fn next_backup_batch(&mut self, services: &Services) -> Result<Option<Batch>> {
         let roles = if self.name.is_tenant() { &[Role::Editor] } else { BACKUP_ROLES };
         self.read_with_retry(services, &global_rights(roles)).await
+    }
+
+    /// Reads the quotas for a backup. A tenant has only its own, which is no part of its data.
+    pub(crate) async fn read_quotas(&self, services: &Services) -> Result<Quotas> {
+        if self.name.is_tenant() {
+            return Ok(Quotas::default());
+        }
+        for _ in 1..MAX_ATTEMPTS {
+            match self.walk_quotas(services).await {
+                Ok(quotas) => return Ok(quotas),
+                Err(_) => sleep(RETRY_DELAY).await,
+            }
+        }
+        self.walk_quotas(services).await.map_err(|error| error.into_error(&self.name, &self.root))
+    }
+
+    async fn walk_quotas(&self, services: &Services) -> Result<Quotas, ZnodeAccessError> {
+        let session = services.znodes().session_for(&global_rights(BACKUP_ROLES), &self.name, &self.root).await?;
+        let mut walk = Walk::new(&quota::storage_path(&self.root));
+        let mut quotas = Quotas::default();
+        while let Some(step) = walk.next(&session).await? {
+            let Step::Found(record) = step else {
+                quotas.missing += 1;
+                continue;
+            };
+            if !quota::is_limits_record(&record.path) {
+                continue;
+            }
+            let limits = quota::parse(record.bytes());
+            match quota::target_path(&record.path) {
+                _ if limits.is_empty() => {}
+                Some(path) if quotas.saved.len() < MAX_SAVED_QUOTAS => {
+                    quotas.saved.push(SavedQuota { path, limits: String::from_utf8_lossy(&quota::encode(&limits)).into_owned() });
+                }
+                _ => quotas.missing += 1,
+            }
+        }
+        Ok(quotas)
     }
 
     async fn read_with_retry(&mut self, services: &Services, rights: &Rights) -> Result<Option<Batch>> {

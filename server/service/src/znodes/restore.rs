@@ -19,17 +19,18 @@ use menagerie_model::{
         change::{ZnodeBlocker, ZnodeMode},
     },
 };
+use menagerie_store::SavedQuota;
 use menagerie_zookeeper::{
     identity::Identity,
     session::Session,
-    znodes::{ReadError, ReadOutcome, Write},
+    znodes::{ReadError, ReadOutcome, Write, quota},
 };
 use secrecy::SecretString;
 use serde_json::json;
 
 use super::{
     Record, ZnodeAccessError,
-    change::ChangeRecord,
+    change::{ChangeRecord, quota_writes},
     counters::MAX_STEPS,
     join_limited,
     route::{BACKUP_ROLES, Login, global_rights},
@@ -192,6 +193,31 @@ impl<'a> RestoreTarget<'a> {
         let open = records.into_iter().zip(is_open).filter(|(_, is_open)| *is_open);
         let writes = open.map(|(Record { path, acl, .. }, _)| Write::Acl { path, acl: acl.into(), version: 0, czxid: None }).collect();
         self.write(session, writes, "acls").await
+    }
+
+    /// Sets a quota, unless its znode is missing.
+    pub async fn set_quota(&self, saved: &SavedQuota) -> Result<()> {
+        let session = self.session().await?;
+        match session.stat(&saved.path).await {
+            Err(ReadError::NoNode) => return Ok(()),
+            Ok(_) | Err(ReadError::NoAuth) => {}
+            Err(error) => return Err(self.map_error(error)),
+        }
+        let limits = quota::parse(saved.limits.as_bytes());
+        let writes = quota_writes(&session, &saved.path, &limits, None).await.map_err(|error| self.map_error(error))?;
+        self.write(session, writes, "quota").await
+    }
+
+    /// Gives the root this ACL, unless it has been restricted already: a restore must not open it. Returns whether it was changed.
+    pub async fn restrict_root(&self, acl: Vec<Acl>) -> Result<bool> {
+        let session = self.session().await?;
+        let path = ZnodePath::root();
+        let (current, stat) = session.acl_and_stat(&path).await.map_err(|error| self.map_error(error))?;
+        let is_open = |acl: &[Acl]| acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa");
+        if is_open(&acl) || !is_open(&current) {
+            return Ok(false);
+        }
+        self.write(session, vec![Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: None }], "acls").await.map(|()| true)
     }
 
     async fn check_each(&self, session: &Session, records: &[Record], predicate: fn(&Record, ReadOutcome) -> bool) -> Result<Vec<bool>> {

@@ -1,9 +1,9 @@
-//! One restore writes to an empty ensemble at a time.
+//! What the restore of a portable backup leaves in its target.
 
 use serde_json::json;
 
 use super::fixture::{Fixture, SOURCE};
-use crate::support::{kazoo::kazoo, machines::Machines, operations::wait_until};
+use crate::support::{kazoo::kazoo, machines::Machines, operations::wait_until, shell::Shell};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn two_restores_into_one_target_leave_one_tree() {
@@ -25,4 +25,34 @@ async fn two_restores_into_one_target_leave_one_tree() {
     assert_eq!(states().await.iter().filter(|state| *state == "done").count(), 1);
     let tree = kazoo(&second.connect_string(), "/", &["result = sorted(zk.get_children('/'))"]).await;
     assert!(tree == json!(["first", "zookeeper"]) || tree == json!(["second", "zookeeper"]), "{tree}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_brings_back_quotas_and_a_closed_root() {
+    let (fixture, target) = tokio::join!(Fixture::start(|_| {}), Machines::start("3.9.7", 1));
+    let tree = [
+        "zk.create('/app/a', b'12345', makepath=True)",
+        "zk.create(root + '/zookeeper_limits', b'count=10,bytes=-1=;byteHardLimit=900', makepath=True)",
+        "zk.create(root + '/zookeeper_stats', b'count=0,bytes=0')",
+        "zk.set_acls('/', [make_acl('world', 'anyone', read=True)])",
+    ];
+    kazoo(&fixture.machine.connect_string(), "/zookeeper/quota/app", &tree).await;
+    fixture.back_up(SOURCE).await;
+    let into = fixture.add("new", &target).await;
+
+    let shell = Shell::new(&fixture.server.url, &fixture.admin.secret);
+    let (code, output) = shell.run(&["znodes", "restore", SOURCE, &into, "--reason", "a test"]).await;
+    assert_eq!(code, 0, "{output}");
+    let read = ["result = [zk.get_acls('/')[0]] + [zk.get(f'{root}/zookeeper_{name}')[0].decode() for name in ['limits', 'stats']]"];
+    let expected = kazoo(&fixture.machine.connect_string(), "/zookeeper/quota/app", &read).await;
+    assert_eq!(kazoo(&target.connect_string(), "/zookeeper/quota/app", &read).await, expected);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hidden_quota_makes_a_backup_incomplete() {
+    let fixture = Fixture::start(|_| {}).await;
+    let hide = ["zk.create(root, acl=[make_digest_acl('app', 'sesame', all=True)])"];
+    kazoo(&fixture.machine.connect_string(), "/zookeeper/quota/app", &hide).await;
+    fixture.back_up(SOURCE).await;
+    assert_eq!(fixture.newest_backup(SOURCE).await["denied"], 1);
 }

@@ -32,7 +32,8 @@ const MAX_LISTED_PARENTS: usize = 20;
 const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
 const MAX_CHECKED_SCHEMES: usize = 16;
 
-/// Checks the file against the target, creates the znodes, advances their counters and versions, compares them, and sets narrow ACLs last.
+/// Checks the file against the target, creates the znodes, advances their counters and versions, and compares them. Quotas and narrow
+/// ACLs come last.
 pub(crate) async fn run(
     services: &Services,
     cx: &RequestContext,
@@ -45,7 +46,7 @@ pub(crate) async fn run(
     let into = restore.into.clone();
     let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
     let mut passes = Passes { services, name, backup, substitute, restore, earlier_user: None, reported_at: Instant::now() };
-    let CheckResult { znodes, needs_login } = passes.check(&mut target).await?;
+    let CheckResult { znodes, needs_login, root } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
     // A client, or a restore that ended before this one began, may have written since the target was found empty.
     if attempts.is_empty() && !services.znodes().is_empty(cx, &into).await? {
@@ -82,11 +83,25 @@ pub(crate) async fn run(
         None => passes.compare(&mut target).await?,
     }
 
+    // A quota within a chroot would replace the tenant's own.
+    if !into.is_tenant() {
+        for quota in services.store.backup_quotas(name, backup.at).await? {
+            target.set_quota(&quota).await?;
+            passes.report_progress().await?;
+        }
+    }
     if needs_login {
         passes.save_progress().await?;
         let mut file = passes.open().await?;
         while let Some(records) = passes.next(&mut file).await? {
             target.set_final_acls(records, has_counters).await?;
+        }
+    }
+    // The ACL of a chroot names its tenant's user.
+    if let Some(mut root) = root.filter(|_| !name.is_tenant() && !into.is_tenant()) {
+        let substituted = substitute_hidden_digests(std::slice::from_mut(&mut root), substitute)?;
+        if !root.has_hidden_digests() && target.restrict_root(root.acl).await? {
+            passes.restore.gaps.substituted += substituted;
         }
     }
     Ok(())
@@ -108,6 +123,7 @@ struct CheckResult {
     znodes: u64,
     /// Whether restrictive ACLs require the restore's extra login.
     needs_login: bool,
+    root: Option<Record>,
 }
 
 impl Passes<'_> {
@@ -136,7 +152,7 @@ impl Passes<'_> {
         if needs_login {
             target.log_in(hex::encode(requirements.digest.finalize()).into());
         }
-        Ok(CheckResult { znodes: requirements.znodes, needs_login })
+        Ok(CheckResult { znodes: requirements.znodes, needs_login, root: requirements.root })
     }
 
     async fn create(&mut self, target: &mut RestoreTarget<'_>) -> Result<()> {
@@ -226,6 +242,7 @@ impl Passes<'_> {
 #[derive(Default)]
 struct Requirements {
     znodes: u64,
+    root: Option<Record>,
     largest: Option<Record>,
     /// An entry of each scheme that needs an authentication provider, with its znode.
     schemes: BTreeMap<String, (ZnodePath, Acl)>,
@@ -242,6 +259,7 @@ impl Requirements {
         self.znodes += 1;
         self.has_counters |= record.sequence > 0;
         if is_root(&record) {
+            self.root = Some(record);
             return Ok(());
         }
         if record.has_hidden_digests() {
@@ -264,7 +282,7 @@ impl Requirements {
     }
 }
 
-/// The root exists in every ensemble, and keeps its data and ACL.
+/// The root exists in every ensemble, so it is never created.
 fn is_root(record: &Record) -> bool {
     record.path.depth() == 0
 }
