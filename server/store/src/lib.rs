@@ -60,7 +60,7 @@ use secrecy::{ExposeSecret, SecretString};
 pub use self_service::onboarding::NamedAccount;
 pub use self_service::policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
 use sqlx::{
-    PgPool,
+    Executor, PgPool,
     postgres::{PgConnectOptions, PgPoolOptions},
 };
 pub use tenants::{NewTenant, StoredSharing, StoredTenant, TenantRefusal, TenantUpdate};
@@ -93,9 +93,18 @@ impl Store {
     pub fn with_pool_size(url: &SecretString, connections: u32) -> Result<Self> {
         let options = PgConnectOptions::from_str(url.expose_secret())
             .map_err(|source| Error::failed("read the database URL", source))?
-            .application_name("menagerie")
-            .options([("statement_timeout", "4s"), ("lock_timeout", "3s")]);
-        let pool = PgPoolOptions::new().max_connections(connections).acquire_timeout(ACQUIRE_TIMEOUT).connect_lazy_with(options);
+            .application_name("menagerie");
+        let pool = pool_options("set statement_timeout = '4s'; set lock_timeout = '3s'")
+            .max_connections(connections)
+            // In place of a ping. After a failover, a connection may lead to the old primary, and the next one to the new.
+            .test_before_acquire(false)
+            .before_acquire(|connection, _| {
+                Box::pin(
+                    sqlx::query_scalar!(r#"select current_setting('transaction_read_only') = 'off' as "is_writable!""#)
+                        .fetch_one(connection),
+                )
+            })
+            .connect_lazy_with(options);
         Ok(Self { pool, unreadable: UnreadableRows::default() })
     }
 
@@ -122,6 +131,13 @@ impl Store {
     pub async fn close(&self) {
         self.pool.close().await;
     }
+}
+
+/// Returns the options of a pool whose connections begin with these statements. RDS Proxy refuses settings in the startup message.
+fn pool_options(settings: &'static str) -> PgPoolOptions {
+    PgPoolOptions::new()
+        .acquire_timeout(ACQUIRE_TIMEOUT)
+        .after_connect(move |connection, _| Box::pin(async move { connection.execute(settings).await.map(drop) }))
 }
 
 /// Prepares user input for Postgres: replaces NUL characters and truncates to `max_chars`.

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use sqlx::{Connection, PgConnection, migrate::Migrator, postgres::PgPoolOptions};
+use sqlx::{Connection, PgConnection, migrate::Migrator};
 
-use super::{ACQUIRE_TIMEOUT, Error, Result, Store, error::run_query};
+use super::{ACQUIRE_TIMEOUT, Error, Result, Store, error::run_query, pool_options};
 
 static MIGRATIONS: Migrator = sqlx::migrate!("../../migrations");
 
@@ -57,8 +57,8 @@ impl Store {
             return Ok(());
         }
         // Use a separate connection without timeouts, because a migration may take longer than a request is allowed to.
-        let options = (*self.pool.connect_options()).clone().options([("statement_timeout", "0"), ("lock_timeout", "0")]);
-        let pool = PgPoolOptions::new().max_connections(1).acquire_timeout(ACQUIRE_TIMEOUT).connect_lazy_with(options);
+        let options = (*self.pool.connect_options()).clone();
+        let pool = pool_options("set statement_timeout = 0; set lock_timeout = 0").max_connections(1).connect_lazy_with(options);
         let applied = MIGRATIONS.run(&pool).await.map_err(Error::Migrate);
         pool.close().await;
         applied

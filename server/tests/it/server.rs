@@ -12,6 +12,7 @@ mod least_privilege;
 mod local;
 mod log;
 mod page_routes;
+mod postgres;
 mod schema;
 mod static_assets;
 mod unreadable_rows;

@@ -33,7 +33,7 @@ impl Pooler {
         let file = folder.path().join("pgbouncer.ini");
         let text = format!(
             "[databases]\n{database} = host={socket} user=menagerie\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\n\
-             auth_type = any\npool_mode = {mode}\nignore_startup_parameters = extra_float_digits, options\n",
+             auth_type = any\npool_mode = {mode}\nignore_startup_parameters = extra_float_digits\n",
             address.port()
         );
         std::fs::write(&file, text).unwrap();
