@@ -9,7 +9,7 @@ use menagerie_store::{AuditIntent, AuditOutcome, ChainState, Store};
 use server::admin::verify_audit;
 use sqlx::{Connection, Executor, PgConnection};
 
-use crate::support::postgres::TestDatabase;
+use crate::support::{operations::wait_until, postgres::TestDatabase};
 
 fn at(seconds: i64) -> Timestamp {
     Timestamp::from_ms(1_795_442_537_250 + seconds * 1000)
@@ -246,4 +246,60 @@ async fn cancelled_write_leaves_no_open_transaction() {
             tokio::time::sleep(std::time::Duration::from_millis(100)).await;
         }
     }
+}
+
+/// Fills the log with this many completed events of 1,000 ensembles. Their hashes are no chain.
+async fn database_with_events(count: i64) -> TestDatabase {
+    let db = TestDatabase::new().await;
+    let fill = format!(
+        "set local session_replication_role = replica;
+         alter table audit_event disable trigger audit_event_chain;
+         insert into audit_event (number, kind, at, actor, action, cluster, namespace, ensemble, origin, request_id, previous_hash, hash)
+         select 2 * n - 1, 'intent', now(), 'user-' || n || '.', 'scale', 'alpha', 'team' || n % 200, 'zk' || n % 1000, '', '', sha256(''), sha256('')
+         from generate_series(1, {count}) n;
+         insert into audit_event (number, kind, at, intent, result, previous_hash, hash)
+         select 2 * n, 'outcome', now(), 2 * n - 1, 'done', sha256(''), sha256('') from generate_series(1, {count}) n;
+         analyze audit_event"
+    );
+    db.pool.execute(sqlx::AssertSqlSafe(fill)).await.unwrap();
+    db
+}
+
+#[tokio::test]
+async fn later_pages_read_only_their_own_rows() {
+    let db = database_with_events(60_000).await;
+    let mut query = AuditQuery::default();
+    for _ in 0..10 {
+        let (events, before) = db.store.audit_batch(&query, &[Scope::Everything], 500).await.unwrap();
+        assert_eq!(events.len(), 500);
+        query.before = before.unwrap().to_string();
+    }
+
+    // A connection reports what it has read when it ends.
+    db.store.close().await;
+    let has_ended = "select count(*) = 0 from pg_stat_activity where datname = current_database() and application_name = 'menagerie'";
+    wait_until("the connections have ended", 60, async || sqlx::query_scalar(has_ended).fetch_one(&db.pool).await.unwrap()).await;
+    let rows_read = "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = 'audit_event'";
+    let rows_read: i64 = sqlx::query_scalar(rows_read).fetch_one(&db.pool).await.unwrap();
+    assert!((5_000..50_000).contains(&rows_read), "{rows_read}");
+}
+
+#[tokio::test]
+async fn rare_events_are_all_found_and_counted() {
+    let db = database_with_events(20_000).await;
+    let scopes = ["alpha/team7/zk7", "alpha/team8", "beta"].map(|scope| scope.parse().unwrap());
+    let mut query = AuditQuery { result: "done".into(), ..AuditQuery::default() };
+    let mut numbers = Vec::new();
+    loop {
+        let page = db.store.list_audit(&query, &scopes).await.unwrap();
+        assert_eq!(page.matched, 120);
+        numbers.extend(page.events.iter().map(|event| event.number));
+        let Some(before) = page.next_before else { break };
+        query.before = before.to_string();
+    }
+    let expected = (1..=20_000_i64).rev().filter(|n| n % 1000 == 7 || n % 200 == 8).map(|n| 2 * n - 1);
+    assert_eq!(numbers, Vec::from_iter(expected));
+
+    let oldest = db.store.list_audit(&AuditQuery { actor: "user-1.".into(), ..AuditQuery::default() }, &[Scope::Everything]).await.unwrap();
+    assert_eq!((oldest.matched, oldest.events[0].number, oldest.next_before), (1, 1, None));
 }
