@@ -1,6 +1,7 @@
 //! Messages for DingTalk, Feishu, WeCom and Teams. All are plain text, so that nothing from a log becomes markup.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_core::config::ReceiverKind;
 use menagerie_model::alerts::DeliveryError;
 use reqwest::Url;
 use ring::hmac;
@@ -12,6 +13,22 @@ use super::{Message, Summary, http};
 const MAX_WECOM_BYTES: usize = 2_048;
 /// Below the other services' request size limits, the lowest of which is 20 kB.
 const MAX_BYTES: usize = 16_000;
+
+/// Returns whether the service blocks a robot that sends more than 20 messages in a minute.
+pub const fn is_paced(kind: ReceiverKind) -> bool {
+    matches!(kind, ReceiverKind::Dingtalk | ReceiverKind::Wecom)
+}
+
+/// Returns whether an error code in a response says that there were too many messages.
+pub const fn is_rate_limit(kind: ReceiverKind, code: i64) -> bool {
+    matches!((kind, code), (ReceiverKind::Dingtalk, 130_101 | 410_100) | (ReceiverKind::Wecom, 45_009) | (ReceiverKind::Feishu, 11_232))
+}
+
+/// Returns how many of a digest's events one message can show whole. That is at least one.
+pub fn events_that_fit(message: &Message<'_>) -> usize {
+    let max_bytes = if message.receiver.kind == ReceiverKind::Wecom { MAX_WECOM_BYTES } else { MAX_BYTES };
+    (2..=super::MAX_LISTED_ALERTS.min(message.events().len())).rfind(|count| render_first(message, *count).len() <= max_bytes).unwrap_or(1)
+}
 
 pub(super) async fn dingtalk(message: &Message<'_>, mut url: Url, secret: Option<SecretString>) -> Result<(), DeliveryError> {
     if let Some(secret) = secret {
@@ -59,14 +76,17 @@ async fn send(message: &Message<'_>, url: Url, body: Value) -> Result<(), Delive
 
 /// Lists as many alerts as fit, and counts the others.
 fn format_text(message: &Message<'_>, max_bytes: usize) -> String {
-    // Tags and `@` would mention users.
-    let render_first = |count| message.format_first(count, Summary::to_plain_text).replace('<', "<\u{200b}").replace('@', "@\u{200b}");
-    let fitting = (2..=super::MAX_LISTED_ALERTS).rev().map(render_first).find(|text| text.len() <= max_bytes);
-    let mut text = fitting.unwrap_or_else(|| render_first(1));
+    let fitting = (2..=super::MAX_LISTED_ALERTS).rev().map(|count| render_first(message, count)).find(|text| text.len() <= max_bytes);
+    let mut text = fitting.unwrap_or_else(|| render_first(message, 1));
     while text.len() > max_bytes {
         text.pop();
     }
     text
+}
+
+fn render_first(message: &Message<'_>, count: usize) -> String {
+    // Tags and `@` would mention users.
+    message.format_first(count, Summary::to_plain_text).replace('<', "<\u{200b}").replace('@', "@\u{200b}")
 }
 
 fn sign(key: &str, text: &str) -> String {

@@ -26,7 +26,12 @@ use menagerie_routes::Runbook;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-pub use self::{email::Deferrals, http::check_url, webhook::signing_key};
+pub use self::{
+    chat::{events_that_fit, is_paced, is_rate_limit},
+    email::Deferrals,
+    http::check_url,
+    webhook::signing_key,
+};
 
 const SEND_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum alerts listed in a human-readable message. The rest are only counted.
@@ -47,6 +52,8 @@ pub enum Content<'a> {
     /// Most urgent first.
     Alerts(&'a [Alert]),
     Event(&'a Event),
+    /// Several events in one message, oldest first. Only for a [paced](is_paced) receiver.
+    Digest(&'a [Event]),
 }
 
 /// An alert or an event, as people read it.
@@ -77,7 +84,11 @@ impl Message<'_> {
                     hash.update([u8::from(alert.resolved_at.is_some())]);
                 }
             }
-            Content::Event(event) => hash.update(format!(" {} {} {}", event.type_name(), event.number(), event.at().ms())),
+            // A repeat may list other events after its first.
+            Content::Event(event) | Content::Digest([event, ..]) => {
+                hash.update(format!(" {} {} {}", event.type_name(), event.number(), event.at().ms()));
+            }
+            Content::Digest([]) => {}
         }
         let hash = hash.finalize();
         Uuid::from_bytes(std::array::from_fn(|index| hash[index])).to_string()
@@ -124,10 +135,18 @@ impl Message<'_> {
     }
 
     fn event(&self) -> Option<&Event> {
-        if let Content::Event(event) = self.content { Some(event) } else { None }
+        self.events().first()
     }
 
-    /// Summarizes each alert, or the event. Empty for a test.
+    fn events(&self) -> &[Event] {
+        match self.content {
+            Content::Event(event) => std::slice::from_ref(event),
+            Content::Digest(events) => events,
+            Content::Test | Content::Alerts(_) => &[],
+        }
+    }
+
+    /// Summarizes each alert or event. Empty for a test.
     fn summaries(&self) -> impl Iterator<Item = Summary> {
         let alerts = self.alerts().iter().map(|alert| Summary {
             title: self.title(alert),
@@ -135,7 +154,7 @@ impl Message<'_> {
             link: self.link(alert),
             runbook: alert.resolved_at.is_none().then(|| (self.messages().shell.runbook, self.runbook_url(alert))),
         });
-        alerts.chain(self.event().map(|event| event::summarize(self, event)))
+        alerts.chain(self.events().iter().map(|event| event::summarize(self, event)))
     }
 
     fn messages(&self) -> &'static Messages {

@@ -5,6 +5,10 @@ mod notify;
 use std::sync::atomic::Ordering;
 
 use menagerie_core::config::ReceiverKind;
+use menagerie_model::alerts::{
+    notice::{Notice, NoticeKind},
+    receiver::Topic,
+};
 use serde_json::{Value, json};
 use tokio::{io::AsyncWriteExt, net::TcpListener};
 
@@ -12,7 +16,8 @@ use crate::support::{
     alerts::{items, set_file_threshold, start_with_rules_off},
     operations::wait_until,
     postgres::TestDatabase,
-    receivers::{SECRET, Webhook, receiver},
+    receivers::{SECRET, Webhook, notice, receiver},
+    test_server::{TestServer, config},
 };
 
 #[tokio::test(flavor = "multi_thread")]
@@ -67,5 +72,31 @@ async fn failing_receivers_are_retried_without_blocking_others() {
     ] {
         let (status, problem) = admin.post("/alert-thresholds", &invalid).await;
         assert_eq!((status, problem["field"].as_str()), (422, Some(field)), "{problem}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn burst_of_events_reaches_a_chat_robot_whole_in_few_messages() {
+    let database = TestDatabase::new().await;
+    let robots =
+        [("dingtalk", ReceiverKind::Dingtalk, Webhook::start(200).await), ("wecom", ReceiverKind::Wecom, Webhook::start(200).await)];
+    let mut config = config(&database.url(), Vec::new());
+    for (name, kind, robot) in &robots {
+        config.alerts.receivers.push(receiver(name, *kind, &robot.url));
+        database.store.subscribe(name, &[Topic::Requests]).await.unwrap();
+    }
+    let requests: Vec<String> = (10..35).map(|number| format!("request-{number}")).collect();
+    for request in &requests {
+        let notice = Notice { request: Some(request.clone()), ..notice(NoticeKind::Requested, "test/orders/zk") };
+        database.store.enqueue_notice(&notice).await.unwrap();
+    }
+
+    let _server = TestServer::start(config).await;
+
+    for (name, _, robot) in &robots {
+        let texts = || robot.requests().into_iter().map(|(_, body)| body).collect::<Vec<_>>();
+        wait_until("the last event has arrived", 180, async || texts().concat().contains("request-34")).await;
+        assert!(texts().len() <= 3, "{name} got {} messages", texts().len());
+        assert!(requests.iter().all(|request| texts().concat().matches(request).count() == 1), "{name}: {:?}", texts());
     }
 }

@@ -22,7 +22,7 @@ use menagerie_model::{
         receiver::{Event, Topic},
     },
 };
-use menagerie_notify::{Content, Deferrals, Message};
+use menagerie_notify::{Content, Deferrals, Message, events_that_fit, is_paced, is_rate_limit};
 use menagerie_service::{Services, alerts::receiver::Receivers, requests::ACCOUNTS_RECEIVER};
 use menagerie_store::{Subscription, SubscriptionLease};
 use tokio::{
@@ -41,6 +41,8 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const MAX_CONCURRENT_BATCHES: usize = 16;
 /// The attempts after which a message that a chat service rejects is skipped.
 const MAX_REJECTIONS: u32 = 10;
+/// The time between two messages of a topic to a paced receiver. With two topics and an alert every 5 s, it gets 18 in a minute.
+const PACED_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Who gets the events of a subscription.
 enum Audience {
@@ -164,12 +166,18 @@ async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferr
     // The rest of the lease is for a message that times out, and for storing the result.
     let deadline = Instant::now() + SubscriptionLease::DURATION / 3;
     let batch = services.store.next_events(&lease, audience.scopes()).await?;
+    if let Audience::Receiver(receiver) = audience
+        && is_paced(receiver.kind)
+        && !batch.events.is_empty()
+    {
+        return send_digest(services, receiver, &batch.events, deferrals, lease).await;
+    }
     for event in &batch.events {
         if Instant::now() > deadline || services.stop.is_cancelled() {
             return Ok(services.store.release_subscription(&lease, Duration::ZERO).await?);
         }
         for receiver in audience.receivers(services, event).await?.iter() {
-            if !deliver(services, receiver, event, deferrals, &lease).await? {
+            if !deliver(services, receiver, Content::Event(event), deferrals, &lease).await? {
                 lease.failures += 1;
                 return Ok(services.store.release_subscription(&lease, backoff(lease.failures)).await?);
             }
@@ -181,15 +189,34 @@ async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferr
     Ok(services.store.release_subscription(&lease, Duration::ZERO).await?)
 }
 
-/// Makes one attempt, and returns whether the event needs no other.
+/// Sends as many events as fit into one message. After a failure the first goes alone, so that a rejected text costs no other event.
+async fn send_digest(
+    services: &Services,
+    receiver: &ReceiverConfig,
+    events: &[Event],
+    deferrals: &Deferrals,
+    mut lease: SubscriptionLease,
+) -> Result<()> {
+    let all = Message { receiver, content: Content::Digest(events), origin: services.config.origin(), now: services.clock.now() };
+    let events = &events[..if lease.failures == 0 { events_that_fit(&all) } else { 1 }];
+    if deliver(services, receiver, Content::Digest(events), deferrals, &lease).await? {
+        lease.delivered = events.last().map_or(lease.delivered, Event::number);
+        lease.failures = 0;
+    } else {
+        lease.failures += 1;
+    }
+    Ok(services.store.release_subscription(&lease, PACED_INTERVAL.max(backoff(lease.failures))).await?)
+}
+
+/// Makes one attempt, and returns whether the content needs no other.
 async fn deliver(
     services: &Services,
     receiver: &ReceiverConfig,
-    event: &Event,
+    content: Content<'_>,
     deferrals: &Deferrals,
     lease: &SubscriptionLease,
 ) -> Result<bool> {
-    let message = Message { receiver, content: Content::Event(event), origin: services.config.origin(), now: services.clock.now() };
+    let message = Message { receiver, content, origin: services.config.origin(), now: services.clock.now() };
     let delivery = Delivery { tries: lease.failures + 1, ..message.send_with(deferrals).await };
     // Audit rows that arrive at once would crowd everything else out of the list.
     if lease.topic != Topic::Audit || delivery.error.is_some() || delivery.tries > 1 {
@@ -211,6 +238,7 @@ fn should_skip(receiver: &ReceiverConfig, error: DeliveryError, tries: u32) -> b
     match error {
         DeliveryError::Refused(501 | 550..=553) if receiver.name == ACCOUNTS_RECEIVER => return true,
         DeliveryError::Refused(450..=452 | 454 | 555 | 556) if receiver.name == ACCOUNTS_RECEIVER => return tries >= MAX_REJECTIONS,
+        DeliveryError::Rejected(code) if is_rate_limit(receiver.kind, code) => return false,
         _ => {}
     }
     let is_rejected = matches!(error, DeliveryError::Rejected(_) | DeliveryError::Refused(400 | 413 | 550..=554));
@@ -244,6 +272,8 @@ mod tests {
         for (kind, error, tries, expected) in [
             (ReceiverKind::Dingtalk, DeliveryError::Rejected(310_000), 10, true),
             (ReceiverKind::Dingtalk, DeliveryError::Rejected(310_000), 9, false),
+            (ReceiverKind::Dingtalk, DeliveryError::Rejected(410_100), 99, false),
+            (ReceiverKind::Wecom, DeliveryError::Rejected(45_009), 99, false),
             (ReceiverKind::Slack, DeliveryError::Refused(503), 99, false),
             (ReceiverKind::Webhook, DeliveryError::Refused(400), 99, false),
         ] {
