@@ -9,7 +9,12 @@ use lettre::{
     AsyncSmtpTransport, AsyncTransport, Tokio1Executor,
     address::Envelope,
     message::{Mailbox, header::ContentType},
-    transport::smtp::{self, authentication::Credentials, extension::ClientId},
+    transport::smtp::{
+        self,
+        authentication::Credentials,
+        client::{Tls, TlsParameters},
+        extension::ClientId,
+    },
 };
 use menagerie_model::{Timestamp, alerts::DeliveryError};
 use percent_encoding::percent_decode_str;
@@ -46,34 +51,32 @@ impl Deferrals {
 
 pub(super) async fn send(
     message: &Message<'_>,
-    mut url: Url,
+    url: Url,
     password: Option<SecretString>,
     deferrals: &Deferrals,
 ) -> Result<(), DeliveryError> {
     let mail = build_mail(message).ok_or(DeliveryError::Misconfigured)?;
-    let plaintext_url = url.clone();
-    let is_auto_tls = url.scheme() == "smtp" && url.query().is_none();
-    // A password is only sent without TLS if the URL explicitly allows it.
-    let has_user = !url.username().is_empty();
-    if is_auto_tls {
-        url.set_query(Some(if has_user { "tls=required" } else { "tls=opportunistic" }));
-    }
-    match deliver(&transport(message, &url, password)?, &mail, message, deferrals).await {
-        // In-cluster relays often offer STARTTLS with a self-signed certificate.
-        Err(DeliveryError::Certificate | DeliveryError::Unreachable) if is_auto_tls && !has_user => {
-            deliver(&transport(message, &plaintext_url, None)?, &mail, message, deferrals).await
-        }
-        delivered => delivered,
-    }
+    deliver(&transport(message, url, password)?, &mail, message, deferrals).await
 }
 
 type Transport = AsyncSmtpTransport<Tokio1Executor>;
 
-fn transport(message: &Message<'_>, url: &Url, password: Option<SecretString>) -> Result<Transport, DeliveryError> {
+fn transport(message: &Message<'_>, mut url: Url, password: Option<SecretString>) -> Result<Transport, DeliveryError> {
+    let is_auto_tls = url.scheme() == "smtp" && url.query().is_none();
+    let has_user = !url.username().is_empty();
+    // A password is only sent without TLS if the URL explicitly allows it.
+    if is_auto_tls && has_user {
+        url.set_query(Some("tls=required"));
+    }
     let mut builder = Transport::from_url(url.as_str()).map_err(|_| DeliveryError::Misconfigured)?;
-    if !url.username().is_empty()
-        && let Some(password) = password
-    {
+    if is_auto_tls && !has_user {
+        // In-cluster relays often have a self-signed certificate. Checking it would gain nothing, as a relay needn't offer STARTTLS at all.
+        let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
+        let parameters =
+            TlsParameters::builder(host.to_owned()).dangerous_accept_invalid_certs(true).dangerous_accept_invalid_hostnames(true).build();
+        builder = builder.tls(Tls::Opportunistic(parameters.map_err(|_| DeliveryError::Misconfigured)?));
+    }
+    if has_user && let Some(password) = password {
         let user = percent_decode_str(url.username()).decode_utf8_lossy();
         builder = builder.credentials(Credentials::new(user.into(), password.expose_secret().into()));
     }

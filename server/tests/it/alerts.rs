@@ -1,6 +1,7 @@
 //! Alert delivery to working and misbehaving receivers when a real metric exceeds its threshold.
 
 mod notify;
+mod starttls;
 
 use std::sync::atomic::Ordering;
 
