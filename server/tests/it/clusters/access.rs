@@ -46,6 +46,23 @@ async fn cluster_recovers_when_kubeconfig_is_fixed() {
     watch_task.abort();
 }
 
+#[tokio::test]
+async fn token_file_may_end_in_a_newline_and_is_read_again() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&file, "ended\n").unwrap();
+    let mut token = None;
+    let kubeconfig = changed_kubeconfig(|kubeconfig| {
+        let user = kubeconfig.auth_infos[0].auth_info.as_mut().unwrap();
+        token = user.token.take();
+        user.token_file = Some(file.path().display().to_string());
+    });
+    let (cluster, watch_task) = watch_cluster(kubeconfig.path().into(), Route::Auto, None).await;
+    wait_for_no_access(&cluster, NoAccess::Refused).await;
+    fs::write(&file, format!("{}\r\n", token.unwrap().expose_secret())).unwrap();
+    wait_for_access(&cluster).await;
+    watch_task.abort();
+}
+
 /// The test runs on a single thread, so it notices if a slow plugin blocks other tasks.
 #[tokio::test]
 async fn exec_plugin_failures_are_reported_without_blocking() {

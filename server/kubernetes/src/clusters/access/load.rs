@@ -50,6 +50,14 @@ async fn from_kubeconfig(kubeconfig: Kubeconfig, context: Option<String>, files:
     authorities.chain(certificates).for_each(|path| files.add(path));
 
     let mut client_config = Config::from_custom_kubeconfig(kubeconfig, &options).await.map_err(|error| errors::from_kubeconfig(&error))?;
+    // kube doesn't trim the file as kubectl does, and can't send a token that ends in a newline.
+    if client_config.auth_info.token.is_none()
+        && let Some(path) = client_config.auth_info.token_file.take()
+    {
+        files.add(&path);
+        let token = std::fs::read_to_string(&path).map_err(|_| NoAccess::File(path))?;
+        client_config.auth_info.token = Some(token.trim().into());
+    }
     let is_used =
         |cluster: &&Cluster| cluster.server.as_ref().and_then(|server| server.parse().ok()).as_ref() == Some(&client_config.cluster_url);
     let has_proxy = clusters.iter().filter_map(|entry| entry.cluster.as_ref()).filter(is_used).any(|cluster| cluster.proxy_url.is_some());
