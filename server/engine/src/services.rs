@@ -30,6 +30,9 @@ pub trait Services: Send + Sync {
     /// Returns the members to try, in order, with the handles that keep them reachable.
     async fn hosts_of(&self, name: &EnsembleName) -> Hosts;
 
+    /// Like [`Self::hosts_of`], but never with the plaintext port of a member that has TLS.
+    async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts;
+
     /// Reads and saves the committed configuration. If no member responds, the last known one stays.
     async fn refresh_committed_config(&self, name: &EnsembleName);
 

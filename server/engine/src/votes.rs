@@ -195,7 +195,7 @@ pub(super) struct ReconfigSession {
 }
 
 pub(super) async fn connect(run: &Run<'_>, credentials: &Credentials) -> Result<ReconfigSession, ReconfigError> {
-    let hosts = run.services.hosts_of(&run.name).await;
+    let hosts = run.services.hosts_for_passwords(&run.name).await;
     let password = match credentials {
         Credentials::Password(password) => Some(password),
         Credentials::Anonymous => None,

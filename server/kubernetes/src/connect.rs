@@ -135,6 +135,11 @@ impl Cluster {
         timeout(time_limit, self.open_stream(target)).await.unwrap_or(Err(ConnectError::TimedOut))
     }
 
+    /// Opens a port-forward whatever the route, because that is encrypted up to the pod's node.
+    pub async fn open_encrypted(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+        self.forward(target, Duration::ZERO).await
+    }
+
     /// Opens a port-forward in place of direct connections that got no response, or returns to those if it can't.
     async fn try_forward(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
         if self.missing_permissions(&[PORT_FORWARD], &target.namespace).is_empty() {

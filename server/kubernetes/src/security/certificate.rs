@@ -37,6 +37,14 @@ impl Cluster {
         Ok(files.and_then(|mut files| String::from_utf8(files.remove("ca.crt")?).ok()))
     }
 
+    /// Reads the certificates of the source's CA and the members' own, as PEM.
+    pub async fn read_ca_and_certificate(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<String>, WriteError> {
+        let Some(files) = self.certificate_files(name, source).await? else { return Ok(None) };
+        let texts: Vec<_> =
+            ["ca.crt", "tls.crt"].into_iter().filter_map(|key| files.get(key)).map(|text| String::from_utf8_lossy(text)).collect();
+        Ok(Some(texts.join("\n")))
+    }
+
     /// Returns when the members' certificate is valid, or `None` if there is no readable one.
     pub async fn certificate_validity(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<Validity>, WriteError> {
         Ok(self.certificate_files(name, source).await?.and_then(|files| validity(certificates(&files, "tls.crt").ok()?.first()?)))

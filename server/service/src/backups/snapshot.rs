@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_kubernetes::PodPort;
+use menagerie_kubernetes::{MemberRoute, PodPort};
 use menagerie_model::{EnsembleName, Verb, audit::AuditAction, backups::BackupBlocker, ensemble::release::parse_version};
 use menagerie_store::{AuditIntent, AuditOutcome};
 use menagerie_zookeeper::admin_server::{SnapshotError, snapshot};
@@ -51,8 +51,15 @@ impl BackupService {
         for (credential, password) in self.znodes().digest_logins(&cx.rights(), name).await {
             logins.push((credential.user, password));
         }
-        for (user, password) in logins {
-            let stream = route.open_stream_within(target, CONNECT_TIMEOUT).await.map_err(|error| unavailable().with_source(error))?;
+        // The AdminServer has no TLS.
+        let needs_encryption = self.znodes().has_tls_sessions(&cx.rights(), name);
+        for (index, (user, password)) in logins.into_iter().enumerate() {
+            let stream = match &route {
+                route if index == 0 || !needs_encryption => route.open_stream_within(target, CONNECT_TIMEOUT).await,
+                MemberRoute::Cluster(cluster) => cluster.open_encrypted(target).await,
+                MemberRoute::Direct => break,
+            };
+            let stream = stream.map_err(|error| unavailable().with_source(error))?;
             return match snapshot(stream, &user, &password).await {
                 Ok(file) => Ok(Download { name: format!("snapshot.{:x}", file.zxid), bytes: file.bytes, content: file.content }),
                 Err(SnapshotError::Denied) => continue,

@@ -177,7 +177,8 @@ impl ZnodeService {
                 encrypted.credential.scheme == Scheme::Digest && matches!(encrypted.credential.scope.ensembles(), Scope::Ensemble(_))
             });
         }
-        let tls_policy = self.tls_policy(name, &selected);
+        let mut tls_policy = self.tls_policy(name, &selected);
+        tls_policy.has_passwords |= extra.is_some();
         if !tls_policy.is_used() {
             selected.retain(|encrypted| encrypted.credential.scheme != Scheme::Tls);
         }
@@ -254,6 +255,15 @@ impl ZnodeService {
         self.logins(name, &selected).await
     }
 
+    /// Returns whether the caller's sessions send their passwords by TLS.
+    pub(crate) fn has_tls_sessions(&self, rights: &Rights, name: &EnsembleName) -> bool {
+        let usable = self.access().usable_credentials(name);
+        let selected = self.select_credentials(&usable, rights, name, &ZnodePath::root());
+        let security = self.state.observed(name).and_then(|observed| observed.startup.security.clone());
+        let has_own_tls = security.is_some_and(|security| security.template.certificate_source().is_some());
+        has_own_tls || self.requires_tls(name) || self.tls_policy(name, &selected).is_used()
+    }
+
     /// Pairs credentials with their passwords. A credential whose password can't be read is skipped, and logged by name to explain the
     /// missing access.
     async fn logins(&self, name: &EnsembleName, selected: &[&EncryptedCredential]) -> Vec<(Credential, SecretString)> {
@@ -304,7 +314,12 @@ impl ZnodeService {
             .ok_or_debug("could not read the superuser's Secret")
     }
 
-    /// Returns the members to try, in order, with the handles that keep them reachable.
+    /// Like [`Self::hosts_of`], but never with the plaintext port of a member that has TLS.
+    pub async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts {
+        self.hosts(name, &TlsPolicy::for_passwords(), None).await
+    }
+
+    /// Returns the members to try, in order, with the handles that keep them reachable. For sessions that send no password.
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
         self.hosts(name, &TlsPolicy::default(), None).await
     }
@@ -342,7 +357,11 @@ impl ZnodeService {
         for transport in tls_policy.transports().into_iter().chain(own_tls.map(Some)) {
             for member in &members {
                 let access = secured.for_pod(&member.pod);
-                if let Some((host, endpoint)) = self.resolve_host(name, member, transport.clone().or(access.transport)).await {
+                let transport = transport.clone().or(access.transport);
+                if access.has_tls && transport.is_none() && (tls_policy.has_passwords || access.sasl.is_some()) {
+                    continue;
+                }
+                if let Some((host, endpoint)) = self.resolve_host(name, member, transport).await {
                     hosts.push(Host { sasl: access.sasl, ..host });
                     endpoints.push(endpoint);
                 }

@@ -47,6 +47,10 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.znodes().hosts_of(name).await
     }
 
+    async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts {
+        self.0.znodes().hosts_for_passwords(name).await
+    }
+
     async fn refresh_committed_config(&self, name: &EnsembleName) {
         committed_config::refresh(&self.0, name).await;
     }

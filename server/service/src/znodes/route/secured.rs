@@ -5,10 +5,10 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use menagerie_core::error::LogError;
-use menagerie_kubernetes::{Cluster, PodPort, Tls};
+use menagerie_kubernetes::{Cluster, PodPort, Tls, WriteError};
 use menagerie_model::{
-    EnsembleName, Member, Timestamp,
-    ensemble::security::{CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
+    EnsembleName, Member,
+    ensemble::security::{Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
     tenants::Tenant,
 };
 use menagerie_zookeeper::{
@@ -27,6 +27,8 @@ const PLAINTEXT_TIMEOUT: Duration = Duration::from_secs(3);
 /// One member's requirements for a client.
 #[derive(Clone, Default)]
 pub(super) struct MemberAccess {
+    pub has_tls: bool,
+    /// `None` also if the member has TLS, but its certificates can't be read.
     pub transport: Option<(u16, Tls)>,
     pub sasl: Option<SaslLogin>,
 }
@@ -55,7 +57,7 @@ impl ZnodeService {
             let access = match known.iter().find(|(other, _)| *other == security) {
                 Some((_, access)) => access.clone(),
                 None => {
-                    let access = required_access(&cluster, name, security, self.clock.now()).await;
+                    let access = required_access(&cluster, name, security).await;
                     known.push((security, access.clone()));
                     access
                 }
@@ -73,7 +75,7 @@ impl ZnodeService {
             sasl_login(&*self.clusters.find(&tenant.host.cluster)?, &tenant.host, &tenant.user, generation).await
         };
         let Some(login) = login.await else { return Hosts { hosts: Vec::new(), resources: Box::new(()) } };
-        let mut hosts = self.hosts_of(&tenant.host).await;
+        let mut hosts = self.hosts_for_passwords(&tenant.host).await;
         for host in &mut hosts.hosts {
             host.sasl = Some(login.clone());
         }
@@ -83,7 +85,7 @@ impl ZnodeService {
     /// Returns the TLS port and its CA, if Menagerie has given the ensemble TLS.
     pub(super) async fn own_tls_transport(&self, name: &EnsembleName) -> Option<(u16, Tls)> {
         let source = self.state.observed(name)?.startup.security.as_ref()?.template.certificate_source()?.clone();
-        tls_transport(&*self.clusters.find(&name.cluster)?, name, &source).await
+        tls_transport(name, self.clusters.find(&name.cluster)?.read_ca_and_certificate(name, &source).await)
     }
 
     /// Connects to a member as clients would. Returns each expectation, and whether the member meets it.
@@ -91,7 +93,10 @@ impl ZnodeService {
     /// Of the users' passwords, it tries those that `before` lacks.
     pub async fn verify_access(&self, name: &EnsembleName, member: &Member, before: &Security, security: &Security) -> Vec<(String, bool)> {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return vec![(name.cluster.clone(), false)] };
-        let required = required_access(&cluster, name, security, self.clock.now()).await;
+        let required = required_access(&cluster, name, security).await;
+        if required.has_tls && required.transport.is_none() {
+            return vec![(format!("TLS {TLS_PORT}"), false)];
+        }
         let resolve = async |transport, sasl| {
             let (host, endpoint) = self.resolve_host(name, member, transport).await?;
             Some(Hosts { hosts: vec![Host { sasl, ..host }], resources: Box::new(endpoint) })
@@ -99,7 +104,7 @@ impl ZnodeService {
         let is_served = async |transport, sasl| login::is_served(resolve(transport, sasl).await?.hosts.first()?).await;
         let mut results = vec![("Menagerie".to_owned(), is_served(required.transport.clone(), required.sasl.clone()).await == Some(true))];
         if let Some(source) = security.certificate_source() {
-            let transport = tls_transport(&cluster, name, source).await;
+            let transport = tls_transport(name, cluster.read_ca(name, source).await);
             results
                 .push((format!("TLS {TLS_PORT}"), transport.is_some() && is_served(transport, required.sasl.clone()).await == Some(true)));
         }
@@ -139,13 +144,12 @@ async fn serves_plaintext(cluster: &Cluster, port: &PodPort) -> bool {
     !matches!(four_letter::srvr(stream, PLAINTEXT_TIMEOUT).await, Err(CommandError::UnexpectedEof(0) | CommandError::Io(_)))
 }
 
-async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security, now: Timestamp) -> MemberAccess {
+async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Security) -> MemberAccess {
     let mut access = MemberAccess::default();
     // Also while the plaintext port is open, because Menagerie's sessions carry passwords and data.
-    if let Some(source) = security.certificate_source()
-        && !(security.allows_plaintext() && has_expired(cluster, name, source, now).await)
-    {
-        access.transport = tls_transport(cluster, name, source).await;
+    if let Some(source) = security.certificate_source() {
+        access.has_tls = true;
+        access.transport = tls_transport(name, cluster.read_ca_and_certificate(name, source).await);
     }
     if security.requires_sasl {
         access.sasl = sasl_login(cluster, name, MENAGERIE_USER, security.super_user.current).await;
@@ -153,16 +157,10 @@ async fn required_access(cluster: &Cluster, name: &EnsembleName, security: &Secu
     access
 }
 
-/// Asks Kubernetes and not the member, so that nobody on the network can force a session onto the plaintext port.
-async fn has_expired(cluster: &Cluster, name: &EnsembleName, source: &CertificateSource, now: Timestamp) -> bool {
-    let validity = cluster.certificate_validity(name, source).await.ok_or_debug("could not read the members' certificate");
-    validity.flatten().is_some_and(|validity| validity.until < now)
-}
-
-async fn tls_transport(cluster: &Cluster, name: &EnsembleName, source: &CertificateSource) -> Option<(u16, Tls)> {
-    let ca =
-        cluster.read_ca(name, source).await.inspect_err(|error| warn!(ensemble.name = %name, %error, "could not read the members' CA"));
-    Some((TLS_PORT, Tls::new(Certificates::parse(&ca.ok()??).ok()?.config)))
+/// Accepts a member whose certificate is one of the trusted ones, even if that has expired, or a valid one that they have signed.
+fn tls_transport(name: &EnsembleName, trusted: Result<Option<String>, WriteError>) -> Option<(u16, Tls)> {
+    let trusted = trusted.inspect_err(|error| warn!(ensemble.name = %name, %error, "could not read the members' certificates"));
+    Some((TLS_PORT, Tls::new(Certificates::parse(&trusted.ok()??).ok()?.config)))
 }
 
 async fn sasl_login(cluster: &Cluster, name: &EnsembleName, user: &str, generation: Generation) -> Option<SaslLogin> {

@@ -23,10 +23,14 @@ pub(super) struct TlsPolicy {
     /// Whether the members accept only TLS.
     is_required: bool,
     /// Whether the session sends passwords.
-    has_passwords: bool,
+    pub has_passwords: bool,
 }
 
 impl TlsPolicy {
+    pub(super) fn for_passwords() -> Self {
+        Self { has_passwords: true, ..Self::default() }
+    }
+
     pub(super) const fn is_used(&self) -> bool {
         self.endpoint.is_some()
     }
@@ -53,8 +57,7 @@ impl ZnodeService {
         let Some(observed) = self.state.observed(name) else { return TlsPolicy::default() };
         let row = self.state.statuses.find(name);
         let members = || row.iter().flat_map(|row| &row.status.members);
-        // Menagerie knows the CA of the ensembles to which it gave TLS, and needs no stored credential for them.
-        let is_required = observed.startup.security.is_none() && members().any(|member| self.is_tls_only(name, member));
+        let is_required = self.requires_tls(name);
         let found_port = members().find_map(|member| self.state.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
         let encrypted = credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
         let certificates = encrypted.and_then(|encrypted| self.access().credentials().password(encrypted));
@@ -71,6 +74,13 @@ impl ZnodeService {
             has_passwords,
             endpoint: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))),
         }
+    }
+
+    /// Returns whether the members accept only TLS, and sessions need a stored certificate for it.
+    pub(super) fn requires_tls(&self, name: &EnsembleName) -> bool {
+        let Some((observed, row)) = self.state.observed(name).zip(self.state.statuses.find(name)) else { return false };
+        // Menagerie knows the CA of the ensembles to which it gave TLS.
+        observed.startup.security.is_none() && row.status.members.iter().any(|member| self.is_tls_only(name, member))
     }
 
     /// Returns the ensemble's stored certificates with the narrowest scope. A poll reads no znodes, so it doesn't matter which users they

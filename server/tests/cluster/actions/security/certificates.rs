@@ -87,14 +87,32 @@ async fn members_move_to_another_authority_and_reload_its_secret() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn expired_certificate_does_not_lock_menagerie_out_of_the_plaintext_port() {
+async fn menagerie_stays_on_tls_when_the_certificate_has_expired_or_is_gone() {
     let fixture = Fixture::new(1, json!({})).await;
     let mut authority = Authority::new();
     fixture.write_certificate("company", &authority, &authority);
     fixture.change(json!({"tls": "secret/company"})).await;
     authority.days = -1;
     fixture.wait_until_served(&fixture.write_certificate("company", &authority, &authority)).await;
-    fixture.assert_menagerie_has_access().await;
+    let ip = fixture.kubectl(&["get", "pod/zk-0", "-o", "jsonpath={.status.podIP}"]);
+    let znodes = fixture.services().znodes();
+    let read = async || {
+        znodes.close_sessions(&fixture.name);
+        znodes.znode_data(&admin(), &fixture.name, "/zookeeper/config").await
+    };
+    let credential =
+        json!({"scope": fixture.name.to_string(), "kind": "digest", "name": "app", "password": "secret", "usedFor": "znode_read"});
+    fixture.server.sign_in().await;
+    crate::support::credentials::add(&api_client(&fixture.server, "admin", "*").await, credential).await;
+
+    read().await.unwrap();
+    let client = reqwest::Client::builder().no_proxy().build().unwrap();
+    let listed: Value = client.get(format!("http://{ip}:8080/commands/connections")).send().await.unwrap().json().await.unwrap();
+    let has_session = |port: &str| listed[port].as_array().unwrap().iter().any(|connection| connection["session_timeout"] == 20_000);
+    assert_eq!([has_session("secure_connections"), has_session("connections")], [true, false], "{listed}");
+
+    fixture.kubectl(&["delete", "secret/company"]);
+    assert!(read().await.is_err());
 }
 
 #[tokio::test(flavor = "multi_thread")]
