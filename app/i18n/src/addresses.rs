@@ -20,6 +20,8 @@ pub struct AddressMessages {
     pub tls: &'static str,
     pub credentials_hint: &'static str,
     pub change_hint: &'static str,
+    pub same_tree: &'static str,
+    pub new_tree: &'static str,
     pub save: &'static str,
     pub remove: &'static str,
     pub remove_detail: &'static str,

@@ -31,6 +31,8 @@ pub enum AddressProblem {
     NotAllowed,
     /// The configuration gives no address for clients that works from here, and no guess has been confirmed.
     PortUnknown,
+    /// The configuration names the members, but they haven't shared a session with a host of the connect string.
+    Unproven,
     /// Different servers answer at the address.
     LoadBalancer,
     /// The members accept sessions, but don't answer `srvr`.
@@ -73,4 +75,6 @@ pub enum AddressError {
     Forbidden,
     #[error("an ensemble has this name already")]
     Exists,
+    #[error("it isn't proven to lead to the same tree as before")]
+    UnprovenTree,
 }

@@ -64,7 +64,7 @@ pub enum AppError {
     SetupRequired,
     /// The token is unknown, expired or revoked.
     TokenRefused,
-    /// This replica has just started and hasn't loaded the accounts yet.
+    /// This replica has just started and hasn't loaded the accounts or the addresses yet.
     Starting,
     /// There is no such account.
     NoAccount,

@@ -16,17 +16,24 @@ pub struct AddressRow {
     pub is_from_flag: bool,
     /// `None` until this replica has looked for its members.
     pub health: Option<Health>,
+    /// Whether saving it leaves the undo, backups, bookmarks and credentials with the tree that it led to before.
+    pub is_new_tree: bool,
 }
 
 impl AddressRow {
     pub fn to_form(&self) -> AddressForm {
+        let admin_port = self.admin_port.map(|port| port.to_string()).unwrap_or_default();
         AddressForm {
             edit: true,
             group: self.name.namespace.clone(),
             name: self.name.name.clone(),
             connect_string: self.connect_string.clone(),
             tls: self.uses_tls,
-            admin_port: self.admin_port.map(|port| port.to_string()).unwrap_or_default(),
+            admin_port: admin_port.clone(),
+            was_connect_string: self.connect_string.clone(),
+            was_tls: self.uses_tls,
+            was_admin_port: admin_port,
+            tree: None,
             pattern: String::new(),
         }
     }
@@ -45,11 +52,46 @@ pub struct AddressForm {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub tls: bool,
     pub admin_port: String,
+    /// The values that an edit began with. The connect string is empty if the form replaces whatever is stored.
+    pub was_connect_string: String,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub was_tls: bool,
+    pub was_admin_port: String,
+    /// How to take a changed address that isn't proven to lead to the same tree. Without a choice it is refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tree: Option<TreeChoice>,
     /// An entry for the allowed list.
     pub pattern: String,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum TreeChoice {
+    Same,
+    New,
+    /// A new tree if it is proven to be another one. Otherwise the change is refused.
+    AsProven,
+}
+
 impl AddressForm {
+    /// Takes the fields that the user hasn't changed from `current`, which others may have changed since the form was opened.
+    #[must_use]
+    pub fn merged_with(mut self, current: &Self) -> Self {
+        if self.was_connect_string.is_empty() {
+            return self;
+        }
+        if self.connect_string == self.was_connect_string {
+            self.connect_string.clone_from(&current.connect_string);
+        }
+        if self.tls == self.was_tls {
+            self.tls = current.tls;
+        }
+        if self.admin_port == self.was_admin_port {
+            self.admin_port.clone_from(&current.admin_port);
+        }
+        self
+    }
+
     /// Leaves out what can't go into a URL, because it is too long or may hold a password.
     #[must_use]
     pub fn for_url(mut self) -> Self {

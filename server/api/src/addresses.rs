@@ -2,7 +2,7 @@
 
 use axum::{Json, http::StatusCode};
 use menagerie_model::EnsembleName;
-use menagerie_view::addresses::AddressForm;
+use menagerie_view::addresses::{AddressForm, TreeChoice};
 use menagerie_wire::{Address, AllowedAddress, Page, SaveAddress};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -35,17 +35,23 @@ pub struct AddressPath {
 
 /// Adds an ensemble by its address, or changes that. It is then the ensemble `by_address/{group}/{name}`.
 ///
-/// Every host must be on the allowed list, but needn't respond. After a change, its stored credentials go to the new address.
+/// Every host must be on the allowed list, but needn't respond. Undo, backups, bookmarks and credentials follow a change
+/// only if it is proven or confirmed to lead to the same tree.
 #[utoipa::path(put, path = "/addresses/{group}/{name}", tag = "clusters", operation_id = "saveAddress", params(AddressPath, DryRunParams),
     request_body = SaveAddress, responses((status = 200, body = Address)))]
 pub(crate) async fn save(
     Caller(services, cx): Caller,
     ApiPath(AddressPath { group, name }): ApiPath<AddressPath>,
     ApiQuery(params): ApiQuery<DryRunParams>,
-    ApiJson(SaveAddress { connect_string, tls, admin_port }): ApiJson<SaveAddress>,
+    ApiJson(SaveAddress { connect_string, tls, admin_port, same_tree }): ApiJson<SaveAddress>,
 ) -> Result<Json<Address>, ApiError> {
     let admin_port = admin_port.map(|port| port.to_string()).unwrap_or_default();
-    let form = AddressForm { edit: true, group, name, connect_string, tls, admin_port, pattern: String::new() };
+    let tree = Some(match same_tree {
+        Some(true) => TreeChoice::Same,
+        Some(false) => TreeChoice::New,
+        None => TreeChoice::AsProven,
+    });
+    let form = AddressForm { edit: true, group, name, connect_string, tls, admin_port, tree, ..AddressForm::default() };
     let addresses = services.addresses();
     let row = if params.dry_run { addresses.plan_address(&cx, &form).await? } else { addresses.save_address(&cx, &form).await? };
     Ok(Json(row.into()))

@@ -6,7 +6,7 @@ use menagerie_wire::{Address, AllowedAddress, SaveAddress};
 
 use super::{
     Failure, Output,
-    client::ApiClient,
+    client::{ApiClient, Reply},
     run::{fetch_all, show, show_list},
     table::{or_dash, table},
 };
@@ -28,6 +28,12 @@ pub enum Addresses {
         /// The port of every member's AdminServer, usually 8080.
         #[arg(long)]
         admin_port: Option<u16>,
+        /// Confirm that a changed address leads to the same tree, so that undo, backups, bookmarks and credentials follow without a proof.
+        #[arg(long)]
+        same_tree: bool,
+        /// Confirm that a changed address leads to another tree, which starts without them.
+        #[arg(long, conflicts_with = "same_tree")]
+        new_tree: bool,
     },
     /// Forget an ensemble. Its servers aren't touched.
     Remove {
@@ -52,9 +58,13 @@ impl Addresses {
     pub(super) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
             Self::List => show_list(output, fetch_all(client, &["addresses"], &[]).await?, addresses_table),
-            Self::Set { name, connect_string, tls, admin_port } => {
-                let body = SaveAddress { connect_string: connect_string.clone(), tls: *tls, admin_port: *admin_port };
-                let saved = client.put(&address_path(name)?, &[], &body).await?;
+            Self::Set { name, connect_string, tls, admin_port, same_tree, new_tree } => {
+                let same_tree = (*same_tree || *new_tree).then_some(*same_tree);
+                let body = SaveAddress { connect_string: connect_string.clone(), tls: *tls, admin_port: *admin_port, same_tree };
+                let saved: Reply<Address> = client.put(&address_path(name)?, &[], &body).await?;
+                if saved.body.new_tree {
+                    eprintln!("This counts as a new tree. The undo, backups, bookmarks and credentials stay with the earlier one.");
+                }
                 show(output, &saved, |saved| addresses_table(std::slice::from_ref(saved)))
             }
             Self::Remove { name } => client.delete(&address_path(name)?, &[]).await,

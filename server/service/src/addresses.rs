@@ -1,8 +1,9 @@
 //! Ensembles outside Kubernetes, which global administrators add by their address. `menagerie_tasks::addresses` finds their members.
 //!
-//! Only they may change an address or the allowed list, because an ensemble's stored credentials go wherever its address leads.
+//! Only they may change an address or the allowed list, because they decide where an ensemble's stored credentials go.
 
 mod allowed;
+mod tree;
 
 use std::{net::IpAddr, num::NonZeroU16, sync::Arc, time::Duration};
 
@@ -22,7 +23,7 @@ use menagerie_model::{
     name::{MAX_LABEL_LEN, check_label},
 };
 use menagerie_store::{AddressChange, AuditIntent, StoredAddress};
-use menagerie_view::addresses::{AddressForm, AddressRow, AddressesPage};
+use menagerie_view::addresses::{AddressForm, AddressRow, AddressesPage, TreeChoice};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tokio::{
@@ -32,6 +33,7 @@ use tokio::{
 };
 use uuid::Uuid;
 
+use self::tree::TreeProof;
 use crate::operations::invalid;
 
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -52,6 +54,20 @@ pub(crate) struct State {
     changed: Notify,
 }
 
+/// A checked address, ready to be stored.
+struct AddressPlan {
+    before: Option<StoredAddress>,
+    after: StoredAddress,
+    /// `Same` or `New`, if a changed address isn't proven to lead to the same tree.
+    tree: Option<TreeChoice>,
+}
+
+/// An entry of a connect string with its IP addresses, all of which are allowed.
+struct ResolvedHost {
+    entry: HostPort,
+    ips: Vec<IpAddr>,
+}
+
 impl AddressService {
     pub async fn get_addresses(&self, cx: &RequestContext) -> Result<AddressesPage> {
         authorize(cx)?;
@@ -67,34 +83,29 @@ impl AddressService {
     /// Returns what [`Self::save_address`] would store.
     pub async fn plan_address(&self, cx: &RequestContext, form: &AddressForm) -> Result<AddressRow> {
         authorize(cx)?;
-        Ok(self.to_row(&self.check_address(form).await?, false))
+        Ok(self.to_planned_row(&self.plan(form).await?))
     }
 
     /// Adds an ensemble, or changes its address if `form.edit` allows that. Its servers needn't respond.
     pub async fn save_address(&self, cx: &RequestContext, form: &AddressForm) -> Result<AddressRow> {
         authorize(cx)?;
-        let address = self.check_address(form).await?;
-        let all = self.store.ensemble_addresses().await?;
-        let before = all.iter().find(|stored| stored.address.name == address.name);
-        let now = self.clock.now();
-        let intent = AuditIntent::new(cx, AuditAction::SetAddress, now)
-            .with_ensemble(&address.name)
-            .with_change(before.map(|before| audit_json(&before.address)), Some(audit_json(&address)));
+        let plan = self.plan(form).await?;
+        let AddressPlan { before, after, tree } = &plan;
+        let mut after_json = audit_json(&after.address);
+        if let Some(tree) = tree {
+            after_json["tree"] = json!(tree);
+        }
+        let intent = AuditIntent::new(cx, AuditAction::SetAddress, self.clock.now())
+            .with_ensemble(&after.address.name)
+            .with_change(before.as_ref().map(|before| audit_json(&before.address)), Some(after_json));
         match before {
-            Some(_) if !form.edit => return Err(refusal(Field::Name, AddressError::Exists)),
-            Some(before) if before.address == address => {}
-            Some(before) => {
-                self.change(AddressChange::Replace(&StoredAddress { address: address.clone(), ..before.clone() }), &intent).await?
-            }
-            None if all.len() >= MAX_ENSEMBLES.into() => return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_ENSEMBLES })),
-            None => {
-                let stored = StoredAddress { address: address.clone(), uid: Uuid::now_v7().to_string().into(), created_at: now };
-                self.change(AddressChange::Add(&stored), &intent).await?;
-            }
+            Some(before) if before == after => {}
+            Some(before) => self.change(AddressChange::Replace { before, after }, &intent).await?,
+            None => self.change(AddressChange::Add(after), &intent).await?,
         }
         // A credential that is added next is only for the ensembles that are known by then.
-        self.wait_until_shown(&address.name, Some(address.connect_string.to_string())).await;
-        Ok(self.to_row(&address, false))
+        self.wait_until_shown(&after.address.name, Some(after)).await;
+        Ok(self.to_planned_row(&plan))
     }
 
     /// Forgets an ensemble. Its servers aren't touched, and its backups and history stay.
@@ -132,11 +143,34 @@ impl AddressService {
         self.access().usable_credentials(name).into_iter().map(|encrypted| encrypted.credential.id).collect()
     }
 
-    async fn check_address(&self, form: &AddressForm) -> Result<EnsembleAddress> {
-        let address = parse_form(form)?;
-        if self.is_local(&address.name) {
+    async fn plan(&self, form: &AddressForm) -> Result<AddressPlan> {
+        let mut address = parse_form(form)?;
+        let all = self.store.ensemble_addresses().await?;
+        let before = all.iter().find(|stored| stored.address.name == address.name);
+        if self.is_local(&address.name) || (before.is_some() && !form.edit) {
             return Err(refusal(Field::Name, AddressError::Exists));
         }
+        match before {
+            Some(before) => address = parse_form(&form.clone().merged_with(&self.to_row(&before.address, false).to_form()))?,
+            None if all.len() >= MAX_ENSEMBLES.into() => return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_ENSEMBLES })),
+            None => {}
+        }
+        let hosts = self.check_hosts(&address).await?;
+        let mut after = StoredAddress { address, uid: Uuid::now_v7().to_string().into(), created_at: self.clock.now() };
+        let Some(before) = before else { return Ok(AddressPlan { before: None, after, tree: None }) };
+        let tree = match (Box::pin(self.compare_trees(&before.address, &after.address, &hosts)).await, form.tree) {
+            (TreeProof::Same, _) => None,
+            (TreeProof::Other, Some(TreeChoice::AsProven)) => Some(TreeChoice::New),
+            (_, None | Some(TreeChoice::AsProven)) => return Err(refusal(Field::ConnectString, AddressError::UnprovenTree)),
+            (_, chosen) => chosen,
+        };
+        if tree != Some(TreeChoice::New) {
+            after = StoredAddress { address: after.address, ..before.clone() };
+        }
+        Ok(AddressPlan { before: Some(before.clone()), after, tree })
+    }
+
+    async fn check_hosts(&self, address: &EnsembleAddress) -> Result<Vec<ResolvedHost>> {
         let allowed = AllowList::Only(self.store.allowed_addresses().await?);
         let hosts = &address.connect_string.hosts;
         let resolved = join_all(hosts.iter().map(|entry| resolve(&entry.host))).await;
@@ -146,7 +180,7 @@ impl AddressService {
         {
             return Err(refusal(Field::ConnectString, AddressError::Unresolved(first.host.clone())));
         }
-        for (entry, ips) in hosts.iter().zip(resolved) {
+        for (entry, ips) in hosts.iter().zip(&resolved) {
             let ports = [(Field::ConnectString, Some(entry.port)), (Field::AdminPort, address.admin_port)];
             for (field, port) in ports.into_iter().filter_map(|(field, port)| Some((field, port?))) {
                 if let Some(ip) = ips.iter().find(|ip| !allowed.admits(&entry.host, **ip, port)) {
@@ -156,7 +190,7 @@ impl AddressService {
                 }
             }
         }
-        Ok(address)
+        Ok(hosts.iter().cloned().zip(resolved).map(|(entry, ips)| ResolvedHost { entry, ips }).collect())
     }
 
     async fn change(&self, change: AddressChange<'_>, intent: &AuditIntent) -> Result<()> {
@@ -167,9 +201,10 @@ impl AddressService {
         Ok(())
     }
 
-    async fn wait_until_shown(&self, name: &EnsembleName, connect_string: Option<String>) {
+    async fn wait_until_shown(&self, name: &EnsembleName, stored: Option<&StoredAddress>) {
+        let expected = stored.map(|stored| (stored.uid.clone(), Some(stored.address.connect_string.to_string())));
         let wait = async {
-            while self.state.observed(name).and_then(|observed| observed.client_endpoint.clone()) != connect_string {
+            while self.state.observed(name).map(|observed| (observed.uid.clone(), observed.client_endpoint.clone())) != expected {
                 sleep(SHOW_POLL_INTERVAL).await;
             }
         };
@@ -180,6 +215,10 @@ impl AddressService {
         self.config.local_addresses.iter().any(|address| address.name == *name)
     }
 
+    fn to_planned_row(&self, plan: &AddressPlan) -> AddressRow {
+        AddressRow { is_new_tree: plan.tree == Some(TreeChoice::New), ..self.to_row(&plan.after.address, false) }
+    }
+
     fn to_row(&self, address: &EnsembleAddress, is_from_flag: bool) -> AddressRow {
         AddressRow {
             name: address.name.clone(),
@@ -188,6 +227,7 @@ impl AddressService {
             admin_port: address.admin_port,
             is_from_flag,
             health: self.state.statuses.find(&address.name).map(|row| row.status.health),
+            is_new_tree: false,
         }
     }
 }

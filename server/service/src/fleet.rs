@@ -18,7 +18,8 @@ use std::{
 use bytes::Bytes;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope, clusters::ClusterState, operations::OperationRow,
+    EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope, addresses::BY_ADDRESS, clusters::ClusterState,
+    operations::OperationRow,
 };
 use menagerie_view::{
     fleet::{FleetPage, FleetQuery, FleetRow},
@@ -165,11 +166,12 @@ impl FleetService {
         statuses.iter().map(|status| (status.name.clone(), open_operation_id(open.as_deref(), &status.name))).collect()
     }
 
-    /// Returns whether every configured cluster has either been read once or is known to be unreachable.
+    /// Returns whether every configured cluster has either been read once or is known to be unreachable, and the addresses are listed.
     ///
     /// Added clusters are left out, because adding one would make all replicas unready at once.
     pub fn knows_every_cluster(&self) -> bool {
-        self.clusters.configured().iter().map(|cluster| cluster.state()).all(|state| state.ready || state.unreachable_since.is_some())
+        let mut states = self.clusters.configured().iter().map(|cluster| cluster.state());
+        self.state.is_listed(BY_ADDRESS) && states.all(|state| state.ready || state.unreachable_since.is_some())
     }
 
     /// Returns the ensembles within `scopes`. Others must be neither listed nor counted.

@@ -20,11 +20,12 @@ use super::Services;
 impl Services {
     /// Returns the latest status, or an error if the ensemble is unknown.
     pub fn status_of(&self, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
-        self.state
-            .statuses
-            .find(name)
-            .map(|row| row.status)
-            .ok_or_else(|| Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find ensemble `{name}`")))
+        if let Some(row) = self.state.statuses.find(name) {
+            return Ok(row.status);
+        }
+        let is_starting = name.is_by_address() && !self.state.is_listed(BY_ADDRESS);
+        let problem = if is_starting { AppError::Starting } else { AppError::NoEnsemble { name: name.clone() } };
+        Err(Error::new(problem, format!("could not find ensemble `{name}`")))
     }
 
     /// Returns an ensemble's latest status and objects, or an error if it is unknown.

@@ -89,6 +89,7 @@ pub(crate) struct State {
     caches: ZnodeCaches,
     own_sessions: route::OwnSessions,
     refused_credentials: route::RefusedCredentials,
+    address_connections: route::AddressConnections,
 }
 
 impl ZnodeService {

@@ -1,5 +1,7 @@
 //! Ensembles outside Kubernetes, and the addresses at which they may be.
 
+use std::{collections::BTreeSet, net::SocketAddr};
+
 use menagerie_core::addresses::{AllowedAddress, EnsembleAddress};
 use menagerie_model::{EnsembleName, Timestamp, Uid};
 
@@ -12,10 +14,22 @@ pub struct StoredAddress {
     pub created_at: Timestamp,
 }
 
+/// What was last found at an address, for a replica that starts while none of its hosts responds.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FoundMembers {
+    /// The text of `/zookeeper/config`.
+    pub configuration: Option<String>,
+    /// The servers that have shared a session with a host of the connect string.
+    pub proven: BTreeSet<SocketAddr>,
+}
+
 pub enum AddressChange<'a> {
     Add(&'a StoredAddress),
-    /// Changes the address of the ensemble with this UID.
-    Replace(&'a StoredAddress),
+    /// Changes an address that still is as `before`. Another UID makes it another ensemble of the same name.
+    Replace {
+        before: &'a StoredAddress,
+        after: &'a StoredAddress,
+    },
     Remove(&'a Uid),
     Allow(&'a AllowedAddress),
     Disallow(&'a AllowedAddress),
@@ -48,6 +62,20 @@ impl Store {
     pub async fn change_addresses(&self, change: AddressChange<'_>, intent: &AuditIntent) -> Result<bool> {
         run_query("change addresses", async {
             let mut tx = self.begin().await?;
+            let new_ensemble = match change {
+                AddressChange::Add(added) => Some(&added.address.name),
+                AddressChange::Replace { before, after } if before.uid != after.uid => Some(&after.address.name),
+                _ => None,
+            };
+            if let Some(name) = new_ensemble {
+                let forget = sqlx::query!(
+                    "delete from znode_bookmark where cluster = $1 and namespace = $2 and ensemble = $3",
+                    name.cluster,
+                    name.namespace,
+                    name.name,
+                );
+                forget.execute(&mut *tx).await?;
+            }
             let query = match change {
                 AddressChange::Add(StoredAddress { address, uid, created_at }) => sqlx::query!(
                     "insert into ensemble_address (group_name, name, uid, connect_string, uses_tls, admin_port, created_at)
@@ -60,14 +88,19 @@ impl Store {
                     address.admin_port.map(i32::from),
                     created_at.to_datetime(),
                 ),
-                AddressChange::Replace(StoredAddress { address, uid, .. }) => sqlx::query!(
+                AddressChange::Replace { before, after: StoredAddress { address, uid, created_at } } => sqlx::query!(
                     "update ensemble_address
-                     set configuration = case when connect_string = $2 then configuration end, connect_string = $2, uses_tls = $3, admin_port = $4
-                     where uid = $1",
+                     set configuration = case when connect_string = $4 then configuration end,
+                         proven_members = case when connect_string = $4 then proven_members else '{}' end,
+                         uid = $3, connect_string = $4, uses_tls = $5, admin_port = $6, created_at = $7
+                     where uid = $1 and connect_string = $2",
+                    before.uid.as_str(),
+                    before.address.connect_string.to_string(),
                     uid.as_str(),
                     address.connect_string.to_string(),
                     address.uses_tls,
                     address.admin_port.map(i32::from),
+                    created_at.to_datetime(),
                 ),
                 AddressChange::Remove(uid) => sqlx::query!("delete from ensemble_address where uid = $1", uid.as_str()),
                 AddressChange::Allow(entry) => {
@@ -84,25 +117,29 @@ impl Store {
         .await
     }
 
-    /// Returns the text of `/zookeeper/config` that was last read at this address.
-    pub async fn address_configuration(&self, stored: &StoredAddress) -> Result<Option<String>> {
-        let query = sqlx::query_scalar!(
-            "select configuration from ensemble_address where uid = $1 and connect_string = $2",
+    pub async fn found_members(&self, stored: &StoredAddress) -> Result<FoundMembers> {
+        let query = sqlx::query!(
+            "select configuration, proven_members from ensemble_address where uid = $1 and connect_string = $2",
             stored.uid.as_str(),
             stored.address.connect_string.to_string(),
         );
-        Ok(run_query("read an ensemble's last configuration", query.fetch_optional(&self.pool)).await?.flatten())
+        let Some(row) = run_query("read an ensemble's last members", query.fetch_optional(&self.pool)).await? else {
+            return Ok(FoundMembers::default());
+        };
+        let proven = row.proven_members.iter().filter_map(|text| self.unreadable.check("ensemble_address", text, text.parse()).ok());
+        Ok(FoundMembers { configuration: row.configuration, proven: proven.collect() })
     }
 
     /// Does nothing if the address has changed since.
-    pub async fn save_address_configuration(&self, stored: &StoredAddress, text: Option<&str>) -> Result<()> {
+    pub async fn save_found_members(&self, stored: &StoredAddress, found: &FoundMembers) -> Result<()> {
+        let proven: Vec<String> = found.proven.iter().map(ToString::to_string).collect();
         let query = sqlx::query!(
-            "update ensemble_address set configuration = $3 where uid = $1 and connect_string = $2 and configuration is distinct from $3",
+            "update ensemble_address set configuration = $3, proven_members = $4 where uid = $1 and connect_string = $2",
             stored.uid.as_str(),
             stored.address.connect_string.to_string(),
-            text,
+            found.configuration,
+            &proven,
         );
-        run_query("save an ensemble's last configuration", query.execute(&self.pool)).await?;
-        Ok(())
+        run_query("save an ensemble's last members", query.execute(&self.pool)).await.map(drop)
     }
 }

@@ -35,7 +35,7 @@ pub use access::email::AccountEmail;
 pub use access::oidc::{Identity, LinkedAccount, OidcSession};
 pub use access::session::{SessionRow, session_key};
 pub use access::{AccessChange, ChangeOutcome, GroupMember, NewToken};
-pub use addresses::{AddressChange, StoredAddress};
+pub use addresses::{AddressChange, FoundMembers, StoredAddress};
 pub use alerts::receiver::{ReceiverChange, StoredReceiver};
 pub use alerts::subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use alerts::{AlertChange, ResolvedAlerts};

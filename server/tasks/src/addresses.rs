@@ -20,6 +20,8 @@ use tracing::debug;
 use self::discovery::{Discovery, Pace};
 
 const REFRESH_INTERVAL: Duration = Duration::from_secs(2);
+/// The interval until all are listed, which the replica's readiness waits for.
+const STARTUP_INTERVAL: Duration = Duration::from_millis(200);
 
 struct Followed {
     stored: StoredAddress,
@@ -36,7 +38,8 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             if let Err(error) = refresh(&services, &mut followed, &pace).await {
                 debug!("{}", error.chain());
             }
-            drop(timeout(REFRESH_INTERVAL, services.addresses().changed()).await);
+            let interval = if services.state.is_listed(BY_ADDRESS) { REFRESH_INTERVAL } else { STARTUP_INTERVAL };
+            drop(timeout(interval, services.addresses().changed()).await);
         }
     })
     .await;
@@ -50,8 +53,10 @@ async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Follo
         let entry = match previous.remove(&name) {
             Some(entry) if entry.stored == stored => entry,
             other => {
-                if let Some(entry) = other {
-                    entry.end(services).await;
+                match other {
+                    Some(entry) if entry.stored.uid == stored.uid => entry.end(services).await,
+                    Some(entry) => entry.remove(services).await,
+                    None => {}
                 }
                 Followed::start(services, stored, &allowed, pace)
             }
@@ -61,9 +66,8 @@ async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Follo
         }
         followed.insert(name, entry);
     }
-    for (name, entry) in previous {
-        entry.end(services).await;
-        services.state.remove(&name, services.clock.now());
+    for entry in previous.into_values() {
+        entry.remove(services).await;
     }
     // Until each has been looked for, a missing one doesn't count as removed.
     if !services.state.is_listed(BY_ADDRESS) && followed.keys().all(|name| services.state.observed(name).is_some()) {
@@ -75,8 +79,8 @@ async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Follo
 impl Followed {
     fn start(services: &Services, stored: StoredAddress, allowed: &Arc<AllowList>, pace: &Arc<Pace>) -> Self {
         let allowed = watch::Sender::new(allowed.clone());
-        let discovery = Discovery::new(services.clone(), stored.clone(), allowed.subscribe());
-        Self { stored, allowed, task: AbortOnDropHandle::new(tokio::spawn(discovery.run(pace.clone()))) }
+        let discovery = Discovery::new(services.clone(), stored.clone()).run(pace.clone(), allowed.subscribe());
+        Self { stored, allowed, task: AbortOnDropHandle::new(tokio::spawn(discovery)) }
     }
 
     /// Waits for the task's end, so that it can't bring the ensemble back.
@@ -84,5 +88,12 @@ impl Followed {
         self.task.abort();
         drop(self.task.await);
         services.znodes().close_sessions(&self.stored.address.name);
+    }
+
+    async fn remove(self, services: &Services) {
+        let name = self.stored.address.name.clone();
+        self.end(services).await;
+        services.state.remove(&name, services.clock.now());
+        services.znodes().cut_stale_connections(&name);
     }
 }

@@ -1,6 +1,7 @@
 //! Ensembles outside Kubernetes, on real servers of every release.
 
 mod management;
+mod trees;
 mod visibility;
 
 use serde_json::{Value, json};

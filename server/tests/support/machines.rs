@@ -1,6 +1,6 @@
 //! An ensemble as on virtual machines: servers on loopback that list each other by IP address, without Kubernetes.
 
-use std::{net::SocketAddr, time::Duration};
+use std::{net::SocketAddr, path::PathBuf, time::Duration};
 
 use serde_json::{Value, json};
 use tokio::{
@@ -10,7 +10,7 @@ use tokio::{
 };
 
 use super::{
-    loopback::{LoopbackEnsemble, Server, ServerConfig, log_tails},
+    loopback::{LoopbackEnsemble, Server, ServerConfig, log_tails, server_folder},
     operations::wait_until,
     users::{ApiClient, status_and_json},
 };
@@ -25,10 +25,18 @@ impl Machines {
     /// Starts the servers, and waits until all serve. A single one is standalone.
     pub async fn start(version: &str, count: u8) -> Self {
         let machines = Self::spawn(count, |_| ServerConfig { version: version.into(), files: Default::default(), jvm_flags: Vec::new() });
-        for ordinal in 0..count {
-            wait_until("the server serves", 120, async || machines.mode(ordinal).await.is_some()).await;
-        }
+        machines.wait_until_serving().await;
         machines
+    }
+
+    pub async fn wait_until_serving(&self) {
+        for ordinal in 0..self.servers.len() as u8 {
+            wait_until("the server serves", 120, async || self.mode(ordinal).await.is_some()).await;
+        }
+    }
+
+    pub fn data_folder(&self, ordinal: u8) -> PathBuf {
+        server_folder(&self.name, ordinal).join("data")
     }
 
     /// Starts servers whose `zoo.cfg` gets the addresses in addition to what `configure` gives it.

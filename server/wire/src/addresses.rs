@@ -18,6 +18,9 @@ pub struct Address {
     pub connect_string: String,
     pub tls: bool,
     pub admin_port: Option<u16>,
+    /// Present in the response to a change that leaves the undo, backups, bookmarks and credentials with the earlier tree.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub new_tree: bool,
 }
 
 impl From<AddressRow> for Address {
@@ -29,6 +32,7 @@ impl From<AddressRow> for Address {
             connect_string: row.connect_string,
             tls: row.uses_tls,
             admin_port: row.admin_port,
+            new_tree: row.is_new_tree,
         }
     }
 }
@@ -45,6 +49,10 @@ pub struct SaveAddress {
     pub tls: bool,
     /// The port of every member's AdminServer. Without it, that isn't used.
     pub admin_port: Option<u16>,
+    /// Whether a changed address leads to the same tree, so that its undo, backups, bookmarks and credentials follow. Needed where
+    /// Menagerie can't prove that either way.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub same_tree: Option<bool>,
 }
 
 /// An entry of the list of addresses at which Menagerie may contact servers outside Kubernetes.

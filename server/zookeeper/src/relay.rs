@@ -30,7 +30,7 @@ use tokio::{
     net::{TcpListener, TcpStream},
     time::timeout,
 };
-use tokio_util::task::AbortOnDropHandle;
+use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
 use zookeeper_client::Stat;
 
 use self::{
@@ -105,6 +105,8 @@ impl DataBudget {
 pub struct Relay {
     pub address: SocketAddr,
     pub listings: Arc<Listings>,
+    /// Closes its connections, and each later one. The listener stays, so that the client can't reconnect to another relay on its port.
+    pub cut: CancellationToken,
     _accept_task: AbortOnDropHandle<()>,
 }
 
@@ -114,13 +116,15 @@ impl Relay {
         let address = listener.local_addr()?;
         let listings = Arc::<Listings>::default();
         let shared = listings.clone();
+        let cut = CancellationToken::new();
+        let on_cut = cut.clone();
         let accept_task = tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 // The client learns of a failure as it would without the relay: its connection closes.
-                tokio::spawn(relay(client, server, shared.clone()));
+                tokio::spawn(on_cut.clone().run_until_cancelled_owned(relay(client, server, shared.clone())));
             }
         });
-        Ok(Self { address, listings, _accept_task: AbortOnDropHandle::new(accept_task) })
+        Ok(Self { address, listings, cut, _accept_task: AbortOnDropHandle::new(accept_task) })
     }
 }
 

@@ -158,6 +158,10 @@ impl Session {
         self.client.session_id().0
     }
 
+    pub fn connection(&self) -> Connection {
+        Connection(Arc::downgrade(&self.relay))
+    }
+
     /// Returns the same session with all paths relative to `chroot`, or `None` if the client library refuses that path.
     pub fn confined_to(&self, chroot: &ZnodePath) -> Option<Self> {
         let Ok(client) = self.root_client.clone().chroot(chroot.as_str()) else { return None };
@@ -170,6 +174,28 @@ impl Session {
 
     pub(super) fn without_chroot(&self) -> Self {
         Self { client: self.root_client.clone(), chroot: None, ..self.clone() }
+    }
+}
+
+/// A session's way to its server. It doesn't keep the session open.
+pub struct Connection(Weak<Relay>);
+
+impl Connection {
+    pub fn is_in_use(&self) -> bool {
+        self.0.strong_count() > 0
+    }
+
+    /// Disconnects the session for good, which fails the requests of all its clones.
+    pub fn cut(&self) {
+        if let Some(relay) = self.0.upgrade() {
+            relay.cut.cancel();
+        }
+    }
+}
+
+impl PartialEq for Connection {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.ptr_eq(&other.0)
     }
 }
 

@@ -35,7 +35,18 @@ pub const ADDRESSES: AddressMessages = AddressMessages {
         "If it needs a certificate, a digest password or a SASL login, add that next under Credentials in its row.",
         "如果它需要证书、digest 密码或 SASL 登录，请随后在它所在行的“凭据”中添加。"
     ),
-    change_hint: text!("Its stored credentials will be sent to the new address.", "已保存的凭据将发送到新地址。"),
+    change_hint: text!(
+        "Undo, backups, bookmarks and credentials follow if the new address is proven to serve the same tree. Otherwise you are asked.",
+        "如果能证实新地址提供的是同一棵树，撤销记录、备份、书签和凭据会随之保留；否则会先询问你。"
+    ),
+    same_tree: text!(
+        "It is the same tree. Keep its undo, backups and bookmarks, and send its stored passwords to the new address.",
+        "这是同一棵树。保留其撤销记录、备份和书签，并把已保存的密码发送到新地址。"
+    ),
+    new_tree: text!(
+        "It is another tree. Undo and bookmarks end, the backups stay with the earlier tree, and credentials need a new confirmation.",
+        "这是另一棵树。撤销记录和书签不再可用，备份仍属于原来的树，凭据需要重新确认。"
+    ),
     save: text!("Save", "保存"),
     remove: text!("Remove from Menagerie", "从 Menagerie 中移除"),
     remove_detail: text!(
@@ -84,6 +95,10 @@ pub fn error(error: &AddressError) -> String {
         AddressError::Forbidden => {
             message!("Link-local, multicast and metadata addresses can't be allowed.", "不能允许链路本地、组播和元数据服务地址。")
         }
+        AddressError::UnprovenTree => message!(
+            "This address isn't proven to lead to the same tree, or it gives up TLS. Say whether the tree is the same or new; the command has --same-tree and --new-tree, and REST has sameTree.",
+            "无法证实此地址指向同一棵树，或者它不再使用 TLS。请说明它是同一棵树还是新的树；命令行使用 --same-tree 或 --new-tree，REST 使用 sameTree。"
+        ),
         AddressError::Exists => message!("This group has an ensemble of that name already.", "此分组中已有同名集群。"),
     }
 }

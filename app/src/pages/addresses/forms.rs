@@ -21,7 +21,14 @@ pub fn render_address_form(form: &AddressForm) -> AnyView {
     let list_url = || routes::addresses(&AddressForm::default()).to_string();
     let (title, identity) = if edit {
         let title = format!("{}{}{group}/{name}", text.edit, punctuation().colon);
-        (title, erased(view! { <input type="hidden" name="edit" value="true"/>{render_hidden_name(form)} }))
+        let fields = view! {
+            <input type="hidden" name="edit" value="true"/>
+            {render_hidden_name(form)}
+            <input type="hidden" name="wasConnectString" value=form.was_connect_string.clone()/>
+            <input type="hidden" name="wasTls" value=form.was_tls.to_string()/>
+            <input type="hidden" name="wasAdminPort" value=form.was_admin_port.clone()/>
+        };
+        (title, erased(fields))
     } else {
         let fields = view! {
             <Field name="name" label=text.name value=name hint=messages().create.name_hint error=find_error(FieldName::Name)/>
@@ -39,13 +46,26 @@ pub fn render_address_form(form: &AddressForm) -> AnyView {
                     {identity}
                     <Field name="adminPort" label=text.admin_port value=admin_port hint=text.admin_port_hint error=port_error/>
                 </div>
-                <p class="soft">{if edit { text.change_hint } else { text.credentials_hint }}</p>
+                {render_consequences(edit)}
                 <div class="row">
                     <button class="btn primary">{text.save}</button>
                     {edit.then(|| view! { <a class="btn plain" href=list_url()>{messages().plan.cancel}</a> })}
                 </div>
             </form>
         </Panel>
+    })
+}
+
+/// Says what happens to the credentials, or asks if the form was refused for want of a proof.
+fn render_consequences(is_edit: bool) -> AnyView {
+    let text = &messages().addresses;
+    let error = use_form_error().with_untracked(routes::FormError::invalid_field);
+    if !matches!(error, Some((_, FieldError::Address(AddressError::UnprovenTree)))) {
+        return erased(view! { <p class="soft">{if is_edit { text.change_hint } else { text.credentials_hint }}</p> });
+    }
+    erased(view! {
+        <label class="check"><input type="radio" name="tree" value="new" required/><span>{text.new_tree}</span></label>
+        <label class="check"><input type="radio" name="tree" value="same" required/><span>{text.same_tree}</span></label>
     })
 }
 

@@ -35,6 +35,9 @@ pub async fn plan(client: &ApiClient, file: &File, declared: &EnsembleAddress) -
     let before = stored.iter().find(|stored| stored.ensemble == after.ensemble).map(fields).unwrap_or_default();
     let changed = before.into_iter().zip(fields(&after)).filter(|((_, before), (_, after))| before != after);
     let mut differences: Vec<_> = changed.map(|((_, before), (name, after))| Difference::field(name, before, after)).collect();
+    if after.new_tree {
+        differences.push(Difference::field("tree", "", "a new one, without the undo, backups, bookmarks and credentials"));
+    }
     for (credential, _) in missing_credentials(client, file, declared).await? {
         differences.push(Difference::field(
             "credentials",
@@ -94,7 +97,7 @@ fn path(declared: &EnsembleAddress) -> Result<[&str; 3]> {
 }
 
 fn to_body(declared: &EnsembleAddress) -> SaveAddress {
-    SaveAddress { connect_string: declared.connect_string.clone(), tls: declared.tls, admin_port: declared.admin_port }
+    SaveAddress { connect_string: declared.connect_string.clone(), tls: declared.tls, admin_port: declared.admin_port, same_tree: None }
 }
 
 fn fields(address: &Address) -> [(&'static str, String); 3] {

@@ -38,6 +38,11 @@ pub struct Addresses {
 }
 
 impl Addresses {
+    /// Returns the members, then the entry points. Many are both.
+    pub fn endpoints(&self) -> impl Iterator<Item = &Endpoint> {
+        self.members.iter().chain(&self.entry_points)
+    }
+
     pub fn member(&self, label: &str) -> Option<&Endpoint> {
         self.members.iter().find(|endpoint| endpoint.label == label)
     }

@@ -3,6 +3,7 @@
 //! Sessions connect to serving members, followers first to spare the leader, with the credentials that the user may use.
 
 mod addresses;
+mod connections;
 mod secured;
 mod tls;
 
@@ -26,6 +27,7 @@ use secrecy::SecretString;
 use tokio::time::timeout;
 use tracing::warn;
 
+pub(super) use self::connections::AddressConnections;
 use self::tls::TlsPolicy;
 use super::ZnodeService;
 
@@ -205,7 +207,11 @@ impl ZnodeService {
             }
             SessionParams { hosts, logins, tenant: None }
         };
+        let uid = self.state.observed(name).map(|observed| observed.uid.clone());
         let session = sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))?;
+        if name.is_by_address() {
+            self.track_connection(name, uid, &session);
+        }
         let host = tenant.as_ref().map_or(name, |tenant| &tenant.host);
         self.znodes.own_sessions.pooled.get_with((host.clone(), session.id()), async {}).await;
         Ok(session)

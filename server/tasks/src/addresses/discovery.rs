@@ -4,13 +4,20 @@
 
 use std::{collections::HashMap, net::IpAddr, sync::Arc, time::Duration};
 
-use futures::future::join_all;
-use menagerie_core::{addresses::AllowList, error::LogError, observed::Endpoint};
+use futures::future::{join, join_all};
+use menagerie_core::{
+    addresses::AllowList,
+    error::LogError,
+    observed::{Endpoint, ObservedEnsemble},
+};
 use menagerie_model::{
-    EnsembleStatus, Health, MemberState, Timestamp, access::CredentialId, addresses::AddressProblem, ensemble::finding::Finding,
+    EnsembleStatus, Health, MemberState, Timestamp,
+    access::CredentialId,
+    addresses::{AddressProblem, BY_ADDRESS},
+    ensemble::finding::Finding,
 };
 use menagerie_service::{Services, addresses::resolve};
-use menagerie_store::StoredAddress;
+use menagerie_store::{FoundMembers, StoredAddress};
 use menagerie_zookeeper::{
     config::{self, EnsembleConfig},
     visit::Visit,
@@ -35,6 +42,8 @@ const FIRST_POLL_MS: i64 = 3_000;
 const IDENTITY_SAMPLES: usize = 4;
 /// How many ensembles are looked for at once. Each takes a few lookups and sessions.
 const MAX_PASSES: usize = 32;
+/// How long a replica that starts waits for an ensemble's first pass, which servers that hang can delay for minutes.
+const FIRST_PASS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Polls have shown that the ensemble serves, so it needs no sessions.
 const LIST_INCOMPLETE: Finding = Finding::Address { members: Vec::new(), problem: AddressProblem::ListIncomplete };
@@ -55,13 +64,15 @@ impl Pace {
 pub struct Discovery {
     services: Services,
     stored: StoredAddress,
-    allowed: watch::Receiver<Arc<AllowList>>,
     /// A name keeps its last addresses while DNS fails.
     resolved: HashMap<String, Vec<IpAddr>>,
+    found: FoundMembers,
+    /// The parsed configuration of `found`.
     config: Option<EnsembleConfig>,
     /// When the configuration was last read, and the signs as they were then.
     last_read: Option<(Instant, Signs)>,
     identities: HashMap<String, Identity>,
+    accepted_at: HashMap<String, Timestamp>,
 }
 
 /// The values whose change suggests that the configuration has changed, or can be read now.
@@ -69,30 +80,52 @@ pub struct Discovery {
 struct Signs {
     epoch: Option<u32>,
     voters: Option<u16>,
+    /// When a member last began to serve. Another server may have taken its address.
+    joined_at: Option<Timestamp>,
     credentials: Vec<CredentialId>,
 }
 
 impl Discovery {
-    pub fn new(services: Services, stored: StoredAddress, allowed: watch::Receiver<Arc<AllowList>>) -> Self {
-        Self { services, stored, allowed, resolved: HashMap::new(), config: None, last_read: None, identities: HashMap::new() }
+    pub fn new(services: Services, stored: StoredAddress) -> Self {
+        Self {
+            services,
+            stored,
+            resolved: HashMap::new(),
+            found: FoundMembers::default(),
+            config: None,
+            last_read: None,
+            identities: HashMap::new(),
+            accepted_at: HashMap::new(),
+        }
     }
 
-    /// Runs until it is dropped.
-    pub async fn run(mut self, pace: Arc<Pace>) {
-        let saved = self.services.store.address_configuration(&self.stored).await.ok_or_debug("could not read the last configuration");
-        self.config = saved.flatten().as_deref().and_then(parse_config);
+    /// Runs until it is dropped. A new allowed list applies at once, without waiting for a pass.
+    pub async fn run(mut self, pace: Arc<Pace>, mut lists: watch::Receiver<Arc<AllowList>>) {
+        self.found =
+            self.services.store.found_members(&self.stored).await.ok_or_debug("could not read the last members").unwrap_or_default();
+        self.config = self.found.configuration.as_deref().and_then(parse_config);
+        self.resolve_hosts().await;
+        let mut allowed = lists.borrow_and_update().clone();
+        let mut unchecked = (!self.services.state.is_listed(BY_ADDRESS)).then(|| self.to_observed(&allowed));
+        loop {
+            let listing = list_in_time(self.services.clone(), unchecked.take());
+            let following = join(Box::pin(self.follow(&pace, &allowed)), listing);
+            tokio::select! {
+                _ = following => return,
+                changed = lists.changed() => if changed.is_err() { return },
+            }
+            allowed = lists.borrow_and_update().clone();
+            self.publish(&allowed);
+        }
+    }
+
+    async fn follow(&mut self, pace: &Pace, allowed: &AllowList) {
         let mut ticks = interval_at(pace.first_tick, TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
         while let Ok(slot) = pace.passes.acquire().await {
-            let has_new_list = self.allowed.has_changed().unwrap_or_default();
-            let allowed = self.allowed.borrow_and_update().clone();
             let (began, began_at, signs) = (Instant::now(), self.services.clock.now(), self.signs());
-            Box::pin(self.pass(&allowed, &signs)).await;
+            Box::pin(self.pass(allowed, &signs)).await;
             drop(slot);
-            if has_new_list {
-                // A pooled session may be connected to an address that is no longer allowed.
-                self.services.znodes().close_sessions(&self.stored.address.name);
-            }
             sleep(MIN_PASS_GAP).await;
             while began.elapsed() < PASS_INTERVAL && !self.has_news(began_at, &signs) {
                 ticks.tick().await;
@@ -102,20 +135,36 @@ impl Discovery {
 
     fn has_news(&self, since: Timestamp, signs: &Signs) -> bool {
         let is_newly_unknown = self.unknown().iter().any(|(_, at)| at.plus_ms(FIRST_POLL_MS) > since);
-        is_newly_unknown || self.allowed.has_changed().unwrap_or_default() || self.signs() != *signs
+        is_newly_unknown || self.signs() != *signs
     }
 
     async fn pass(&mut self, allowed: &AllowList, signs: &Signs) {
+        let saved = self.found.clone();
         self.resolve_hosts().await;
         let is_current = self.last_read.as_ref().is_some_and(|(at, then)| at.elapsed() < REREAD_INTERVAL && then == signs);
-        if !is_current && self.read_config(allowed).await {
-            self.last_read = Some((Instant::now(), signs.clone()));
+        let has_read = !is_current && self.read_config(allowed).await;
+        if has_read {
             self.resolve_hosts().await;
         }
+        self.prove_members(allowed, !is_current).await;
         self.identify_servers(allowed, !is_current).await;
-        let accepted_at = self.try_sessions(allowed).await;
-        let now = self.services.clock.now();
-        self.services.state.observe(layout::to_observed(&self.stored, &self.survey(allowed), accepted_at, now), None, now);
+        if has_read || self.found != saved {
+            self.services.store.save_found_members(&self.stored, &self.found).await.ok_or_debug("could not save the last members");
+        }
+        if has_read {
+            self.last_read = Some((Instant::now(), signs.clone()));
+        }
+        self.accepted_at = self.try_sessions(allowed).await;
+        self.publish(allowed);
+    }
+
+    fn publish(&self, allowed: &AllowList) {
+        self.services.state.observe(self.to_observed(allowed), None, self.services.clock.now());
+        self.services.znodes().cut_stale_connections(&self.stored.address.name);
+    }
+
+    fn to_observed(&self, allowed: &AllowList) -> ObservedEnsemble {
+        layout::to_observed(&self.stored, &self.survey(allowed), self.accepted_at.clone(), self.services.clock.now())
     }
 
     async fn resolve_hosts(&mut self) {
@@ -137,16 +186,46 @@ impl Discovery {
             survey.members().into_iter().map(|member| member.endpoint).filter(|endpoint| !endpoints.contains(endpoint)).collect();
         endpoints.extend(others);
         let Some((first, others)) = endpoints.split_first() else { return false };
-        let mut text = self.visit(first).await.and_then(|visit| visit.config);
+        let mut text = self.config_at(first).await;
         if text.is_none() {
             // All at once, so that the timeouts of an outage don't add up.
-            text = join_all(others.iter().map(|endpoint| self.visit(endpoint))).await.into_iter().find_map(|visit| visit?.config);
+            text = join_all(others.iter().map(|endpoint| self.config_at(endpoint))).await.into_iter().flatten().next();
         }
         let Some(text) = text else { return false };
         self.config = parse_config(&text);
-        let saved = self.services.store.save_address_configuration(&self.stored, self.config.is_some().then_some(&text)).await;
-        saved.ok_or_debug("could not save the last configuration");
+        self.found.configuration = self.config.is_some().then_some(text);
         true
+    }
+
+    /// Returns the server's configuration. That of a standalone server is empty, whatever its znode says.
+    async fn config_at(&self, endpoint: &Endpoint) -> Option<String> {
+        let text = self.visit(endpoint).await?.config?;
+        let is_foreign = !text.is_empty() && self.services.znodes().is_standalone(&self.stored.address, endpoint).await;
+        Some(if is_foreign { String::new() } else { text })
+    }
+
+    /// Checks whether the members that the connect string doesn't name share a quorum with its hosts. A silent one keeps its proof.
+    async fn prove_members(&mut self, allowed: &AllowList, should_repeat: bool) {
+        let survey = self.survey(allowed);
+        let (mut proven, mut due): (Vec<_>, Vec<_>) = survey.unnamed().into_iter().partition(|endpoint| survey.is_proven(endpoint));
+        if should_repeat {
+            due.extend(proven.iter().cloned());
+        }
+        if let Some(answers) = self.check_quorum(&survey.entry_points(), &due).await {
+            proven.retain(|endpoint| !answers.contains_key(&endpoint.label));
+            proven.extend(due.into_iter().filter(|endpoint| answers.get(&endpoint.label) == Some(&true)));
+        } else if should_repeat
+            && self.check_quorum(&proven, &proven).await.is_some_and(|answers| answers.values().any(|is_shared| !is_shared))
+        {
+            // Without an entry point, nothing says which of them has left.
+            proven.clear();
+        }
+        self.found.proven = proven.iter().filter_map(Endpoint::address).collect();
+    }
+
+    async fn check_quorum(&self, known: &[Endpoint], candidates: &[Endpoint]) -> Option<HashMap<String, bool>> {
+        let address = &self.stored.address;
+        self.services.znodes().check_quorum((address, known), (address, candidates)).await
     }
 
     /// Finds out which server is at each entry point that the configuration doesn't explain, and at each guess.
@@ -205,10 +284,11 @@ impl Discovery {
 
     fn signs(&self) -> Signs {
         let Some(status) = self.status() else { return Signs::default() };
-        // The last responses count, so that a member's failure alone changes nothing.
+        // The last responses count, so that a member's failure alone changes neither the epoch nor the voters.
         Signs {
             epoch: status.members.iter().filter_map(|member| member.srvr.as_ref()).map(|srvr| srvr.value.zxid.epoch()).max(),
             voters: status.members.iter().filter_map(|member| member.mntr.as_ref()?.value.quorum_size).max(),
+            joined_at: status.members.iter().filter(|member| member.state.is_serving()).filter_map(|member| member.since).max(),
             credentials: self.services.addresses().credential_ids(&status.name),
         }
     }
@@ -230,7 +310,17 @@ impl Discovery {
             resolved: &self.resolved,
             config: self.config.as_ref(),
             identities: &self.identities,
+            proven: &self.found.proven,
         }
+    }
+}
+
+/// Lists an ensemble as it was last known if its first pass takes too long, so that the replica can become ready.
+async fn list_in_time(services: Services, unchecked: Option<ObservedEnsemble>) {
+    let Some(observed) = unchecked else { return };
+    sleep(FIRST_PASS_TIMEOUT).await;
+    if services.state.observed(&observed.name).is_none() {
+        services.state.observe(observed, None, services.clock.now());
     }
 }
 

@@ -1,9 +1,14 @@
 //! Decides where each member of an ensemble outside Kubernetes is polled. Performs no I/O.
 //!
 //! The configuration says which members there are. The connect string often reaches them by other names or ports, as with Docker
-//! Compose, a port-forward or a load balancer.
+//! Compose, a port-forward or a load balancer. An address from the configuration counts only with a proof, because a copied data folder
+//! names the members of its original.
 
-use std::{collections::HashMap, net::IpAddr, sync::Arc};
+use std::{
+    collections::{BTreeSet, HashMap},
+    net::{IpAddr, SocketAddr},
+    sync::Arc,
+};
 
 use menagerie_core::{
     addresses::{AllowList, DEFAULT_PORT, HostPort},
@@ -37,6 +42,8 @@ pub struct Survey<'a> {
     pub config: Option<&'a EnsembleConfig>,
     /// By the label of an entry point or a guess.
     pub identities: &'a HashMap<String, Identity>,
+    /// The servers that have shared a session with an entry point.
+    pub proven: &'a BTreeSet<SocketAddr>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -106,25 +113,51 @@ impl Survey<'_> {
         }
     }
 
-    /// Returns the addresses that may be those of members that the connect string doesn't name. A session must confirm them.
+    /// Returns the addresses that may be those of members that the connect string doesn't name. Each needs a proof.
+    pub fn unnamed(&self) -> Vec<Endpoint> {
+        self.unnamed_among(self.servers().iter())
+    }
+
+    /// Returns those of them that have a proof, but may belong to another member. A session must show which one answers.
     pub fn guesses(&self) -> Vec<Endpoint> {
+        let mut guesses = self.unnamed_among(self.servers().iter().filter(|server| !self.is_certain(server)));
+        guesses.retain(|guess| self.is_proven(guess));
+        guesses
+    }
+
+    pub fn is_proven(&self, endpoint: &Endpoint) -> bool {
+        endpoint.address().is_some_and(|address| self.proven.contains(&address))
+    }
+
+    fn unnamed_among<'s>(&self, servers: impl Iterator<Item = &'s ConfigServer>) -> Vec<Endpoint> {
         let entries = self.entry_points();
-        let unnamed =
-            self.servers().iter().filter(|server| !self.is_certain(server) && !entries.iter().any(|entry| self.is_at(server, entry)));
-        unnamed.flat_map(|server| self.candidates(server)).filter(|guess| !entries.contains(guess)).collect()
+        let unnamed = servers.filter(|server| !entries.iter().any(|entry| self.is_at(server, entry)));
+        let mut endpoints = Vec::new();
+        for candidate in unnamed.flat_map(|server| self.candidates(server)) {
+            if candidate.ip.is_ok() && !entries.contains(&candidate) && !endpoints.contains(&candidate) {
+                endpoints.push(candidate);
+            }
+        }
+        endpoints
     }
 
     /// A wrong guess would refuse connections, and the member would pass for down.
     fn own_endpoint(&self, server: &ConfigServer) -> Endpoint {
         let candidates = self.candidates(server);
         let is_confirmed = |candidate: &&Endpoint| {
-            self.is_certain(server) || self.identities.get(&candidate.label) == Some(&Identity::Server(server.myid))
+            // Only entry points and proven guesses have an identity.
+            let has_answered = self.identities.get(&candidate.label) == Some(&Identity::Server(server.myid));
+            has_answered || (self.is_certain(server) && self.is_proven(candidate))
         };
         if let Some(confirmed) = candidates.iter().find(is_confirmed) {
             return confirmed.clone();
         }
-        let problem = candidates.iter().try_fold(AddressProblem::PortUnknown, |_, candidate| candidate.ip.err());
-        self.unusable(server, problem.unwrap_or(AddressProblem::PortUnknown))
+        let unconfirmed = if self.is_certain(server) { AddressProblem::Unproven } else { AddressProblem::PortUnknown };
+        let problem = candidates.iter().try_fold(unconfirmed, |_, candidate| candidate.ip.err());
+        match candidates.into_iter().next() {
+            Some(endpoint) if self.is_certain(server) => Endpoint { ip: Err(problem.unwrap_or(unconfirmed)), ..endpoint },
+            _ => self.unusable(server, problem.unwrap_or(unconfirmed)),
+        }
     }
 
     /// Returns whether the configuration gives a whole address. One on loopback may be on another machine than this one.
@@ -284,6 +317,7 @@ mod tests {
             resolved: &names.into_iter().map(|(name, ips)| (name.to_owned(), ips)).collect(),
             config: config.as_ref(),
             identities: &identities.iter().map(|(label, identity)| ((*label).to_owned(), *identity)).collect(),
+            proven: &[SocketAddr::new(ip(3), 2190)].into(),
         };
         let describe = |PlacedMember { myid, endpoint, .. }| {
             format!("{myid} {}{}", endpoint.label, endpoint.ip.err().map_or_else(String::new, |problem| format!(" {problem:?}")))
@@ -303,6 +337,13 @@ mod tests {
         for identities in [&[][..], &[("a:2182", Identity::Server(7))]] {
             assert_eq!(members("b:2182", &THREE, identities), ["1 a (1) PortUnknown", "2 b:2182", "3 c:2190"]);
         }
+    }
+
+    #[test]
+    fn member_without_a_proof_is_not_used() {
+        let servers = ["a:2888:3888;2181", "b:2888:3888;2181", THREE[2]];
+        assert_eq!(members("b", &servers, &[]), ["1 a:2181 Unproven", "2 b:2181", "3 c:2190"]);
+        assert_eq!(members("lb", &servers[..1], &[("lb:2181", Identity::Server(1))]), ["1 lb:2181"]);
     }
 
     #[test]

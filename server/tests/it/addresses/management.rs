@@ -147,7 +147,7 @@ async fn applied_file_brings_tls_sasl_and_digest_credentials() {
     // The same server under another address, which its certificate doesn't name.
     let proxy = crate::support::member_proxy::MemberProxy::start(tls_address).await;
     allow(&fixture.admin, &proxy.address.to_string()).await;
-    fixture.add(json!({"connectString": proxy.address.to_string(), "tls": true})).await;
+    fixture.add(json!({"connectString": proxy.address.to_string(), "tls": true, "sameTree": true})).await;
     fixture.wait_for_health(HEALTHY).await;
     assert_eq!(fixture.read(&guarded).await, "ensemble_tls");
 }

@@ -12,9 +12,13 @@ use tokio::{
 use tokio_util::task::AbortOnDropHandle;
 
 use super::*;
+use crate::support::{
+    actor,
+    member_proxy::{MemberProxy, Mode},
+};
 
 /// Passes each connection to the next server in turn. Like some managed services, it can drop four-letter commands.
-async fn start_proxy(listen: &str, servers: Vec<SocketAddr>, drops_commands: bool) -> (SocketAddr, AbortOnDropHandle<()>) {
+pub(super) async fn start_proxy(listen: &str, servers: Vec<SocketAddr>, drops_commands: bool) -> (SocketAddr, AbortOnDropHandle<()>) {
     let listener = TcpListener::bind(listen).await.unwrap();
     let address = listener.local_addr().unwrap();
     let serve = async move {
@@ -103,7 +107,7 @@ async fn partial_list_of_an_old_release_is_not_judged() {
     allow(&fixture.admin, &machines.subnet()).await;
     for ordinals in [&[0][..], &[0, 1], &[1, 2], &[0, 2]] {
         let hosts: Vec<String> = ordinals.iter().map(|ordinal| machines.address(*ordinal).to_string()).collect();
-        fixture.add(json!({"connectString": hosts.join(",")})).await;
+        fixture.add(json!({"connectString": hosts.join(","), "sameTree": true})).await;
         let is_reported = |ensemble: &Value| {
             ensemble["findings"].to_string().contains("the connect string lacks members") && !states(ensemble).contains(&"unknown")
         };
@@ -114,7 +118,41 @@ async fn partial_list_of_an_old_release_is_not_judged() {
 
     let (balancer, _proxy) = start_proxy("127.0.0.1:0", (0..3).map(|ordinal| machines.address(ordinal)).collect(), false).await;
     allow(&fixture.admin, "127.0.0.1").await;
-    fixture.add(json!({"connectString": balancer.to_string()})).await;
+    fixture.add(json!({"connectString": balancer.to_string(), "sameTree": true})).await;
     fixture.wait_for_finding("Different servers answer").await;
     assert_eq!(fixture.read("/missing").await, "no_znode");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn removal_from_the_allowed_list_cuts_a_session_that_is_in_use() {
+    let (fixture, machines) = tokio::join!(Fixture::new(), Machines::start("3.9.7", 1));
+    let proxy = MemberProxy::start(machines.address(0)).await;
+    allow(&fixture.admin, "127.0.0.1").await;
+    fixture.add(json!({"connectString": proxy.address.to_string()})).await;
+    fixture.wait_for_health(HEALTHY).await;
+    let (znodes, name, cx) = (fixture.server.app.services.znodes(), EnsembleName::by_address("vm", "zk"), actor::admin("admin"));
+    znodes.znode_data(&cx, &name, "/").await.unwrap();
+    proxy.set_mode(Mode::HoldResponses);
+    let mut read = Box::pin(znodes.znode_data(&cx, &name, "/"));
+    assert!(futures::poll!(&mut read).is_pending());
+
+    assert_eq!(fixture.admin.request("DELETE", "/allowed-addresses?pattern=127.0.0.1").send().await.unwrap().status(), 204);
+    fixture.wait_for_finding("isn't on the allowed list").await;
+    proxy.set_mode(Mode::Forward);
+
+    assert!(read.await.is_err());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn ready_replica_lists_every_address_although_they_hang() {
+    let database = TestDatabase::new().await;
+    let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let insert = "with allowed as (insert into allowed_address values ('127.0.0.1'))
+        insert into ensemble_address (group_name, name, uid, connect_string, uses_tls, created_at)
+        select 'vm', 'zk' || n, n, $1, false, now() from generate_series(1, 100) n";
+    sqlx::query(insert).bind(silent.local_addr().unwrap().to_string()).execute(&database.pool).await.unwrap();
+
+    let server = TestServer::start(config(&database.url(), Vec::new())).await;
+
+    assert_eq!(server.app.services.state.statuses.statuses().len(), 100);
 }

@@ -20,6 +20,10 @@ pub(super) fn fact(members: &str, problem: AddressProblem) -> String {
                 "无法轮询{members}：其客户端端口未知，或该服务器已停止。"
             )
         }
+        AddressProblem::Unproven => message!(
+            "{members} can't be polled: the server isn't proven to share a quorum with the connect string's hosts. It may be down.",
+            "无法轮询{members}：尚未证实该服务器与连接字符串中的主机属于同一个法定人数。它可能已停止。"
+        ),
         AddressProblem::LoadBalancer => message!(
             "Different servers answer at its address, and no configuration lists them.",
             "该地址由多台服务器轮流应答，且没有配置列出这些服务器。"
@@ -54,6 +58,7 @@ pub(super) const fn advice(problem: AddressProblem) -> &'static str {
         }
         AddressProblem::Unresolved
         | AddressProblem::PortUnknown
+        | AddressProblem::Unproven
         | AddressProblem::LoadBalancer
         | AddressProblem::ListIncomplete
         | AddressProblem::PartlyVisible => {

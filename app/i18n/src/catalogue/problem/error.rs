@@ -84,7 +84,7 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
             text!("Menagerie is starting.", "Menagerie 仍在启动。"),
             text!(
                 "Try again in a few seconds. If this persists, its database does not respond.",
-                "它还不知道谁可以使用。请几秒后重试；如果一直如此，说明数据库没有应答。"
+                "请几秒后重试；如果一直如此，说明数据库没有应答。"
             ),
         ),
         AppError::TokenRefused => {

@@ -1,11 +1,13 @@
 //! Connects to servers outside Kubernetes, also where it isn't known which member answers.
 
+use std::collections::HashMap;
+
 use menagerie_core::{addresses::EnsembleAddress, error::LogError, observed::Endpoint};
 use menagerie_kubernetes::{MemberEndpoint, MemberRoute, PodPort, Tls};
 use menagerie_model::{EnsembleName, Member, access::Scheme, znodes::ZnodePath};
 use menagerie_zookeeper::{
     session::{Host, SaslLogin},
-    visit::{Visit, visit},
+    visit::{self, Visit, visit},
 };
 
 use super::{BACKUP_ROLES, global_rights, tls::TlsPolicy};
@@ -15,13 +17,9 @@ impl ZnodeService {
     /// Opens a short session that reads only the configuration, with the stored certificate and SASL login.
     pub async fn visit(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> Option<Visit> {
         let name = &address.name;
+        let (host, _route) = self.open_address(address, endpoint).await?;
         let usable = self.access().usable_credentials(name);
         let mut stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
-        let tls = self.tls_policy(name, &stored).transports().into_iter().next()?.map(|(_, tls)| tls);
-        if address.uses_tls && tls.is_none() {
-            return None;
-        }
-        let (host, _route) = open_host(name, endpoint, tls).await?;
         stored.retain(|encrypted| encrypted.credential.scheme == Scheme::Sasl);
         let sasl = self.logins(name, &stored).await.pop().map(|(credential, password)| SaslLogin { user: credential.user, password });
         let with_login = if sasl.is_some() { visit(&Host { sasl, ..host.clone() }).await } else { None };
@@ -29,6 +27,45 @@ impl ZnodeService {
         let visited = if with_login.is_some() { with_login } else { visit(&host).await }?;
         self.add_brief_session(name, visited.session).await;
         Some(visited)
+    }
+
+    pub async fn is_standalone(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> bool {
+        let Some((host, _route)) = self.open_address(address, endpoint).await else { return false };
+        visit::is_standalone(&host).await
+    }
+
+    /// Returns whether each candidate that answers is in the same running quorum as the known servers, by its label.
+    ///
+    /// Each side comes with the address that says whether it uses TLS. Returns `None` if no known server grants a session.
+    pub async fn check_quorum(
+        &self,
+        known: (&EnsembleAddress, &[Endpoint]),
+        candidates: (&EnsembleAddress, &[Endpoint]),
+    ) -> Option<HashMap<String, bool>> {
+        let (candidates, _candidate_routes) = self.open_addresses(candidates.0, candidates.1).await;
+        if candidates.is_empty() {
+            return Some(HashMap::new());
+        }
+        let (hosts, _routes) = self.open_addresses(known.0, known.1).await;
+        let check = Box::pin(visit::check_quorum(&hosts, &candidates)).await?;
+        self.add_brief_session(&known.0.name, check.session).await;
+        Some(check.is_shared)
+    }
+
+    async fn open_addresses(&self, address: &EnsembleAddress, endpoints: &[Endpoint]) -> (Vec<Host>, Vec<MemberEndpoint>) {
+        let mut opened = Vec::new();
+        for endpoint in endpoints {
+            opened.extend(self.open_address(address, endpoint).await);
+        }
+        opened.into_iter().unzip()
+    }
+
+    /// Opens a route, with the stored certificate if the address or the polls ask for TLS.
+    async fn open_address(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> Option<(Host, MemberEndpoint)> {
+        let name = &address.name;
+        let uses_tls = address.uses_tls || self.requires_tls(name);
+        let tls = if uses_tls { Some(Tls::new(self.certificates_for_polls(name)?)) } else { None };
+        open_host(name, endpoint, tls).await
     }
 
     /// Returns the addresses of the connect string that lead to none of these members. In Kubernetes there are none.
