@@ -1,6 +1,6 @@
 //! The Secret from which a tenant's clients are configured, in the namespace of its team.
 //!
-//! Menagerie may not update Secrets, so it replaces one whose content is outdated.
+//! Menagerie may not update Secrets, so it replaces one whose content is outdated. What the team has added waits in a copy meanwhile.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -60,52 +60,78 @@ impl Cluster {
         self.create_tenant_secret(tenant, &secret, true).await
     }
 
-    /// Returns whether the Secret exists with this content. Keys that the team has added don't matter.
+    /// Returns whether the Secret exists with this content, and no copy is left. Keys that the team has added don't matter.
     pub async fn has_tenant_secret(&self, tenant: &Tenant, content: &TenantSecret) -> Result<bool, WriteError> {
-        let data = self.find_tenant_secret(tenant).await?.and_then(|secret| secret.data).unwrap_or_default();
-        Ok(content.merge_into(data.clone()) == data)
+        let data = self.find_tenant_secret(tenant, &secret_name(&tenant.name)).await?.and_then(|secret| secret.data).unwrap_or_default();
+        Ok(content.merge_into(data.clone()) == data && self.find_tenant_secret(tenant, &copy_name(&tenant.name)).await?.is_none())
     }
 
     /// Creates or replaces the Secret. One that was written for something else is left alone, and is a conflict.
     pub async fn write_tenant_secret(&self, tenant: &Tenant, content: &TenantSecret) -> Result<(), WriteError> {
-        let mut secret = Secret { metadata: metadata(&tenant.name, &tenant.uid), ..Secret::default() };
-        let Some(old) = self.find_tenant_secret(tenant).await? else {
-            secret.data = Some(content.merge_into(BTreeMap::new()));
-            return self.create_tenant_secret(&tenant.name, &secret, false).await;
-        };
-        secret.metadata.labels = old.metadata.labels;
-        secret.metadata.annotations = old.metadata.annotations;
-        secret.data = Some(content.merge_into(old.data.unwrap_or_default()));
+        let copy_name = copy_name(&tenant.name);
+        let bare = Secret { metadata: metadata(&tenant.name, &tenant.uid), ..Secret::default() };
+        match self.find_tenant_secret(tenant, &secret_name(&tenant.name)).await? {
+            Some(old) => self.replace_tenant_secret(tenant, &old, &bare, content).await?,
+            None => {
+                let copy = self.find_tenant_secret(tenant, &copy_name).await?;
+                self.create_within_quota(&tenant.name, &successor(copy.as_ref().unwrap_or(&bare), &tenant.name, content)).await?;
+            }
+        }
+        self.delete_own_secret(tenant, &copy_name).await
+    }
+
+    /// Deletes the Secret and its copy, if they were written for this tenant.
+    pub async fn delete_tenant_secret(&self, tenant: &Tenant) -> Result<(), WriteError> {
+        self.delete_own_secret(tenant, &copy_name(&tenant.name)).await?;
+        self.delete_own_secret(tenant, &secret_name(&tenant.name)).await
+    }
+
+    /// `bare` is the Secret without any content or addition.
+    async fn replace_tenant_secret(&self, tenant: &Tenant, old: &Secret, bare: &Secret, content: &TenantSecret) -> Result<(), WriteError> {
+        let secret = successor(old, &tenant.name, content);
+        if secret.data == old.data {
+            return Ok(());
+        }
         // The API server reports the taken name only after authorization and admission.
         match self.create_tenant_secret(&tenant.name, &secret, true).await {
             Ok(()) | Err(WriteError::Conflict { .. }) => {}
             Err(WriteError::Refused { message, .. }) if is_inconclusive(&message) => {}
             Err(error) => return Err(error),
         }
-        self.delete_tenant_secret(tenant).await?;
-        // Only this attempt still has the keys that the team has added.
+        // Without additions there is nothing to lose, so the namespace needs no room for a copy.
+        if secret != successor(bare, &tenant.name, content) {
+            let mut copy = secret.clone();
+            copy.metadata.name = Some(copy_name(&tenant.name));
+            self.delete_own_secret(tenant, &copy_name(&tenant.name)).await?;
+            self.create_within_quota(&tenant.name, &copy).await?;
+        }
+        self.delete_own_secret(tenant, &secret_name(&tenant.name)).await?;
+        self.create_within_quota(&tenant.name, &secret).await
+    }
+
+    async fn create_within_quota(&self, tenant: &EnsembleName, secret: &Secret) -> Result<(), WriteError> {
         for _ in 0..QUOTA_RETRIES {
-            match self.create_tenant_secret(&tenant.name, &secret, false).await {
+            match self.create_tenant_secret(tenant, secret, false).await {
                 Err(WriteError::Refused { message, .. }) if is_inconclusive(&message) => tokio::time::sleep(QUOTA_RETRY_DELAY).await,
                 result => return result,
             }
         }
-        self.create_tenant_secret(&tenant.name, &secret, false).await
+        self.create_tenant_secret(tenant, secret, false).await
     }
 
-    /// Deletes the Secret if it was written for this tenant.
-    pub async fn delete_tenant_secret(&self, tenant: &Tenant) -> Result<(), WriteError> {
-        let Some(secret) = self.find_tenant_secret(tenant).await? else { return Ok(()) };
+    async fn delete_own_secret(&self, tenant: &Tenant, name: &str) -> Result<(), WriteError> {
+        let Some(secret) = self.find_tenant_secret(tenant, name).await? else { return Ok(()) };
         let uid = secret.metadata.uid.unwrap_or_default();
-        delete_by_uid(&self.secrets_of(&tenant.name), title(&tenant.name), &secret_name(&tenant.name), &uid, false, None).await.map(drop)
+        delete_by_uid(&self.secrets_of(&tenant.name), title(name), name, &uid, false, None).await.map(drop)
     }
 
     async fn create_tenant_secret(&self, tenant: &EnsembleName, secret: &Secret, is_dry_run: bool) -> Result<(), WriteError> {
-        with_timeout(title(tenant), self.secrets_of(tenant).create(&post_params(is_dry_run), secret)).await.map(drop)
+        let object = title(secret.metadata.name.as_deref().unwrap_or_default());
+        with_timeout(object, self.secrets_of(tenant).create(&post_params(is_dry_run), secret)).await.map(drop)
     }
 
-    async fn find_tenant_secret(&self, tenant: &Tenant) -> Result<Option<Secret>, WriteError> {
-        let secret = with_timeout(title(&tenant.name), self.secrets_of(&tenant.name).get_opt(&secret_name(&tenant.name))).await?;
+    async fn find_tenant_secret(&self, tenant: &Tenant, name: &str) -> Result<Option<Secret>, WriteError> {
+        let secret = with_timeout(title(name), self.secrets_of(&tenant.name).get_opt(name)).await?;
         let owner = |secret: &Secret| secret.metadata.annotations.as_ref()?.get(TENANT).cloned();
         Ok(secret.filter(|secret| owner(secret).as_deref() == Some(tenant.uid.as_str())))
     }
@@ -113,6 +139,17 @@ impl Cluster {
     fn secrets_of(&self, tenant: &EnsembleName) -> Api<Secret> {
         Api::namespaced(self.client.clone(), &tenant.namespace)
     }
+}
+
+/// Returns the tenant's Secret with this content, and with the other keys, the labels and the annotations of `old`.
+fn successor(old: &Secret, tenant: &EnsembleName, content: &TenantSecret) -> Secret {
+    let metadata = ObjectMeta {
+        name: Some(secret_name(tenant)),
+        labels: old.metadata.labels.clone(),
+        annotations: old.metadata.annotations.clone(),
+        ..ObjectMeta::default()
+    };
+    Secret { metadata, data: Some(content.merge_into(old.data.clone().unwrap_or_default())), ..Secret::default() }
 }
 
 fn metadata(tenant: &EnsembleName, uid: &Uid) -> ObjectMeta {
@@ -124,8 +161,12 @@ fn metadata(tenant: &EnsembleName, uid: &Uid) -> ObjectMeta {
     }
 }
 
-fn title(tenant: &EnsembleName) -> String {
-    format!("Secret {}", secret_name(tenant))
+fn copy_name(tenant: &EnsembleName) -> String {
+    format!("{}-copy", secret_name(tenant))
+}
+
+fn title(name: &str) -> String {
+    format!("Secret {name}")
 }
 
 #[cfg(test)]

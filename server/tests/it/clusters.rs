@@ -3,3 +3,4 @@
 mod access;
 mod forbidden;
 mod outage;
+mod tenant_secret;

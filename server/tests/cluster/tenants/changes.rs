@@ -1,6 +1,6 @@
 //! Rotating a password, deleting a tenant, taking over a chroot, and declaring all that.
 
-use k8s_openapi::api::core::v1::{ResourceQuota, Secret};
+use k8s_openapi::api::core::v1::Secret;
 use kube::{
     Api,
     api::{Patch, PatchParams},
@@ -21,12 +21,6 @@ async fn both_passwords_work_until_the_older_one_is_retired() {
     let secrets = Api::<Secret>::namespaced(fixture.host.client.clone(), &cart.namespace);
     let patch = async |patch| secrets.patch("cart-zookeeper", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
     let annotations = patch(json!({"stringData": {"own": "kept"}})).await.metadata.annotations;
-    // A Secret that is replaced must not need room for a second one.
-    let quotas = Api::<ResourceQuota>::namespaced(fixture.host.client.clone(), &cart.namespace);
-    let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "room"}, "spec": {"hard": {"secrets": "1"}}});
-    quotas.patch("room", &PatchParams::apply("a-test"), &Patch::Apply(quota)).await.unwrap();
-    wait_until("the quota applies", 30, async || quotas.get("room").await.unwrap().status.is_some_and(|status| status.used.is_some()))
-        .await;
 
     fixture.restart_for(&["tenants", "rotate", &cart.to_string()]).await;
     let new = fixture.credentials(&cart).await.unwrap();
