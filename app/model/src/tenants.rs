@@ -121,6 +121,10 @@ impl Tenant {
     pub fn acl_entry(&self) -> Acl {
         Acl { scheme: "sasl".into(), id: self.user.clone(), read: true, write: true, create: true, delete: true, admin: true }
     }
+
+    pub fn is_named_by(&self, entry: &Acl) -> bool {
+        entry.scheme == "sasl" && entry.id == self.user
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
@@ -226,6 +230,10 @@ pub enum TenantBlocker {
     WrongStage,
     /// There is no storage for the portable backup that precedes a deletion.
     CannotSave,
+    /// The chroot has `/zookeeper`, which no backup holds.
+    ReservedZnodes,
+    /// The chroot was that of a deleted tenant whose login is still valid.
+    EarlierLogin,
 }
 
 /// The fields of the forms for tenants and sharing.

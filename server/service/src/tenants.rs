@@ -4,12 +4,13 @@
 //!
 //! - A team needs no role on the shared ensemble, and gets nothing from it that depends on its neighbours.
 //! - No login serves two tenants, and creating a tenant restarts nothing.
-//! - A deletion deletes only znodes that were the tenant's, and only after it has saved them.
+//! - A deletion deletes only znodes that were the tenant's, and only after it has saved their last write.
 
 mod change;
 mod check;
 mod logins;
 mod provision;
+mod save;
 mod sharing;
 
 use std::{collections::HashSet, sync::Arc};

@@ -5,8 +5,9 @@ mod changes;
 mod faults;
 mod team;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, io::Read, time::Duration};
 
+use flate2::read::GzDecoder;
 use k8s_openapi::api::core::v1::Secret;
 use kube::Api;
 use menagerie_core::config::Config;
@@ -117,6 +118,21 @@ impl Fixture {
         connector().with_sasl(sasl).with_fail_eagerly().connect(&address).await
     }
 
+    /// Signs in as a tenant, but without its chroot.
+    async fn connect_outside(&self, tenant: &EnsembleName) -> Client {
+        let mut credentials = self.credentials(tenant).await.unwrap();
+        credentials.insert("connectString".into(), "/".into());
+        self.sign_in(&credentials).await.unwrap()
+    }
+
+    /// Reads a tenant's newest backup from the store.
+    fn read_backup(&self, tenant: &EnsembleName) -> String {
+        let files = std::fs::read_dir(self.folder.path().join(tenant.to_string())).unwrap().map(|entry| entry.unwrap().path());
+        let mut text = String::new();
+        GzDecoder::new(std::fs::File::open(files.max().unwrap()).unwrap()).read_to_string(&mut text).unwrap();
+        text
+    }
+
     async fn wait_for_health(&self, tenant: &EnsembleName) {
         wait_until("the tenant serves", 90, async || self.get(tenant).await["health"] == "serves").await;
     }
@@ -133,4 +149,19 @@ async fn put(client: &Client, path: &str, data: &str) {
 
 async fn read(client: &Client, path: &str) -> String {
     String::from_utf8(client.get_data(path).await.unwrap().0).unwrap()
+}
+
+/// Creates znodes until a write is refused, and returns how many were acknowledged. Everyone may change them, as most clients have it.
+async fn write_until_refused(client: &Client) -> usize {
+    let mut count = 0;
+    while client.create(&format!("/late-{count}"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.is_ok() {
+        count += 1;
+        tokio::time::sleep(Duration::from_millis(30)).await;
+    }
+    count
+}
+
+fn assert_has_writes(backup: &str, count: usize) {
+    assert!(count > 0);
+    assert_eq!((0..count).find(|number| !backup.contains(&format!("\"/late-{number}\""))), None, "of {count} writes");
 }

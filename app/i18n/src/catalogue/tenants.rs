@@ -138,12 +138,12 @@ const fn effect(change: &TenantChange) -> &'static str {
         ),
         TenantChange::Resize { .. } => text!("The new limits apply at once. Nothing restarts.", "新的上限立即生效，无需任何重启。"),
         TenantChange::Delete { left_to: None } => text!(
-            "Menagerie saves the znodes as a backup, and then deletes them, the quota and the Secret. Writes after the backup are lost. Administrators of the cluster can restore it.",
-            "Menagerie 会先把 znode 保存为备份，再删除它们以及配额和 Secret。备份之后的写入会丢失。Kubernetes 集群的管理员可以恢复该备份。"
+            "Menagerie locks all clients out of the znodes, saves those as a backup, and then deletes them, the quota and the Secret. Administrators of the cluster can restore the backup.",
+            "Menagerie 会先禁止所有客户端访问这些 znode，把它们保存为备份，再删除它们以及配额和 Secret。Kubernetes 集群的管理员可以恢复该备份。"
         ),
         TenantChange::Delete { left_to: Some(_) } => text!(
-            "Menagerie deletes only the Secret. The znodes and the quota stay, and the login ends with the next refill.",
-            "Menagerie 只删除 Secret。znode 和配额会保留，账号在下次补充时失效。"
+            "Menagerie takes the tenant's permissions out of every ACL, and deletes the Secret. The znodes and the quota stay, and other clients keep their access.",
+            "Menagerie 会从所有 ACL 中收回该租户的权限，并删除 Secret。znode 和配额会保留，其他客户端的权限不变。"
         ),
     }
 }
@@ -288,6 +288,14 @@ pub fn blocker(blocker: &TenantBlocker) -> (String, String) {
         TenantBlocker::WrongStage => (
             message!("The tenant is being created or deleted.", "该租户正在创建或删除。"),
             message!("Its overview shows how far that is.", "可在其概览页查看进度。"),
+        ),
+        TenantBlocker::ReservedZnodes => (
+            message!("The chroot has a znode /zookeeper, which no backup can hold.", "该 chroot 路径中有 /zookeeper，而备份无法包含它。"),
+            message!("Move or delete it with one of the tenant's clients first.", "请先用该租户的客户端移动或删除它。"),
+        ),
+        TenantBlocker::EarlierLogin => (
+            message!("A deleted tenant that had this chroot can still sign in.", "曾使用该 chroot 路径的已删除租户仍可登录。"),
+            message!("Refill the shared ensemble's logins first, which removes that one.", "请先补充共享集群的账号，该操作会移除此账号。"),
         ),
         TenantBlocker::CannotSave => (
             message!(

@@ -12,8 +12,8 @@ use menagerie_model::{
     access::Scope,
     error::AppError,
     requests::direct_change::Effect,
-    tenants::{TenantBlocker, TenantChange, TenantQuota, TenantStage, default_chroot, tenants_root},
-    znodes::ZnodePath,
+    tenants::{TenantBlocker, TenantChange, TenantQuota, TenantStage, default_chroot, is_tenant_user, tenants_root},
+    znodes::{Acl, ZnodePath},
 };
 use menagerie_store::{AuditIntent, NewTenant, StoredSharing, TenantRefusal, TenantUpdate};
 use menagerie_view::{
@@ -101,8 +101,8 @@ impl TenantService {
         let mut plan = TenantPlan {
             name: name.clone(),
             change,
-            host: tenant.host,
-            chroot: tenant.chroot,
+            host: tenant.host.clone(),
+            chroot: tenant.chroot.clone(),
             quota: tenant.quota,
             used,
             isolation: Vec::new(),
@@ -116,7 +116,7 @@ impl TenantService {
                 plan.quota = quota;
             }
             TenantChange::Delete { left_to: None } if tenant.stage == TenantStage::Ready && self.host_of(name).is_some() => {
-                self.check_deletion(&plan).await?;
+                self.ensure_savable(&Box::pin(self.znodes().open_shared_tree(&plan.host)).await?, &tenant).await?;
             }
             TenantChange::Delete { .. } | TenantChange::Create { .. } => {}
         }
@@ -171,9 +171,13 @@ impl TenantService {
         }
         let (tree, ()) = tokio::try_join!(Box::pin(self.znodes().open_shared_tree(&plan.host)), self.check_secret(&plan.name))?;
         let may_exist = plan.change.administered_host().is_some();
-        let exists = tree.acl(&plan.chroot).await?.is_some();
+        let acl = tree.acl(&plan.chroot).await?;
+        let exists = acl.is_some();
         if (exists && !may_exist) || !tree.can_have_quota(&plan.chroot, plan.quota).await? {
             return Err(blocked(TenantBlocker::PathTaken));
+        }
+        if acl.is_some_and(|acl| self.names_deleted_login(&stored, &acl)) {
+            return Err(blocked(TenantBlocker::EarlierLogin));
         }
         let used = if exists { tree.measure(&plan.chroot, self.clock.now()).await? } else { None };
         ensure_room(used, plan.quota)?;
@@ -204,12 +208,13 @@ impl TenantService {
         ensure_room(plan.used, quota)
     }
 
-    async fn check_deletion(&self, plan: &TenantPlan) -> Result<()> {
-        if self.backups().can_save(&plan.name) || self.znodes().open_shared_tree(&plan.host).await?.is_empty(&plan.chroot).await? {
-            Ok(())
-        } else {
-            Err(blocked(TenantBlocker::CannotSave))
-        }
+    /// Returns whether an ACL names a deleted tenant whose login still works. That knows the path, and reaches what is left open there.
+    fn names_deleted_login(&self, stored: &StoredSharing, acl: &[Acl]) -> bool {
+        let security = self.security_of(&stored.host);
+        let tenants = self.rows_on(&stored.host_uid);
+        let logins = acl.iter().filter(|entry| entry.scheme == "sasl" && is_tenant_user(&entry.id));
+        let mut deleted = logins.filter(|entry| tenants.iter().all(|row| !row.tenant.is_named_by(entry)));
+        deleted.any(|entry| security.all().any(|security| security.users.contains_key(&entry.id)))
     }
 
     /// The error is the same whether the ensemble exists or not.

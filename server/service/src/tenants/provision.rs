@@ -21,7 +21,7 @@ use tracing::warn;
 use uuid::Uuid;
 
 use super::{TenantService, blocked};
-use crate::{claim::renew_until_lost, znodes::Export};
+use crate::claim::renew_until_lost;
 
 const CLAIM_MS: i64 = 15_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -167,28 +167,24 @@ impl TenantService {
     async fn remove(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
         let tenant = &stored.tenant;
         let is_host_gone = self.observed_host(tenant).is_none() && self.would_list(&tenant.host);
-        if stored.owns_znodes && !is_host_gone {
+        if !is_host_gone {
             let of_znodes = |error| (TenantFailure::Znodes, error);
             self.observed_host(tenant).ok_or_else(|| of_znodes(blocked(TenantBlocker::NotShared)))?;
             let tree = self.znodes().open_shared_tree(&tenant.host).await.map_err(of_znodes)?;
-            // A second backup would lack what has been deleted since the first.
-            if !stored.is_saved && !tree.is_empty(&tenant.chroot).await.map_err(of_znodes)? {
-                self.save(tenant, tree.export(tenant).map_err(of_znodes)?).await.map_err(|error| (TenantFailure::Backup, error))?;
-                self.advance(claim).await.map_err(of_znodes)?;
+            if stored.owns_znodes {
+                // A second backup would lack what has been deleted since the first.
+                if !stored.is_saved {
+                    self.freeze_and_save(&tree, tenant).await.map_err(|error| (TenantFailure::Backup, error))?;
+                    self.advance(claim).await.map_err(of_znodes)?;
+                }
+                tree.delete(&tenant.chroot).await.map_err(of_znodes)?;
+            } else {
+                tree.thaw(&tenant.chroot).await.map_err(of_znodes)?;
+                tree.revoke(tenant).await.map_err(of_znodes)?;
             }
-            tree.delete(&tenant.chroot).await.map_err(of_znodes)?;
         }
         let deletion = async { self.cluster(&tenant.name.cluster)?.delete_tenant_secret(tenant).await.map_err(secret_error) };
         deletion.await.map_err(|error| (TenantFailure::Secret, error))
-    }
-
-    async fn save(&self, tenant: &Tenant, export: Export) -> Result<()> {
-        if !self.backups().can_save(&tenant.name) {
-            return Err(blocked(TenantBlocker::CannotSave));
-        }
-        let backup = Box::pin(self.backups().save_export(&tenant.name, export)).await?;
-        // No digest is hidden from the super-user, although an ACL may look like that.
-        if backup.denied == 0 { Ok(()) } else { Err(Error::internal("could not save all znodes of a tenant")) }
     }
 
     async fn advance(&self, claim: Claim) -> Result<()> {

@@ -204,6 +204,7 @@ async fn read_record(session: &Session, znode: WalkEntry, is_hidden: &impl Fn(&A
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };
-    let acl = mask_digests(acl, is_hidden);
+    // A tenant is saved while its chroot is frozen.
+    let acl = mask_digests(if session.has_chroot() { super::chroot::thaw_acl(acl) } else { acl }, is_hidden);
     Ok(Some(Record { path: znode.path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }))
 }

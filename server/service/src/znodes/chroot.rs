@@ -2,6 +2,8 @@
 //!
 //! Each write can be repeated after an interruption.
 
+mod access;
+
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Role, Timestamp,
@@ -14,9 +16,10 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{ReadError, StatResult, Walk, Write, quota},
+    znodes::{ReadError, StatResult, Walk, Write, WriteError, quota},
 };
 
+pub(super) use self::access::thaw_acl;
 use super::{Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes, join_limited, route::global_rights};
 
 const ANY_VERSION: i32 = -1;
@@ -118,6 +121,11 @@ impl SharedTree {
         }
     }
 
+    /// Returns whether a chroot has `/zookeeper`. Exports leave that out, as they do for an ensemble.
+    pub async fn has_reserved_znodes(&self, chroot: &ZnodePath) -> Result<bool> {
+        Ok(self.acl(&chroot.child("zookeeper")).await?.is_some())
+    }
+
     /// Measures a subtree. Returns `None` if it doesn't exist.
     pub async fn measure(&self, path: &ZnodePath, now: Timestamp) -> Result<Option<TenantQuota>> {
         match self.session.usage(path, now).await {
@@ -169,10 +177,7 @@ impl SharedTree {
     }
 
     pub async fn write(&self, writes: &[Write]) -> Result<()> {
-        self.session.write(writes, &mut Vec::new()).await.map_err(|error| {
-            let kind = AppError::EnsembleUnreachable { name: self.name.clone() };
-            Error::new(kind, format!("could not write the znodes of a tenant to `{}`", self.name)).with_source(error)
-        })
+        self.session.write(writes, &mut Vec::new()).await.map_err(|error| self.to_write_error(error))
     }
 
     /// Adds the tenant to the ACL of its chroot, and of each persistent znode below that would refuse it something. Others keep their access.
@@ -233,6 +238,11 @@ impl SharedTree {
                 None => return Ok(()),
             }
         }
+    }
+
+    fn to_write_error(&self, error: WriteError) -> Error {
+        let kind = AppError::EnsembleUnreachable { name: self.name.clone() };
+        Error::new(kind, format!("could not write the znodes of a tenant to `{}`", self.name)).with_source(error)
     }
 
     fn to_error(&self, error: impl Into<ZnodeAccessError>, path: &ZnodePath) -> Error {

@@ -8,7 +8,7 @@ use kube::{
 use serde_json::json;
 use zookeeper_client::{Acls, CreateMode, Error};
 
-use super::{Fixture, chroot, put, read};
+use super::{Fixture, assert_has_writes, chroot, put, read, write_until_refused};
 use crate::support::{kazoo::kazoo, operations::wait_until, users::api_client};
 
 #[tokio::test(flavor = "multi_thread")]
@@ -58,11 +58,15 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
     let dry_run = [&deletion[..], &["--dry-run"]].concat();
     wait_until("the plan names the client", 30, async || fixture.succeed(&dry_run).await.contains("connected: 10.")).await;
     assert!(fixture.succeed(&["plan", "delete", &fixture.host()]).await.contains("tenant_cart"));
-    fixture.shell.run(&deletion).await;
+    let (url, reason) = (format!("/ensembles/{cart}/tenant/delete"), json!({"reason": "a test"}));
+    let (written, _) = tokio::join!(write_until_refused(&client), fixture.admin.post(&url, &reason));
     wait_until("the tenant is gone", 60, async || fixture.get(&cart).await["kind"] == "no_ensemble").await;
     assert_eq!(fixture.credentials(&cart).await, None);
-    let paths = ["result = [zk.exists(root), zk.exists('/zookeeper/quota' + root)]"];
-    assert_eq!(kazoo(&fixture.host.client_address().await, chroot(&credentials), &paths).await, json!([null, null]));
+    assert_has_writes(&fixture.read_backup(&cart), written);
+    let outside = fixture.connect_outside(&kafka).await;
+    for parent in ["", "/zookeeper/quota"] {
+        assert_eq!(outside.check_stat(&format!("{parent}{}", chroot(&credentials))).await, Ok(None));
+    }
 
     let backup = fixture.admin.get(&format!("/ensembles/{cart}/backups")).await.1["items"][0].take();
     let body = json!({"into": kafka.to_string(), "at": backup["at"], "reason": "a test"});
@@ -71,12 +75,20 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
     let heir = fixture.connect(&kafka).await;
     wait_until("the znode is back", 60, async || heir.get_data("/订单 a").await.is_ok_and(|(data, _)| data == b"precious")).await;
 
-    // The same name gets another login, which the first one's can't stand in for.
-    fixture.create(&cart, &[]).await;
-    assert_eq!(client.list_children("/").await, Err(Error::NoAuth));
+    // Znodes that stay are closed to their earlier login, and nobody gets them while it can sign in.
+    let heirs_credentials = fixture.credentials(&kafka).await.unwrap();
+    fixture.shell.run(&["tenants", "delete", &kafka.to_string(), "--keep-znodes", "--reason", "a test"]).await;
+    wait_until("the heir is gone", 60, async || fixture.get(&kafka).await["kind"] == "no_ensemble").await;
+    assert_eq!(heir.get_data("/订单 a").await, Err(Error::NoAuth));
+    let path = ["--path", chroot(&heirs_credentials)];
+    let (code, output) =
+        fixture.shell.run(&[&["tenants", "create", &name, "--on", &fixture.host(), "--dry-run"], &path[..]].concat()).await;
+    assert!(code != 0 && output.contains("can still sign in"), "{output}");
     fixture.restart_for(&["tenants", "refill", &fixture.host()]).await;
     assert!(fixture.sign_in(&credentials).await.is_err());
     assert_eq!(fixture.admin.get(&format!("/ensembles/{}/sharing", fixture.host())).await.1["readyLogins"], 4);
+    fixture.create(&cart, &path).await;
+    assert_eq!(read(&fixture.connect(&cart).await, "/订单 a").await, "precious");
 }
 
 #[tokio::test(flavor = "multi_thread")]

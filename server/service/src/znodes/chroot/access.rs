@@ -1,0 +1,134 @@
+//! Takes the access to a chroot away: from all clients while it is saved, or from a deleted tenant for good.
+//!
+//! A frozen ACL keeps each entry, encoded as a SASL user that can't exist. So a backup gets the real ACLs, and a thaw needs no record.
+
+use menagerie_core::error::{Error, Result};
+use menagerie_model::{
+    tenants::Tenant,
+    znodes::{Acl, ZnodePath},
+};
+use menagerie_zookeeper::znodes::{Walk, Write, quota};
+use zookeeper_client::Error as Cause;
+
+use super::{ANY_VERSION, SharedTree, ZnodeAcl, join_limited, read_acls};
+
+/// No user's name can have an underscore.
+const FROZEN_PREFIX: &str = "frozen_";
+/// Clients can create znodes during a pass, which the next one finds.
+const MAX_PASSES: usize = 10;
+
+/// Returns the ACL that a znode should have instead of this one.
+type Rewrite<'a> = &'a (dyn Fn(&ZnodePath, Vec<Acl>) -> Vec<Acl> + Sync);
+
+impl SharedTree {
+    /// Locks every client out of a chroot, beginning with its root. Once that succeeds, only the super-user can change anything there.
+    pub async fn freeze(&self, chroot: &ZnodePath) -> Result<()> {
+        if self.rewrite_acls(chroot, &|_, acl| freeze_acl(acl)).await? {
+            Ok(())
+        } else {
+            Err(Error::internal("could not lock the clients out of a chroot, because they keep creating znodes"))
+        }
+    }
+
+    pub async fn is_frozen(&self, chroot: &ZnodePath) -> Result<bool> {
+        Ok(self.acl(chroot).await?.is_some_and(|acl| acl.iter().any(|entry| thaw_entry(entry).is_some())))
+    }
+
+    /// Undoes a whole or partial freeze. The root comes last, so that it still counts as frozen after an interruption.
+    pub async fn thaw(&self, chroot: &ZnodePath) -> Result<()> {
+        if !self.is_frozen(chroot).await? {
+            return Ok(());
+        }
+        self.rewrite_acls(chroot, &|path, acl| if path == chroot { acl } else { thaw_acl(acl) }).await?;
+        let Some(acl) = self.acl(chroot).await? else { return Ok(()) };
+        self.write(&[Write::Acl { path: chroot.clone(), acl: thaw_acl(acl).into(), version: ANY_VERSION, czxid: None }]).await
+    }
+
+    /// Takes every permission from a tenant's user. Its entries stay, so that no ACL becomes empty, and the chroot tells whose it was.
+    pub async fn revoke(&self, tenant: &Tenant) -> Result<()> {
+        let revoked = Acl { read: false, write: false, create: false, delete: false, admin: false, ..tenant.acl_entry() };
+        let rewrite = |_: &ZnodePath, acl: Vec<Acl>| -> Vec<Acl> {
+            acl.into_iter().map(|entry| if tenant.is_named_by(&entry) { revoked.clone() } else { entry }).collect()
+        };
+        // Below a znode that is open to everyone, the tenant can go on creating others. That must not hold up its deletion.
+        self.rewrite_acls(&tenant.chroot, &rewrite).await?;
+        self.rewrite_acls(&quota::storage_path(&tenant.chroot), &rewrite).await.map(drop)
+    }
+
+    /// Returns whether a pass has found nothing left to rewrite.
+    async fn rewrite_acls(&self, root: &ZnodePath, rewrite: Rewrite<'_>) -> Result<bool> {
+        for _ in 0..MAX_PASSES {
+            let mut is_settled = true;
+            let mut walk = Walk::new(root);
+            while let Some(znodes) = read_acls(&self.session, &mut walk).await.map_err(|error| self.to_error(error, root))? {
+                let mut writes = Vec::new();
+                for ZnodeAcl { path, acl, stat } in znodes {
+                    let rewritten = rewrite(&path, acl.clone());
+                    if rewritten != acl {
+                        writes.push(self.write_unless_changed(Write::Acl {
+                            path,
+                            acl: rewritten.into(),
+                            version: stat.aversion,
+                            czxid: None,
+                        }));
+                    }
+                }
+                is_settled &= writes.is_empty();
+                join_limited(writes).await?;
+            }
+            if is_settled {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    async fn write_unless_changed(&self, write: Write) -> Result<()> {
+        match self.session.write(&[write], &mut Vec::new()).await {
+            Err(error) if !matches!(error.cause, Cause::NoNode | Cause::BadVersion) => Err(self.to_write_error(error)),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn freeze_acl(acl: Vec<Acl>) -> Vec<Acl> {
+    let freeze = |entry: Acl| {
+        let id = format!("{FROZEN_PREFIX}{}", hex::encode(format!("{}:{}", entry.scheme, entry.id)));
+        Acl { scheme: "sasl".into(), id, ..entry }
+    };
+    thaw_acl(acl).into_iter().map(freeze).collect()
+}
+
+/// Returns the ACL that a frozen one stands for, and any other as it is.
+pub(in crate::znodes) fn thaw_acl(acl: Vec<Acl>) -> Vec<Acl> {
+    acl.into_iter().map(|entry| thaw_entry(&entry).unwrap_or(entry)).collect()
+}
+
+fn thaw_entry(entry: &Acl) -> Option<Acl> {
+    let digits = entry.id.strip_prefix(FROZEN_PREFIX).filter(|_| entry.scheme == "sasl")?;
+    let Ok(Ok(text)) = hex::decode(digits).map(String::from_utf8) else { return None };
+    // No stored ACL has `auth`. In one that a tenant has forged, it would become the hashes of the super-user's session.
+    let (scheme, id) = text.split_once(':').filter(|(scheme, _)| *scheme != "auth")?;
+    Some(Acl { scheme: scheme.into(), id: id.into(), ..entry.clone() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn frozen_acl_admits_nobody_and_thaws_to_the_original() {
+        let entries = ["world:anyone:r", "digest:ann:aGFzaA==:cdrwa", "ip:fd00::/8:rw", "sasl:app@EXAMPLE.COM:a"];
+        let acl: Vec<Acl> = entries.iter().map(|entry| entry.parse().unwrap()).collect();
+        let frozen = freeze_acl(acl.clone());
+        assert!(frozen.iter().all(|entry| entry.scheme == "sasl" && entry.id.starts_with("frozen_")), "{frozen:?}");
+        assert_eq!(freeze_acl(frozen.clone()), frozen);
+        assert_eq!(thaw_acl(frozen), acl);
+    }
+
+    #[test]
+    fn forged_entry_never_thaws_to_auth() {
+        let forged: Acl = format!("sasl:frozen_{}:cdrwa", hex::encode("auth:")).parse().unwrap();
+        assert_eq!(thaw_entry(&forged), None);
+    }
+}
