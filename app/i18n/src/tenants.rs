@@ -1,6 +1,7 @@
 //! Messages of the pages that share an ensemble, and that create and change tenants.
 
 use menagerie_model::tenants::{IsolationFact, TenantChange, TenantField, TenantQuota};
+use menagerie_view::tenants::TenantPlan;
 
 pub struct TenantMessages {
     pub own_ensemble: &'static str,
@@ -21,6 +22,8 @@ pub struct TenantMessages {
     /// Names a change, also on its button.
     pub title: fn(&TenantChange) -> &'static str,
     pub effect: fn(&TenantChange) -> &'static str,
+    /// Like `effect`, with what only the plan knows.
+    pub planned_effect: fn(&TenantPlan) -> &'static str,
     pub existing: &'static str,
     pub quota: fn(TenantQuota) -> String,
     pub isolation: &'static str,

@@ -18,6 +18,7 @@ pub mod restore;
 pub mod scheduling;
 pub mod security;
 pub mod settings;
+pub mod sharing;
 pub mod size;
 pub mod stop;
 pub mod upgrade;

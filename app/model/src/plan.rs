@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, EnsembleStatus, Member, QuorumBar, Timestamp, Uid,
-    actions::{adoption::AdoptionStep, delete::DeleteFact, intent::Intent, restart::RestartFact},
+    access::Scope,
+    actions::{adoption::AdoptionStep, delete::DeleteFact, intent::Intent, restart::RestartFact, sharing::SharingFact},
     ensemble::storage::StorageLocation,
     self_service::policy::{CheckResult, PolicyDecision},
 };
@@ -73,6 +74,22 @@ impl Plan {
         self.guards.push(guard);
         self.guards.sort_by_key(|guard| guard.outcome);
         self.verdict = verdict(&self.guards);
+    }
+
+    /// Puts a step that changes no member before all others.
+    pub fn prepend_step(&mut self, step: Step, estimate_s: u16) {
+        self.steps.insert(0, PlannedStep { step, during: self.now.clone(), estimate_s });
+        self.writes.iter_mut().for_each(|write| write.step += 1);
+    }
+
+    pub fn sharing_facts(&self) -> impl Iterator<Item = &SharingFact> {
+        self.guards.iter().filter_map(|guard| if let GuardFact::Sharing(fact) = &guard.fact { Some(fact) } else { None })
+    }
+
+    /// Returns the scopes of the tenants' policies that ask for an approval. The approver needs the role there too.
+    pub fn tenant_approval_scopes(&self) -> Vec<&Scope> {
+        let checks = self.policy.iter().flat_map(|decision| &decision.checks).filter(|check| check.result == CheckResult::NeedsApproval);
+        checks.map(|check| &check.scope).filter(|scope| !scope.covers(&self.ensemble)).collect()
     }
 
     /// Attaches the decision of the policies, and a blocking guard for each refusal.

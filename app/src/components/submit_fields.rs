@@ -43,6 +43,9 @@ pub fn SubmitFields(
     /// The input of a rejected form that isn't in the URL.
     #[prop(optional)]
     entered: Option<SubmitForm>,
+    /// Whether only an emergency can start the change, at any time.
+    #[prop(optional)]
+    needs_emergency: bool,
 ) -> impl IntoView {
     let text = &messages().request;
     let decision = decision.unwrap_or_default();
@@ -54,7 +57,7 @@ pub fn SubmitFields(
         Timing::WaitsUntil(opening) => Some((text.waits)(Some(opening))),
         Timing::NoOpening => Some((text.waits)(None)),
     };
-    let emergency = wait.is_some().then(|| emergency_field(input));
+    let emergency = (wait.is_some() || needs_emergency).then(|| emergency_field(input, needs_emergency));
     erased(view! {
         {approval}
         {wait.map(|[title, detail]| view! { <Note shape=Shape::Wait title detail/> })}
@@ -100,16 +103,16 @@ fn start_fields(input: RwSignal<SubmitForm>, zones: Vec<String>) -> impl IntoVie
     }
 }
 
-fn emergency_field(input: RwSignal<SubmitForm>) -> impl IntoView {
+fn emergency_field(input: RwSignal<SubmitForm>, is_required: bool) -> impl IntoView {
     let text = &messages().request;
     let reason = input.get_untracked().emergency;
-    let is_open = !reason.is_empty();
+    let is_open = is_required || !reason.is_empty();
     view! {
         <details class="submit-option" open=is_open>
             <summary><Icon name=IconName::Right/>{text.emergency}</summary>
             <div class="field">
                 <label for="emergency">{text.emergency_reason}</label>
-                <textarea class="in" id="emergency" name="emergency" rows="2" maxlength="500" aria-describedby="emergency-note" on:input:target=move |ev| input.update(|input| input.emergency = ev.target().value())>
+                <textarea class="in" id="emergency" name="emergency" required=is_required rows="2" maxlength="500" aria-describedby="emergency-note" on:input:target=move |ev| input.update(|input| input.emergency = ev.target().value())>
                     {textarea_text(&reason)}
                 </textarea>
                 <p class="hint" id="emergency-note">{text.emergency_hint}</p>

@@ -49,6 +49,8 @@ pub struct TenantPlan {
     pub isolation: Vec<IsolationFact>,
     /// Only for a deletion.
     pub connected: Option<Connected>,
+    /// Whether the shared ensemble is gone.
+    pub is_orphan: bool,
     pub policy: Option<PolicyDecision>,
 }
 

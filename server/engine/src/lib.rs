@@ -40,6 +40,7 @@ pub mod services;
 mod settings;
 mod snapshot;
 mod stop;
+mod tenants;
 mod trigger;
 mod upgrade;
 mod votes;

@@ -23,7 +23,7 @@ use super::{
     recreate::{self, Change},
     repair, replace, restart, restore, rollback, rollout, scale, security,
     services::Services,
-    settings, stop, trigger, upgrade, votes,
+    settings, stop, tenants, trigger, upgrade, votes,
 };
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
@@ -176,6 +176,7 @@ impl<'a> Run<'a> {
             record.step,
             Step::RestartMember { .. }
                 | Step::SaveMemberData { .. }
+                | Step::SaveTenants { .. }
                 | Step::ReplaceMember { .. }
                 | Step::ExpandClaims { .. }
                 | Step::RecoverMembers { .. }
@@ -248,6 +249,7 @@ impl<'a> Run<'a> {
             Step::TrySettings { object, myid, pod, uid } => Box::pin(outage::try_settings(self, &object, myid, &pod, &uid)).await,
             Step::TryWhileStopped { myid, members, .. } => Box::pin(outage::try_while_stopped(self, myid, members)).await,
             Step::SaveMemberData { myid, pod } => Box::pin(replace::save_member_data(self, myid, &pod)).await,
+            Step::SaveTenants { excused, locks_out } => Box::pin(tenants::save(self, &excused, locks_out)).await,
             Step::ReplaceMember { lost } => Box::pin(replace::replace_member(self, &lost)).await,
             Step::ExpandClaims { claims, storage } => expand_volumes::expand_claims(self, &claims, &storage).await,
             Step::RecoverMembers { pods } => expand_volumes::recover_members(self, &pods).await,

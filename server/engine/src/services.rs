@@ -84,6 +84,9 @@ pub trait Services: Send + Sync {
     /// Takes a portable backup, and waits for it.
     async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup>;
 
+    /// Saves each tenant of a shared ensemble, and returns those of `excused` for which that has failed.
+    async fn save_tenants(&self, name: &EnsembleName, excused: &[EnsembleName], locks_out: bool) -> Result<Vec<EnsembleName>>;
+
     /// Exports the member in `pod`, and returns the file's key.
     async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String>;
 

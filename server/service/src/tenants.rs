@@ -5,9 +5,11 @@
 //! - A team needs no role on the shared ensemble, and gets nothing from it that depends on its neighbours.
 //! - No login serves two tenants, and creating a tenant restarts nothing.
 //! - A deletion deletes only znodes that were the tenant's, and only after it has saved their last write.
+//! - The deletion or restore of a shared ensemble meets each tenant's policies, and saves it first. Only an emergency skips that.
 
 mod change;
 mod check;
+mod host;
 mod logins;
 mod provision;
 mod save;

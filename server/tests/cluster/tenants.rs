@@ -3,6 +3,7 @@
 mod applications;
 mod changes;
 mod faults;
+mod host;
 mod team;
 
 use std::{collections::BTreeMap, io::Read, time::Duration};

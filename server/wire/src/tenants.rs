@@ -160,9 +160,9 @@ pub struct TenantChange {
 impl From<view::TenantPlan> for TenantChange {
     fn from(plan: view::TenantPlan) -> Self {
         Self {
+            effect: (messages().tenants.planned_effect)(&plan).into(),
             ensemble: plan.name.to_string(),
             chroot: plan.chroot.into(),
-            effect: (messages().tenants.effect)(&plan.change).into(),
             quota: plan.quota.into(),
             used: plan.used.map(Into::into),
             isolation: plan.isolation.iter().map(Into::into).collect(),

@@ -20,6 +20,7 @@ pub(super) mod replace;
 pub(super) mod restart;
 mod scale;
 pub(super) mod security;
+mod sharing;
 mod step;
 pub(super) mod stop;
 pub(super) mod upgrade;

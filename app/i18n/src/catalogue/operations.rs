@@ -112,7 +112,7 @@ fn step_result(step: &Step, took: &str) -> String {
     match step {
         Step::Recheck => message!("All checks passed", "所有检查均已通过"),
         Step::RestartMember { .. } | Step::RecoverMembers { .. } => message!("Back and in sync after {took}", "{took}后恢复服务并完成同步"),
-        Step::SaveMemberData { .. } => message!("Saved after {took}", "{took}后完成保存"),
+        Step::SaveMemberData { .. } | Step::SaveTenants { .. } => message!("Saved after {took}", "{took}后完成保存"),
         Step::ReplaceMember { .. } => message!("Replaced and in sync after {took}", "{took}后完成替换和同步"),
         Step::ExpandClaims { .. } => message!("Expanded after {took}", "{took}后完成扩容"),
         Step::RecreateStatefulSet { .. } => message!("Recreated after {took}", "{took}后完成重建"),

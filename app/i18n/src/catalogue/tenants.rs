@@ -38,6 +38,13 @@ pub const TENANTS: TenantMessages = TenantMessages {
     ),
     title,
     effect,
+    planned_effect: |plan| match plan.change {
+        TenantChange::Delete { .. } if plan.is_orphan => text!(
+            "The shared ensemble is gone, so nothing is left to save. Menagerie deletes the Secret. Administrators of the cluster can restore earlier backups.",
+            "共享集群已不存在，因此没有可保存的内容。Menagerie 会删除 Secret。Kubernetes 集群的管理员可以恢复之前的备份。"
+        ),
+        _ => effect(&plan.change),
+    },
     existing: text!("In the chroot now", "chroot 路径中现有"),
     quota,
     isolation: text!("Isolation", "隔离程度"),

@@ -9,7 +9,7 @@ pub enum DeleteFact {
     SeveralObjects { objects: Vec<String> },
     /// The data is deleted with the ensemble.
     VolumesDeleted { claims: Vec<String> },
-    /// Applications have chroots in the ensemble as these tenants, or through these Stackable objects.
+    /// Applications have chroots in the ensemble through these Stackable objects.
     ChrootsLost { objects: Vec<String> },
     #[serde(rename = "VolumesKept")]
     VolumesRetained { claims: Vec<String> },

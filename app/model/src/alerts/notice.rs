@@ -1,4 +1,4 @@
-//! Notices: what receivers are told about requests and emergency overrides.
+//! Notices: what receivers are told about requests, emergency overrides and shared ensembles.
 
 use serde::{Deserialize, Deserializer, Serialize};
 use strum::IntoStaticStr;
@@ -47,6 +47,8 @@ pub enum NoticeKind {
     Failed,
     /// A user skipped maintenance windows and freezes in an emergency.
     Overridden,
+    /// The deletion, restore or recovery of a tenant's shared ensemble has begun.
+    SharedEnsembleChanges,
 }
 
 impl NoticeKind {

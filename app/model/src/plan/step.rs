@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::deployed_settings::DeployedSettings;
 use crate::{
-    MyId, QuorumBar, Uid,
+    EnsembleName, MyId, QuorumBar, Uid,
     actions::{
         adoption::AdoptionStep,
         expand_volumes::GrowingClaim,
@@ -111,6 +111,8 @@ pub enum Step {
     TryWhileStopped { myid: MyId, pod: String, members: u16 },
     /// Export the znodes of a member whose data differs to the backup storage.
     SaveMemberData { myid: MyId, pod: String },
+    /// Save each tenant as a portable backup. That may fail only for those in `excused`. With `locks_out`, their clients can't write again.
+    SaveTenants { excused: Vec<EnsembleName>, locks_out: bool },
     /// Delete a lost member's pod and claims, and wait until its replacement has synced.
     ReplaceMember { lost: LostMember },
     /// Trigger a restart by the owner, and wait until it has begun. The trigger is removed if nothing reacts to it.

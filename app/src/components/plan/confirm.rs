@@ -3,7 +3,7 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{
-    actions::intent::Intent,
+    actions::{intent::Intent, sharing::SharingFact},
     plan::{Plan, PlanVerdict},
 };
 
@@ -34,6 +34,7 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
     let deletes_data = plan.intent.action().descriptor().deletes_data;
     let hint =
         if matches!(plan.intent, Intent::Replace { .. }) { messages().replace.confirm_name_hint } else { messages().delete.name_hint };
+    let needs_emergency = plan.sharing_facts().any(SharingFact::needs_emergency);
     let command = view! { <CurlCommand plan=plan.clone() reason/> };
     // An older replica would ignore the start time and run the plan at once. Without a fingerprint that it knows, it refuses.
     let input = use_submit_input();
@@ -55,7 +56,7 @@ pub fn Confirm(plan: Plan, plan_form: PlanForm, reason: RwSignal<String>, is_out
                     <p class="hint" id="reason-note">{text.reason_hint}</p>
                 </div>
                 {confirm_name.map(|name| view! { <ConfirmName name hint/> })}
-                <SubmitFields decision=plan.policy/>
+                <SubmitFields decision=plan.policy needs_emergency/>
                 <div class="row">
                     <button class="btn primary" class:danger=deletes_data disabled=is_outdated aria-describedby=move || is_outdated.get().then_some("sum")>{submit}</button>
                     <a class="btn plain" data-key="Escape" href=cancel_url.to_string()>{cancel}</a>

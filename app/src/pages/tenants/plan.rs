@@ -29,7 +29,7 @@ pub fn render_plan(plan: &TenantPlan, action: &Href, cancel: &Href) -> AnyView {
         (text.existing, plan.used.map(text.quota)),
     ];
     let facts: Vec<_> = facts.into_iter().filter_map(|(label, value)| Some(view! { <dt>{label}</dt><dd>{value?}</dd> })).collect();
-    let effect = (text.effect)(&plan.change);
+    let effect = (text.planned_effect)(plan);
     let connected = plan.connected.as_ref().map(|connected| connected_clients(text.still_connected, connected));
     let isolation = (!plan.isolation.is_empty()).then(|| render_isolation(&plan.isolation, None));
     let checks = view! { <PolicyChecks decision=plan.policy.clone()/> };

@@ -36,6 +36,7 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::RestoreTemplate { revision, .. } => format!("template {revision}"),
         Step::RestoreSettings { changes, .. } => format!("{} settings back", changes.len()),
         Step::ReplacePods { pods } => format!("replace {} pods", pods.len()),
+        Step::SaveTenants { .. } => "save tenants".into(),
         Step::SaveMemberData { myid, .. } => format!("save {myid}"),
         Step::ReplaceMember { lost } => format!("replace {}", lost.myid),
         Step::ExpandClaims { claims, .. } => format!("expand {} claims", claims.len()),

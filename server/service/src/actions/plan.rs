@@ -55,6 +55,9 @@ impl ActionService {
         let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
         self.self_service().apply_policies(&mut plan).await?;
+        if plan.verdict != PlanVerdict::Blocked && !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) {
+            Box::pin(self.tenants().protect_tenants(cx, &mut plan)).await?;
+        }
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan, inputs).await;
             Box::pin(self.add_last_run(cx, &mut plan)).await;

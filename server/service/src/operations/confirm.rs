@@ -7,7 +7,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId,
-    actions::intent::Intent,
+    actions::{intent::Intent, sharing::SharingFact},
     error::AppError,
     form_field::{Field, FieldError},
     plan::{GuardFact, Plan},
@@ -71,6 +71,8 @@ impl OperationService {
         if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
             return Err(outdated(&name));
         }
+        refuse_for(&plan, |fact| fact.needs_review() && fingerprint.is_none())?;
+        refuse_for(&plan, |fact| fact.needs_emergency() && cx.submit.emergency.is_none())?;
         let reason = validate_reason(reason)?;
         let events = match self.requests().admit(cx, plan.policy.as_ref())? {
             Admission::Request => return self.requests().file_operation(cx, &plan, reason).await.map(Submitted::Requested),
@@ -103,7 +105,12 @@ impl OperationService {
         };
         let action = new.plan.intent.action();
         let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
+        let requested_emergency = options.request.as_ref().and_then(|stored| stored.request.emergency.as_ref());
+        let emergency = requested_emergency.map(|decision| decision.comment.as_str()).or(cx.submit.emergency.as_deref());
+        // A request may have been filed when it needed none.
+        refuse_for(&new.plan, |fact| fact.needs_emergency() && emergency.is_none())?;
         let mut options = options.clone();
+        options.events.extend(self.tenants().tenant_events(cx, &new.plan, reason, emergency));
         // The other ensemble's administrators get every znode of the source.
         if let Intent::Restore { source, at, zxid } = &new.plan.intent
             && *source != name
@@ -129,6 +136,13 @@ impl OperationService {
         self.operations_wake.notify_waiters();
         Ok(id)
     }
+}
+
+/// Fails with the first warning about tenants or sharing that the user hasn't confirmed in the way that it asks for.
+fn refuse_for(plan: &Plan, is_unconfirmed: impl Fn(&SharingFact) -> bool) -> Result<()> {
+    let Some(fact) = plan.sharing_facts().find(|fact| is_unconfirmed(fact)) else { return Ok(()) };
+    let message = format!("could not change ensemble `{}`: a warning is unconfirmed", plan.ensemble);
+    Err(Error::new(AppError::Blocked { fact: Box::new(fact.clone().into()) }, message))
 }
 
 fn busy(name: &EnsembleName, operation: OperationId) -> Error {

@@ -5,6 +5,8 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
+    Verb,
+    access::Scope,
     alerts::notice::NoticeKind,
     audit::AuditAction,
     error::AppError,
@@ -72,6 +74,9 @@ impl RequestService {
                 stored.request.closure = decision;
             }
             RequestAction::Override => {
+                if let Subject::Operation { ensemble, intent, .. } = &stored.request.subject {
+                    self.tenants().authorize_override(cx, ensemble, intent)?;
+                }
                 stored.request.emergency = decision;
                 schedule(&mut stored, None, now);
             }
@@ -113,9 +118,16 @@ impl RequestService {
         self.ensure_opening(&stored.request, &review).await?;
         schedule(stored, review.decision.as_ref(), now);
         let Some(plan) = &review.plan else { return Ok(None) };
+        for scope in plan.tenant_approval_scopes() {
+            cx.authorize_within(stored.request.subject.approve_verb(), scope)?;
+        }
         let new_warnings = stored.request.subject.new_warnings(plan);
         if !new_warnings.is_empty() && fingerprint != Some(review::fingerprint(stored.id, &new_warnings).as_str()) {
             return Err(refused(AppError::PlanOutdated));
+        }
+        // The request's emergency was confirmed for the tenants that its plan named then.
+        if !new_warnings.is_empty() && plan.sharing_facts().any(|fact| fact.needs_emergency()) {
+            cx.authorize_within(Verb::Admin, &Scope::Cluster(plan.ensemble.cluster.clone()))?;
         }
         stored.request.subject.accept_warnings(new_warnings);
         self.reservation_for(plan).await

@@ -96,7 +96,7 @@ const fn audit_action(kind: NoticeKind) -> AuditAction {
         NoticeKind::Approved => AuditAction::ApproveRequest,
         NoticeKind::Declined => AuditAction::DeclineRequest,
         NoticeKind::Withdrawn => AuditAction::WithdrawRequest,
-        NoticeKind::Started => AuditAction::StartRequest,
+        NoticeKind::Started | NoticeKind::SharedEnsembleChanges => AuditAction::StartRequest,
         NoticeKind::Expired | NoticeKind::Outdated | NoticeKind::Done | NoticeKind::Failed => AuditAction::EndRequest,
         NoticeKind::Overridden => AuditAction::EmergencyOverride,
     }

@@ -46,7 +46,9 @@ impl RequestService {
             }
             NoticeKind::Approved | NoticeKind::Declined | NoticeKind::Expired | NoticeKind::Outdated | NoticeKind::Failed => true,
             NoticeKind::Withdrawn => notice.actor != stored.request.requested_by,
-            NoticeKind::Scheduled | NoticeKind::Started | NoticeKind::Done | NoticeKind::Overridden => false,
+            NoticeKind::Scheduled | NoticeKind::Started | NoticeKind::Done | NoticeKind::Overridden | NoticeKind::SharedEnsembleChanges => {
+                false
+            }
         };
         match self.accounts.deferred_context(stored.requester.account, None) {
             Some(cx) if is_for_requester && unverified_caller(&cx, stored).may_view(&stored.request) => vec![cx.account()],

@@ -106,6 +106,9 @@ impl RequestService {
         ensure_policies_allow(request, review.decision.as_ref(), self.clock.now())?;
         self.ensure_unblocked(stored, &review).await?;
         if let Some(plan) = &review.plan {
+            for scope in plan.tenant_approval_scopes() {
+                self.ensure_approver_rights(stored, scope).await?;
+            }
             if self.risks_unseen_clients(request, plan) {
                 return Err(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) });
             }

@@ -93,8 +93,18 @@ impl TenantService {
         if let TenantChange::Create { host, host_uid, path, quota } = &change {
             let chroot = path.clone().unwrap_or_else(|| default_chroot(name));
             let (host, host_uid, quota) = (host.clone(), host_uid.clone(), *quota);
-            let plan =
-                TenantPlan { name: name.clone(), change, host, chroot, quota, used: None, isolation: Vec::new(), connected: None, policy };
+            let plan = TenantPlan {
+                name: name.clone(),
+                change,
+                host,
+                chroot,
+                quota,
+                used: None,
+                isolation: Vec::new(),
+                connected: None,
+                is_orphan: false,
+                policy,
+            };
             return self.check_creation(plan, &host_uid).await;
         }
         let TenantRow { tenant, used, .. } = self.get_tenant(cx, name)?;
@@ -107,6 +117,7 @@ impl TenantService {
             used,
             isolation: Vec::new(),
             connected: None,
+            is_orphan: self.host_of(name).is_none(),
             policy,
         };
         match plan.change {
@@ -152,7 +163,7 @@ impl TenantService {
 
     async fn check_creation(&self, plan: TenantPlan, host_uid: &Uid) -> Result<TenantPlan> {
         let stored = self.sharing_for(&plan.name, &plan.host).await?;
-        if stored.host_uid != *host_uid {
+        if stored.host_uid != *host_uid || self.is_losing_data(&plan.host) {
             return Err(blocked(TenantBlocker::NotShared));
         }
         if !plan.quota.fits(stored.sharing.max_quota) {

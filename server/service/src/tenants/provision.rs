@@ -73,10 +73,12 @@ impl TenantService {
         Ok(())
     }
 
-    /// Returns whether the chroot, the quota or the Secret is missing or outdated, as after a restore or a rotation.
+    /// Returns whether the chroot, the quota or the Secret is missing or outdated, as after a restore, a rotation or an aborted deletion.
     pub(super) async fn needs_refresh(&self, tenant: &Tenant) -> Result<bool> {
         let tree = self.znodes().open_shared_tree(&tenant.host).await?;
-        Ok(!tree.missing_writes(tenant).await?.is_empty() || self.outdated_secret(tenant).await?.is_some())
+        Ok(tree.is_frozen(&tenant.chroot).await?
+            || !tree.missing_writes(tenant).await?.is_empty()
+            || self.outdated_secret(tenant).await?.is_some())
     }
 
     /// Returns a tenant with one of these users whose Secret isn't known to have the newer of two passwords.
@@ -123,6 +125,9 @@ impl TenantService {
         let tree = self.znodes().open_shared_tree(&tenant.host).await?;
         let writes = tree.missing_writes(tenant).await?;
         if stored.owns_znodes {
+            if !self.is_losing_data(&tenant.host) {
+                tree.thaw(&tenant.chroot).await?;
+            }
             return tree.write(&writes).await;
         }
         // Only Menagerie knows the user yet, so an ACL that names it is from an earlier attempt. A chroot that appears later fails the writes.

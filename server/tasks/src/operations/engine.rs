@@ -117,6 +117,10 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.backups().back_up_for_operation(name).await
     }
 
+    async fn save_tenants(&self, name: &EnsembleName, excused: &[EnsembleName], locks_out: bool) -> Result<Vec<EnsembleName>> {
+        self.0.tenants().save_tenants(name, excused, locks_out).await
+    }
+
     async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
         self.0.backups().export_member(name, pod, operation).await
     }

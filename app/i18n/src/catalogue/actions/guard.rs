@@ -12,7 +12,7 @@ use super::{
         self_service::policy::POLICY,
     },
     admission, adoption, configure, create, data_at_risk, delete, deployment, expand_volumes, node, outage, pod_template, preflight,
-    repair, replace, restart, scale, security, stop, upgrade,
+    repair, replace, restart, scale, security, sharing, stop, upgrade,
 };
 use crate::actions::plan::lacks_platform_actions;
 
@@ -81,6 +81,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Adoption(fact) => adoption::guard(fact),
         GuardFact::Security(fact) => security::guard(fact),
         GuardFact::Restore(fact) => exact::guard(fact),
+        GuardFact::Sharing(fact) => sharing::guard(fact),
         GuardFact::Agreement(fact) => replace::agreement(fact),
         GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => message!("Deployed from {deployer}.", "它由 {deployer} 部署。"),
@@ -171,6 +172,7 @@ fn note(fact: &GuardFact) -> Option<String> {
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
         GuardFact::Security(fact) => security::guard_note(fact)?.into(),
         GuardFact::Restore(fact) => exact::guard_note(fact)?.into(),
+        GuardFact::Sharing(fact) => sharing::guard_note(fact).into(),
         GuardFact::Agreement(fact) => replace::agreement_note(fact),
         GuardFact::Deployment(fact) => deployment::guard_note(fact),
         GuardFact::DeployedBy { deployer, is_deletion } => deployer_note(deployer.kind, *is_deletion).into(),

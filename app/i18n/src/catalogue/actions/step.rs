@@ -8,7 +8,7 @@ use menagerie_model::{
 
 use super::{
     super::{backups::exact, count, list},
-    adoption, expand_volumes, outage, repair, replace, restart, security,
+    adoption, expand_volumes, outage, repair, replace, restart, security, sharing,
 };
 use crate::actions::plan::{is_stateful_set, sorted_ids};
 
@@ -44,6 +44,7 @@ pub(super) fn step(step: &Step) -> String {
         }
         Step::DeleteVolume { claim } => message!("Delete the volume {claim}", "删除卷 {claim}"),
         Step::DeleteObject { object, .. } => message!("Delete {} {}", "删除 {} {}", object.kind, object.name),
+        Step::SaveTenants { .. } => message!("Save each tenant", "保存每个租户"),
         Step::RemoveFinalizer { finalizer, .. } => message!("Remove the finalizer {finalizer}", "移除 finalizer {finalizer}"),
         Step::DeleteAuxiliary { secret: false } => {
             message!("Delete its ConfigMap, Services and PodDisruptionBudget", "删除其 ConfigMap、Service 和 PodDisruptionBudget")
@@ -144,6 +145,7 @@ pub(super) fn step_note(step: &Step) -> String {
             "Deletes this exact object (by UID) and waits for its pods to go.",
             "按计划时的 uid 删除；等到该对象和所有 Pod 都消失。"
         ),
+        Step::SaveTenants { locks_out, .. } => sharing::step_note(*locks_out).into(),
         Step::RemoveFinalizer { .. } => message!(
             "Its operator no longer handles this finalizer, so the deletion would never finish.",
             "Operator 在卷将随之删除时设置了它，改为保留后不再理会：删除会一直等待。"

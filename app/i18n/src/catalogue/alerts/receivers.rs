@@ -155,6 +155,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         NoticeKind::Done => text!("Done", "已完成"),
         NoticeKind::Failed => text!("Failed", "失败"),
         NoticeKind::Overridden => text!("Emergency override", "紧急放行"),
+        NoticeKind::SharedEnsembleChanges => text!("Shared ensemble changes", "共享集群变更"),
     },
     notice_text: |kind, actor| match kind {
         NoticeKind::Requested => message!("{actor} asks for approval.", "{actor} 请求审批。"),
@@ -170,6 +171,10 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
         NoticeKind::Done => message!("The requested change is complete.", "申请的变更已完成。"),
         NoticeKind::Failed => message!("The requested change failed. Its page gives the cause.", "申请的变更失败，原因见其页面。"),
         NoticeKind::Overridden => message!("{actor} skipped the maintenance windows and freezes.", "{actor} 跳过了维护窗口和冻结期。"),
+        NoticeKind::SharedEnsembleChanges => message!(
+            "{actor} started this change of the shared ensemble, which deletes or replaces the tenant's znodes.",
+            "{actor} 对共享集群发起了此变更，该租户的 znode 将被删除或替换。"
+        ),
     },
     operation: |result| match result {
         AuditResult::Started => text!("Operation started", "操作已开始"),

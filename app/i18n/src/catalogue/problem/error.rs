@@ -277,6 +277,9 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => {
             (message!("Blocked by a policy.", "策略不允许此变更。"), with_note((POLICY.check)(check), (POLICY.check_note)(check)))
         }
+        AppError::Blocked { fact } if matches!(**fact, GuardFact::Sharing(_)) => {
+            ((GUARDS.fact)(fact), (GUARDS.note)(fact).unwrap_or_default())
+        }
         AppError::Blocked { fact } => (message!("Blocked by a failed check.", "没有写入：检查未通过。"), (GUARDS.fact)(fact)),
         AppError::InvalidState => pair(
             text!("Too late: the operation has already moved on.", "太晚了：操作已进入下一阶段。"),

@@ -36,6 +36,7 @@ impl Event {
     pub fn type_name(&self) -> String {
         match self {
             Self::Notice(_, notice) if notice.kind == NoticeKind::Overridden => "policy.overridden".into(),
+            Self::Notice(_, notice) if notice.kind == NoticeKind::SharedEnsembleChanges => "tenant.affected".into(),
             Self::Notice(_, notice) => format!("request.{}", notice.kind.key()),
             Self::Operation(record) => format!("operation.{}", record.result),
             Self::Audit(record) => format!("audit.{}", record.kind()),

@@ -20,6 +20,7 @@ use crate::{
         scheduling::SchedulingFact,
         security::SecurityFact,
         settings::{SettingRisk, SettingsFact},
+        sharing::SharingFact,
         size::ScaleFact,
         stop::StopFact,
         upgrade::UpgradeFact,
@@ -151,6 +152,7 @@ pub enum GuardFact {
     Deployment(DeploymentFact),
     Security(SecurityFact),
     Restore(RestoreFact),
+    Sharing(SharingFact),
     // The facts below are stored under their own names, without that of their subject. `stored` sees to that.
     #[serde(skip)]
     Restart(RestartFact),
@@ -235,5 +237,6 @@ from_subjects!(
     Adoption(AdoptionFact),
     Deployment(DeploymentFact),
     Security(SecurityFact),
-    Restore(RestoreFact)
+    Restore(RestoreFact),
+    Sharing(SharingFact)
 );

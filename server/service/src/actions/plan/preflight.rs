@@ -85,20 +85,13 @@ impl ActionService {
         }
     }
 
-    /// Warns about the tenants and the Stackable chroots whose data a deletion destroys.
+    /// Warns about the Stackable chroots whose data a deletion destroys.
     async fn lost_chroots_guard(&self, observed: &ObservedEnsemble, intent: &Intent) -> Option<Guard> {
         if !matches!(intent, Intent::Delete { .. }) {
             return None;
         }
-        let objects = match observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable) {
-            Some(size) => self.clusters.find(&observed.name.cluster)?.chroots(&observed.name.namespace, &size.name).await,
-            None => self
-                .tenants()
-                .rows_on(&observed.uid)
-                .iter()
-                .map(|row| format!("{}/{}", row.tenant.name.namespace, row.tenant.name.name))
-                .collect(),
-        };
+        let size = observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable)?;
+        let objects = self.clusters.find(&observed.name.cluster)?.chroots(&observed.name.namespace, &size.name).await;
         (!objects.is_empty()).then(|| Guard::warns(DeleteFact::ChrootsLost { objects }))
     }
 

@@ -2,9 +2,9 @@
 //!
 //! Policies are read from Postgres for each decision, so a saved one binds all replicas at once.
 
-use menagerie_core::{calendar, error::Result};
+use menagerie_core::{calendar, context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, Verb,
     access::Scope,
     error::AppError,
     plan::Plan,
@@ -46,6 +46,42 @@ impl PolicyService {
     pub(crate) async fn decide_plan(&self, plan: &Plan) -> Result<Option<PolicyDecision>> {
         let change = ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble));
         or_unavailable(self.evaluate_policies(&plan.ensemble, &change, self.grown_allocation(plan)).await)
+    }
+
+    /// Adds the policies of a shared ensemble's tenants to its plan, as if they were its own.
+    ///
+    /// Their refusals of a restore are left out, because an emergency can override those. It returns the tenants that they protect.
+    pub(crate) async fn apply_tenant_policies(
+        &self,
+        cx: &RequestContext,
+        plan: &mut Plan,
+        tenants: &[EnsembleName],
+    ) -> Result<Vec<EnsembleName>> {
+        let scopes: Vec<Scope> =
+            tenants.iter().chain([&plan.ensemble]).flat_map(|name| enclosing_scopes(&Scope::Ensemble(name.clone()))).collect();
+        let policies = match all_readable(self.store.policies_of(&scopes).await?) {
+            Ok(policies) => policies,
+            Err(UnreadablePolicy { scope, .. }) => {
+                plan.set_policy(PolicyDecision::new(vec![PolicyCheck::refusal(scope, PolicyFact::Unreadable)], Timing::Open));
+                return Ok(Vec::new());
+            }
+        };
+        let (change, now) = (ProposedChange::from_plan(plan, self.ensemble_size(&plan.ensemble)), self.clock.now());
+        let of_tenants: Vec<_> = policies.iter().filter(|policy| !policy.scope.covers(&plan.ensemble)).cloned().collect();
+        // An emergency skips windows and freezes, and those of the tenants aren't the ensemble's to skip.
+        if cx.submit.emergency.is_some() && calendar::timing(&of_tenants, change.time_limits(), change.estimate_s, now) != Timing::Open {
+            cx.authorize_within(Verb::Admin, &Scope::Cluster(plan.ensemble.cluster.clone()))?;
+        }
+        let mut checks: Vec<PolicyCheck> = of_tenants.iter().flat_map(|policy| checks_at(policy, &change, now)).collect();
+        if checks.is_empty() {
+            return Ok(Vec::new());
+        }
+        let is_restore = change.actions.contains(&PolicyAction::Restore);
+        let refusals: Vec<PolicyCheck> = checks.extract_if(.., |check| is_restore && check.result == CheckResult::Refuses).collect();
+        let timing = calendar::timing(&policies, change.time_limits(), change.estimate_s, now);
+        checks.extend(plan.policy.take().unwrap_or_default().checks);
+        plan.set_policy(PolicyDecision::new(checks, timing));
+        Ok(tenants.iter().filter(|tenant| refusals.iter().any(|check| check.scope.covers(tenant))).cloned().collect())
     }
 
     /// Decides on a change that has no plan. Returns `None` if no policy covers the ensemble.

@@ -1,0 +1,79 @@
+//! What happens to tenants when their shared ensemble is restored or deleted.
+
+use menagerie_model::{
+    access::Scope,
+    self_service::policy::{Policy, PolicyAction, Rule},
+};
+use serde_json::json;
+
+use super::{Fixture, assert_has_writes, put, write_until_refused};
+use crate::support::{
+    operations::{admin, wait_until},
+    shell::Shell,
+    users::api_client,
+};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_and_deletion_meet_the_policies_of_tenants_and_save_them() {
+    let fixture = Fixture::new(1).await;
+    let (server, host, cart) = (&fixture.server, fixture.host(), fixture.cart());
+    fixture.create(&cart, &[]).await;
+    let forbid = async |scope: Scope, action| {
+        let policy = Policy { rules: [(action, Rule::Forbidden)].into(), ..Policy::new(scope) };
+        server.app.services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
+    };
+    let team_scope = Scope::Namespace("test".into(), cart.namespace.clone());
+    let team = api_client(server, "admin", &team_scope.to_string()).await;
+    let has_audited = async |action: &str| {
+        let audit = team.get("/audit").await.1;
+        audit["items"].as_array().unwrap().iter().any(|row| row["action"] == action && row.to_string().contains(&cart.name))
+    };
+    let platform = api_client(server, "admin", &format!("test/{}", fixture.host.namespace)).await;
+    let platform_shell = Shell::new(&server.url, &platform.secret);
+
+    forbid(team_scope.clone(), PolicyAction::Delete).await;
+    let (status, plan) = platform.post(&format!("/ensembles/{host}/delete?dryRun=true"), &json!({"volumes": true})).await;
+    assert!(status == 200 && plan["verdict"] == "blocked" && plan.to_string().contains(&cart.namespace), "{plan}");
+
+    let frozen = Policy { freezes: vec!["2000-01-01..2999-01-01".parse().unwrap()], ..Policy::new(team_scope.clone()) };
+    server.app.services.self_service().save_policy(&admin(), frozen, None, "").await.unwrap();
+    let deletion = json!({"volumes": true, "reason": "a test"});
+    let (status, problem) = platform.post(&format!("/ensembles/{host}/delete?emergency=INC-1"), &deletion).await;
+    assert_eq!(status, 403, "{problem}");
+    forbid(team_scope.clone(), PolicyAction::Delete).await;
+
+    let backups = format!("/ensembles/{host}/exact-backups");
+    fixture.admin.post(&backups, &json!({})).await;
+    wait_until("the backup is done", 120, async || fixture.admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+    let backup = fixture.admin.get(&backups).await.1["items"][0].take();
+    put(&fixture.connect(&cart).await, "/newer", "precious").await;
+    forbid(team_scope, PolicyAction::Restore).await;
+    let restore = ["restore", &host, "--to", backup["zxid"].as_str().unwrap()];
+    let plan = fixture.succeed(&[&["plan"], &restore[..]].concat()).await;
+    let fingerprint = ["--plan", plan.split_whitespace().next_back().unwrap()];
+    let emergency = ["--emergency", "INC-1"];
+    let both = [fingerprint, emergency].concat();
+    for (shell, options) in [(&platform_shell, &both[..]), (&fixture.shell, &fingerprint), (&fixture.shell, &emergency)] {
+        let (code, output) = shell.run(&[&restore[..], &["--reason", "a test"], options].concat()).await;
+        assert!(code != 0 && output.contains(&cart.name), "{options:?}: {output}");
+    }
+    assert!(!has_audited("restore").await);
+    fixture.restart_for(&[&restore[..], &both].concat()).await;
+    assert!(fixture.read_backup(&cart).contains("precious"));
+    assert!(has_audited("restore").await && has_audited("emergency_override").await);
+
+    let client = fixture.connect(&cart).await;
+    assert_eq!(client.check_stat("/newer").await, Ok(None));
+    let (url, body) = (format!("/ensembles/{host}/delete"), json!({"volumes": true, "reason": "a test"}));
+    let deletion = async {
+        let (status, started) = platform.post(&url, &body).await;
+        assert!(status < 300, "{started}");
+    };
+    let (written, ()) = tokio::join!(write_until_refused(&client), deletion);
+    wait_until("the ensemble is gone", 120, async || platform.get(&format!("/ensembles/{host}")).await.0 == 404).await;
+    let saved = fixture.read_backup(&cart);
+    assert_has_writes(&saved, written);
+    assert!(saved.contains("world:anyone:cdrwa") && has_audited("delete").await, "{saved}");
+    let orphan = fixture.succeed(&["tenants", "delete", &cart.to_string(), "--dry-run"]).await;
+    assert!(orphan.contains("nothing is left to save"), "{orphan}");
+}
