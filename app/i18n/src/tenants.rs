@@ -28,7 +28,7 @@ pub struct TenantMessages {
     pub quota: fn(TenantQuota) -> String,
     pub isolation: &'static str,
     pub isolation_fact: fn(&IsolationFact) -> [String; 2],
-    pub enforce_quota: &'static str,
+    pub not_isolated: [&'static str; 2],
     pub still_connected: &'static str,
     pub resize: &'static str,
     pub review_quota: &'static str,

@@ -8,7 +8,7 @@ mod isolation;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use self::isolation::{IsolationFact, allows_changes, is_open_to_writes};
+pub use self::isolation::{IsolationFact, allows_changes, is_everyone, is_open_to_writes};
 use crate::{
     EnsembleName, Timestamp, Uid, Verb,
     access::Scope,
@@ -21,6 +21,8 @@ const NAME_PREFIX: &str = "tenant_";
 pub const MAX_NAME_LEN: u8 = 40;
 /// Each write of a transaction repeats the chroot, which Menagerie doesn't count towards the transaction's size.
 pub const MAX_CHROOT_BYTES: u16 = 128;
+/// The hex digits at the end of a chroot that Menagerie chooses.
+pub const CHROOT_DIGITS: usize = 14;
 /// Begins each tenant's SASL user, and is followed by this many hex digits.
 pub const USER_PREFIX: &str = "tenant-";
 pub const USER_DIGITS: usize = 10;
@@ -60,8 +62,17 @@ pub fn tenants_root() -> ZnodePath {
 }
 
 /// Returns a tenant's chroot, unless an administrator has chosen another. Neither part of its name can have a dot.
-pub fn default_chroot(name: &EnsembleName) -> ZnodePath {
-    tenants_root().child(&format!("{}.{}", name.namespace, name.short_name()))
+///
+/// `random` keeps neighbours from guessing it. The longest names leave room for [`CHROOT_DIGITS`] of that.
+pub fn default_chroot(name: &EnsembleName, random: &str) -> ZnodePath {
+    tenants_root().child(&format!("{}.{}.{random}", name.namespace, name.short_name()))
+}
+
+/// Returns whether Menagerie has chosen this chroot. Those that earlier releases chose have no random part.
+pub fn is_default_chroot(name: &EnsembleName, chroot: &str) -> bool {
+    let prefix = default_chroot(name, "");
+    let is_random = |digits: &str| digits.len() == CHROOT_DIGITS && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
+    prefix.as_str().strip_suffix('.') == Some(chroot) || chroot.strip_prefix(prefix.as_str()).is_some_and(is_random)
 }
 
 /// Returns the name of a tenant's Secret.
@@ -234,6 +245,10 @@ pub enum TenantBlocker {
     ReservedZnodes,
     /// The chroot was that of a deleted tenant whose login is still valid.
     EarlierLogin,
+    /// On the members' release, a client can get around ACLs.
+    AclsDontHold {
+        version: String,
+    },
 }
 
 /// The fields of the forms for tenants and sharing.
@@ -258,7 +273,7 @@ impl TenantField {
     }
 }
 
-/// A finding about a tenant. It tells nothing about the tenant's neighbours.
+/// A finding about a tenant, which tells nothing about its neighbours, or about a shared ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TenantProblem {
@@ -275,6 +290,8 @@ pub enum TenantProblem {
     OpenZnodes {
         count: u64,
     },
+    /// The ensemble has logins for tenants, but its members don't keep those apart.
+    NotIsolated,
 }
 
 impl TenantProblem {
@@ -285,6 +302,7 @@ impl TenantProblem {
             Self::Refused => "tenant_refused",
             Self::ChangeFails(_) => "tenant_change_fails",
             Self::OpenZnodes { .. } => "open_znodes",
+            Self::NotIsolated => "tenants_not_isolated",
         }
     }
 }
@@ -296,8 +314,8 @@ mod tests {
     #[test]
     fn names_that_share_a_hyphenated_text_get_different_chroots() {
         let chroots = [("shop-eu", "cart"), ("shop", "eu-cart")]
-            .map(|(namespace, name)| default_chroot(&EnsembleName::tenant("alpha", namespace, name)));
-        assert_eq!(chroots.each_ref().map(ZnodePath::as_str), ["/tenants/shop-eu.cart", "/tenants/shop.eu-cart"]);
+            .map(|(namespace, name)| default_chroot(&EnsembleName::tenant("alpha", namespace, name), "3f"));
+        assert_eq!(chroots.each_ref().map(ZnodePath::as_str), ["/tenants/shop-eu.cart.3f", "/tenants/shop.eu-cart.3f"]);
     }
 
     #[test]

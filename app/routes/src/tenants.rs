@@ -1,6 +1,7 @@
 //! URLs of tenants and of sharing. Each form posts to its own page.
 
 use menagerie_model::EnsembleName;
+use menagerie_view::actions::security::form::SecurityForm;
 use menagerie_view::tenants::{NewTenantForm, SharingForm, TenantChangeForm};
 
 use super::{Href, ensemble_path, query};
@@ -16,4 +17,9 @@ pub fn settings(tenant: &EnsembleName, form: &TenantChangeForm) -> Href {
 /// `form` is the input of a rejected save.
 pub fn sharing(host: &EnsembleName, form: &SharingForm) -> Href {
     Href(ensemble_path(host, "/sharing") + &query::suffix(form))
+}
+
+/// Leads to the plan that keeps the tenants of a shared ensemble apart.
+pub fn isolate(host: &EnsembleName) -> Href {
+    super::security(host, &SecurityForm { require_sasl: SecurityForm::flag(Some(true)), ..SecurityForm::for_review() })
 }

@@ -27,6 +27,7 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         Remedy::ReplaceMember(myid) => routes::replace(name, Some(*myid)),
         Remedy::ScaleTo(voters) => routes::scale(name, &voters.to_string()),
         Remedy::UpgradeTo(version) => routes::upgrade(name, version),
+        Remedy::IsolateTenants => routes::tenants::isolate(name),
         Remedy::Logs(pod) => routes::logs(name, &LogQuery { pod: pod.clone(), ..LogQuery::default() }),
         Remedy::Clients => routes::clients(name),
         Remedy::Znode(path) => routes::znode(name, path.as_str()),

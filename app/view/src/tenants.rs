@@ -96,7 +96,7 @@ pub struct SharingPage {
     pub sharing: Option<Sharing>,
     /// The unused logins that every member accepts.
     pub ready_logins: u16,
-    /// Adds the missing spare logins, and removes those of deleted tenants. `None` if there is nothing to do.
+    /// Adds the missing spare logins, removes those of deleted tenants, and isolates the tenants. `None` if there is nothing to do.
     pub refill: Option<SecurityChange>,
     pub tenants: Vec<TenantRow>,
     /// For a tenant at the default path. Empty if the ensemble can't be read.

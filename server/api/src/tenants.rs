@@ -105,6 +105,7 @@ pub(crate) async fn get_sharing(Caller(services, cx): Caller, EnsemblePath(host)
 }
 
 /// Replaces those terms. Tenants can be created once the response's `addUsers` have been added with `POST …/security`.
+/// That change also enforces quotas, requires SASL and closes the root. If the tree has other data, it needs its plan's fingerprint.
 ///
 /// A dry run returns the new terms with everything else as it is now.
 #[utoipa::path(put, path = "/ensembles/{cluster}/{namespace}/{name}/sharing", tag = "tenants", operation_id = "saveSharing",

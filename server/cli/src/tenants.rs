@@ -76,7 +76,7 @@ pub enum Tenants {
     },
     /// Let teams create tenants on an ensemble, or change the terms. Restarts its members if they have no spare login.
     Share(Share),
-    /// Add spare logins, and remove those of deleted tenants. Restarts the members.
+    /// Add spare logins, remove those of deleted tenants, and isolate the tenants if they aren't yet. Restarts the members.
     Refill {
         /// `cluster/namespace/name`.
         ensemble: String,
@@ -183,7 +183,7 @@ impl Tenants {
             Self::Share(share) => share.run(client, output).await,
             Self::Refill { ensemble, confirm } => {
                 let sharing = fetch_sharing(client, ensemble).await?;
-                if sharing.body.add_users.is_empty() && sharing.body.remove_users.is_empty() {
+                if sharing.body.add_users.is_empty() && sharing.body.remove_users.is_empty() && !sharing.body.needs_isolation {
                     return show(output, &sharing, describe_sharing);
                 }
                 change_logins(client, output, ensemble, refill(sharing.body), confirm).await
@@ -223,7 +223,8 @@ pub(crate) const fn needs_logins(sharing: &Sharing) -> bool {
 }
 
 pub(crate) fn refill(sharing: Sharing) -> ChangeSecurity {
-    ChangeSecurity { add_users: sharing.add_users, remove_users: sharing.remove_users, ..ChangeSecurity::default() }
+    let require_sasl = sharing.needs_isolation.then_some(true);
+    ChangeSecurity { require_sasl, add_users: sharing.add_users, remove_users: sharing.remove_users, ..ChangeSecurity::default() }
 }
 
 pub(crate) fn full_name(tenant: &str) -> Result<String, Failure> {
@@ -309,10 +310,20 @@ async fn wait_for_secret(client: &ApiClient, tenant: &Tenant) -> Result<(), Fail
     }
 }
 
+/// These commands have no dry run, so a refusal says how to confirm a plan that only lacks its review.
 async fn change_logins(client: &ApiClient, output: Output, host: &str, change: ChangeSecurity, confirm: &Confirm) -> Result<(), Failure> {
-    Submitter { client, output, is_dry_run: false }
-        .submit(host, "security", confirm, |reason, plan| ChangeSecurity { reason, plan, ..change })
-        .await
+    let path = ensemble_path(host, &["security"])?;
+    let change = ChangeSecurity { reason: confirm.reason.clone(), plan: confirm.plan.clone(), ..change };
+    match (Submitter { client, output, is_dry_run: false }).post(&path, &format!("security {host}"), &change, confirm).await {
+        Err(Failure::Refused(problem)) if problem.kind == "blocked" && confirm.plan.is_none() => {
+            let plan: Reply<Plan> = client.post(&path, &[("dryRun", "true")], &change).await?;
+            if plan.body.verdict == "blocked" {
+                return Err(Failure::Refused(problem));
+            }
+            Err(Failure::Blocked(format!("{} {}\nTo confirm that: --plan {}", problem.title, problem.detail, plan.body.fingerprint)))
+        }
+        result => result,
+    }
 }
 
 fn describe_quota(quota: &TenantQuota) -> String {
@@ -360,6 +371,7 @@ fn describe_sharing(sharing: &Sharing) -> String {
             sharing.remove_users.len()
         ));
     }
+    lines.extend(sharing.needs_isolation.then(|| "The members don't keep tenants apart yet. A refill makes them do so.".to_owned()));
     lines.extend(sharing.isolation.iter().map(describe_check));
     lines.extend((!sharing.tenants.is_empty()).then(|| tenants_table(&sharing.tenants)));
     lines.join("\n")

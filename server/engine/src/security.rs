@@ -20,11 +20,13 @@ use super::{
     last_known_good, password,
     run::Run,
     snapshot::Snapshot,
+    tenants,
 };
 
 pub(super) async fn run_step(run: &mut Run<'_>, step: &SecurityStep) -> Result<(), Halt> {
     match step {
         SecurityStep::BeginRound { from, to, .. } => begin_round(run, from, to).await,
+        SecurityStep::CloseRoot => tenants::close_root(run).await,
         SecurityStep::CleanUp { earlier } => clean_up(run, earlier).await,
         SecurityStep::WritePassword { restores } => password::write(run, *restores).await,
         SecurityStep::EndRotation => password::end(run).await,

@@ -87,6 +87,9 @@ pub trait Services: Send + Sync {
     /// Saves each tenant of a shared ensemble, and returns those of `excused` for which that has failed.
     async fn save_tenants(&self, name: &EnsembleName, excused: &[EnsembleName], locks_out: bool) -> Result<Vec<EnsembleName>>;
 
+    /// Closes the root and the quotas of a shared ensemble to new children.
+    async fn close_root(&self, name: &EnsembleName) -> Result<()>;
+
     /// Exports the member in `pod`, and returns the file's key.
     async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String>;
 

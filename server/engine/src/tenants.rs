@@ -5,6 +5,7 @@ use menagerie_model::{
     actions::sharing::SharingFact,
     operations::{Condition, FailureReason},
 };
+use tracing::warn;
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 
@@ -20,4 +21,13 @@ pub(super) async fn save(run: &mut Run<'_>, excused: &[EnsembleName], locks_out:
     let names: Vec<String> = unsaved.iter().map(ToString::to_string).collect();
     let evidence = if names.is_empty() { String::new() } else { format!("without {}", names.join(", ")) };
     run.save_checks(vec![check(Condition::DataSaved, names.is_empty(), evidence, run.engine.clock.now())]).await
+}
+
+pub(super) async fn close_root(run: &mut Run<'_>) -> Result<(), Halt> {
+    while let Err(error) = run.services.close_root(&run.name).await {
+        warn!(operation.id = %run.id, error = error.chain(), "could not close the root of a shared ensemble");
+        run.check_deadline(Condition::AccessVerified)?;
+        run.tick().await?;
+    }
+    run.save_checks(vec![check(Condition::AccessVerified, true, "/, /zookeeper/quota", run.engine.clock.now())]).await
 }

@@ -24,6 +24,7 @@ use menagerie_model::{
         server_fault::Cure,
     },
     plan::GuardFact,
+    tenants::TenantProblem,
 };
 
 use self::kubectl::Kubectl;
@@ -125,6 +126,7 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
             replace::candidate(cx).filter(|candidate| candidate == myid).map(Remedy::ReplaceMember).into_iter().collect()
         }
         Finding::Faulty { members, fault } => fault_actions(cx, members, fault),
+        Finding::Tenant { problem: TenantProblem::NotIsolated } => vec![Remedy::IsolateTenants],
         Finding::VolumeFills { .. } => action(ActionKind::ExpandVolumes),
         Finding::MemberCannotJoin { myid, .. }
         | Finding::VolumeDeleted { myid, last: false, .. }
@@ -235,6 +237,7 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         Finding::CertificateExpiry { pod, .. } => kubectl.describe_pods(&kubectl.members_in(pod)),
         Finding::VolumeFills { pod, .. } => kubectl.expand_volumes(&kubectl.members_in(pod)),
         Finding::ClockDiffers { pod, .. } => kubectl.check_clock(pod),
+        Finding::Tenant { problem: TenantProblem::NotIsolated } => kubectl.describe_owners(),
         Finding::MembersIsolated { .. }
         | Finding::Address { .. }
         | Finding::Tenant { .. }

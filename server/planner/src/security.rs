@@ -102,7 +102,8 @@ fn effects_on_clients(state: &SecurityState, target: &Security, has_clients: boo
     let closes_plaintext = any(Security::allows_plaintext) && !target.allows_plaintext();
     let requires_sasl = any(|security| !security.requires_sasl) && target.requires_sasl;
     let has_tls = any(|security| security.tls.is_some());
-    let is_premature = closes_plaintext && !has_tls || requires_sasl && !any(Security::has_client_sasl);
+    // For sharing, the service lists the clients. Their number alone would count Menagerie's own sessions.
+    let is_premature = closes_plaintext && !has_tls || requires_sasl && !any(Security::has_client_sasl) && !target.is_shared;
     let presented = target.certificate_source();
     let changes_authority = presented.is_some() && state.all().any(|old| old.tls.is_some() && old.certificate_source() != presented);
     let valid = logins(target);
@@ -135,6 +136,9 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, state: &SecuritySt
         }
         restart::simulate_matching(sim, cx, |member| index > 0 || state.pods.get(&member.pod) != Some(to));
         from = to;
+    }
+    if from.is_shared && !state.is_shared() {
+        sim.push(Step::Security(SecurityStep::CloseRoot), WRITE_S);
     }
     let mut earlier: Vec<Security> = Vec::new();
     for security in state.all().chain(rounds).filter(|security| *security != from) {

@@ -10,6 +10,7 @@
 mod change;
 mod check;
 mod host;
+mod isolation;
 mod logins;
 mod provision;
 mod save;

@@ -4,6 +4,7 @@ mod applications;
 mod changes;
 mod faults;
 mod host;
+mod sharing;
 mod team;
 
 use std::{collections::BTreeMap, io::Read, time::Duration};
@@ -47,6 +48,13 @@ type Credentials = BTreeMap<String, String>;
 
 impl Fixture {
     async fn new(members: u16) -> Self {
+        let fixture = Self::unshared(members, "").await;
+        fixture.share(&[]).await;
+        fixture
+    }
+
+    /// Starts with an ensemble that has these SASL users.
+    async fn unshared(members: u16, users: &str) -> Self {
         let database = TestDatabase::new().await;
         let cluster = test_cluster();
         let namespace = || TestEnsemble::empty_namespace(&cluster);
@@ -60,14 +68,30 @@ impl Fixture {
         let server = TestServer::start(config.clone()).await;
         server.sign_in().await;
         grant_editor_role(&server).await;
-        let form = CreateForm { settings: "enforceQuota=true".into(), ..form(&host.name(), members) };
+        let form = CreateForm { add_users: users.into(), ..form(&host.name(), members) };
         assert_succeeded(&create_from_form(&server.app.services, &form, "StatefulSet").await);
         wait_until_healthy(&server.app.services, &host.name()).await;
         let admin = api_client(&server, "admin", "*").await;
-        let fixture = Self { shell: Shell::new(&server.url, &admin.secret), server, admin, host, shop, streams, config, folder, database };
-        let teams = format!("{},{}", fixture.shop.namespace, fixture.streams.namespace);
-        fixture.restart_for(&["tenants", "share", &fixture.host(), "--teams", &teams, "--spare-logins", "4"]).await;
-        fixture
+        Self { shell: Shell::new(&server.url, &admin.secret), server, admin, host, shop, streams, config, folder, database }
+    }
+
+    async fn share(&self, options: &[&str]) {
+        let teams = format!("{},{}", self.shop.namespace, self.streams.namespace);
+        self.restart_for(&[&["tenants", "share", &self.host(), "--teams", &teams, "--spare-logins", "4"], options].concat()).await;
+    }
+
+    /// Tries to share the ensemble until that is refused with this text, and returns the whole refusal.
+    async fn wait_for_refusal(&self, text: &str) -> String {
+        let command = ["tenants", "share", &self.host(), "--teams", &self.shop.namespace, "--spare-logins", "4", "--reason", "a test"];
+        let mut refusal = String::new();
+        wait_until(&format!("sharing is refused with `{text}`"), 10, async || {
+            let (code, output) = self.shell.run(&command).await;
+            assert_ne!(code, 0, "{output}");
+            refusal = output;
+            refusal.contains(text)
+        })
+        .await;
+        refusal
     }
 
     fn host(&self) -> String {

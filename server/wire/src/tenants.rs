@@ -42,8 +42,8 @@ impl From<model::TenantQuota> for TenantUsage {
 /// A chroot on a shared ensemble, with its own user, quota and Secret.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/shop/tenant_cart", "sharedEnsemble": "alpha/platform/zk", "chroot": "/tenants/shop.cart",
-    "user": "tenant-3f9a1c07be", "secret": "cart-zookeeper", "connectString": "zk-client.platform.svc:2181/tenants/shop.cart", "stage": "ready",
+#[schema(example = json!({"ensemble": "alpha/shop/tenant_cart", "sharedEnsemble": "alpha/platform/zk", "chroot": "/tenants/shop.cart.5d41402abc4b2a",
+    "user": "tenant-3f9a1c07be", "secret": "cart-zookeeper", "connectString": "zk-client.platform.svc:2181/tenants/shop.cart.5d41402abc4b2a", "stage": "ready",
     "failure": null, "health": "serves", "quota": {"znodes": 10_000, "bytes": "16Mi"}, "used": {"znodes": 1, "bytes": 0}, "rotating": false}))]
 pub struct Tenant {
     /// Its full name. The endpoints for an ensemble's znodes, clients, backups and history take it.
@@ -138,7 +138,7 @@ pub struct DeleteTenant {
 /// The result of a tenant's change, or of its dry run.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/shop/tenant_cart", "chroot": "/tenants/shop.cart", "effect": "The new limits apply at once.",
+#[schema(example = json!({"ensemble": "alpha/shop/tenant_cart", "chroot": "/tenants/shop.cart.5d41402abc4b2a", "effect": "The new limits apply at once.",
     "quota": {"znodes": 10_000, "bytes": "64Mi"}, "used": null, "isolation": [], "connected": null, "policy": null, "tenant": null}))]
 pub struct TenantChange {
     pub ensemble: String,
@@ -245,8 +245,8 @@ impl From<model::Sharing> for SharingTerms {
 /// An ensemble's terms, spare logins and tenants.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"terms": {"teams": ["shop"]}, "readyLogins": 9, "addUsers": ["tenant-3f9a1c07be"], "removeUsers": [], "tenants": [],
-    "isolation": []}))]
+#[schema(example = json!({"terms": {"teams": ["shop"]}, "readyLogins": 9, "addUsers": ["tenant-3f9a1c07be"], "removeUsers": [],
+    "needsIsolation": false, "tenants": [], "isolation": []}))]
 pub struct Sharing {
     /// Null if it was never shared.
     pub terms: Option<SharingTerms>,
@@ -256,6 +256,10 @@ pub struct Sharing {
     pub add_users: Vec<String>,
     /// The logins of deleted tenants.
     pub remove_users: Vec<String>,
+    /// Whether the members don't keep tenants apart yet. A change of security with `addUsers`, or with `requireSasl`, makes them do so.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub needs_isolation: bool,
     pub tenants: Vec<Tenant>,
     pub isolation: Vec<IsolationCheck>,
 }
@@ -268,6 +272,7 @@ impl From<view::SharingPage> for Sharing {
             ready_logins: page.ready_logins,
             add_users: refill.add_users,
             remove_users: refill.remove_users,
+            needs_isolation: refill.requires_sasl.is_some(),
             tenants: page.tenants.into_iter().map(Into::into).collect(),
             isolation: page.isolation.iter().map(Into::into).collect(),
         }

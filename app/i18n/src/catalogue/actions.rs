@@ -20,7 +20,7 @@ pub(super) mod replace;
 pub(super) mod restart;
 mod scale;
 pub(super) mod security;
-mod sharing;
+pub(super) mod sharing;
 mod step;
 pub(super) mod stop;
 pub(super) mod upgrade;

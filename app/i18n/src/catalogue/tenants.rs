@@ -6,7 +6,11 @@ use menagerie_model::{
 };
 use menagerie_view::tenants::format_bytes;
 
-use super::{count, znodes::bytes};
+use super::{
+    actions::sharing::{FIXED_RELEASES, acls_dont_hold},
+    count,
+    znodes::bytes,
+};
 use crate::tenants::TenantMessages;
 
 pub const TENANTS: TenantMessages = TenantMessages {
@@ -49,7 +53,13 @@ pub const TENANTS: TenantMessages = TenantMessages {
     quota,
     isolation: text!("Isolation", "隔离程度"),
     isolation_fact,
-    enforce_quota: text!("Turn it on", "启用它"),
+    not_isolated: [
+        text!("The members don't keep tenants apart yet.", "成员尚未隔离各租户。"),
+        text!(
+            "A refill enforces quotas, requires SASL and closes the root. It restarts the members, one at a time.",
+            "补充账号时会强制执行配额、要求 SASL 并关闭根节点，期间会逐个重启成员。"
+        ),
+    ],
     still_connected: text!("Still connected", "仍然连接的客户端"),
     resize: text!("Quota", "配额"),
     review_quota: text!("Review the new quota", "预览新配额"),
@@ -176,16 +186,20 @@ fn isolation_fact(fact: &IsolationFact) -> [String; 2] {
                 "任何客户端都能读取和修改所有租户的 znode 与配额。"
             ),
         ],
+        IsolationFact::WeakRelease { version } => [acls_dont_hold(version), FIXED_RELEASES.into()],
         IsolationFact::Acls(None) => [message!("It is unknown whether ACLs are checked.", "无法确定是否检查 ACL。"), unanswered()],
         IsolationFact::Quotas(Some(true)) => [
             message!("Every member enforces quotas.", "每个成员都会强制执行配额。"),
-            message!("A write beyond a tenant's quota is rejected.", "超出租户配额的写入会被拒绝。"),
+            message!(
+                "A tenant that has reached its quota can add nothing. ZooKeeper lets one transaction, or writes in parallel, overshoot it.",
+                "租户达到配额后无法再添加数据。ZooKeeper 允许单个事务或并发写入超出配额。"
+            ),
         ],
         IsolationFact::Quotas(Some(false)) => [
             message!("Quotas aren't enforced.", "配额未被强制执行。"),
             message!(
-                "One tenant can fill the heap of all. Enforcing them takes enforceQuota, and ZooKeeper 3.7 or later.",
-                "一个租户就可能占满所有租户共用的堆内存。强制执行配额需要 enforceQuota 以及 ZooKeeper 3.7 或更高版本。"
+                "One tenant can fill the heap of all. The restart that adds spare logins enforces them.",
+                "一个租户就可能占满所有租户共用的堆内存。添加备用账号时的那轮重启会强制执行配额。"
             ),
         ],
         IsolationFact::Quotas(None) => {
@@ -296,6 +310,7 @@ pub fn blocker(blocker: &TenantBlocker) -> (String, String) {
             message!("The tenant is being created or deleted.", "该租户正在创建或删除。"),
             message!("Its overview shows how far that is.", "可在其概览页查看进度。"),
         ),
+        TenantBlocker::AclsDontHold { version } => (acls_dont_hold(version), FIXED_RELEASES.into()),
         TenantBlocker::ReservedZnodes => (
             message!("The chroot has a znode /zookeeper, which no backup can hold.", "该 chroot 路径中有 /zookeeper，而备份无法包含它。"),
             message!("Move or delete it with one of the tenant's clients first.", "请先用该租户的客户端移动或删除它。"),

@@ -26,6 +26,8 @@ pub enum Remedy {
     ReplaceMember(MyId),
     ScaleTo(u16),
     UpgradeTo(String),
+    /// The change of security that keeps tenants apart.
+    IsolateTenants,
     /// The log of this pod, or of all members if it is empty.
     Logs(String),
     Clients,
@@ -58,6 +60,7 @@ impl Remedy {
             Self::ReplaceMember(_) => Some(ActionKind::Replace),
             Self::ScaleTo(_) => Some(ActionKind::Scale),
             Self::UpgradeTo(_) => Some(ActionKind::Upgrade),
+            Self::IsolateTenants => Some(ActionKind::Security),
             Self::Logs(_)
             | Self::Clients
             | Self::Znode(_)

@@ -3,7 +3,10 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::ensemble::security::{CertificateSource, Enforcement, Generation, Overlap, SUPER_USER, Security, Tls};
+use crate::{
+    ensemble::security::{CertificateSource, Enforcement, Generation, Overlap, SUPER_USER, Security, Tls},
+    tenants::is_tenant_user,
+};
 
 /// The limit on an ensemble's SASL users. Each password is one more Secret that every member mounts.
 pub const MAX_USERS: u16 = 100;
@@ -53,6 +56,14 @@ impl SecurityChange {
         }
         target.requires_sasl = self.requires_sasl.unwrap_or(current.requires_sasl);
         self.change_users(current, &mut target)?;
+        // Logins that an earlier release has added don't suffice, so that a rotation locks nobody out.
+        let begins_sharing =
+            self.requires_sasl == Some(true) || self.add_users.iter().any(|user| is_tenant_user(user) && !current.users.contains_key(user));
+        target.is_shared = target.has_tenant_logins() && (current.is_shared || begins_sharing);
+        if target.is_shared && self.requires_sasl == Some(false) {
+            return Err(SecurityFact::TenantsNeedIsolation);
+        }
+        target.requires_sasl |= target.is_shared;
         match target.users.len() {
             0 if target.requires_sasl => Err(SecurityFact::NoUsers),
             count if count > MAX_USERS.into() => Err(SecurityFact::TooManyUsers { limit: MAX_USERS }),
@@ -108,6 +119,8 @@ fn passwords_of<'a>(security: &'a mut Security, user: &str) -> Result<&'a mut Ov
 pub enum SecurityStep {
     /// Create the passwords and certificates that `to` needs, and write it to the template, which must have `from`.
     BeginRound { number: u8, of: u8, from: Box<Security>, to: Box<Security> },
+    /// Close the root and the quotas of a shared ensemble to new children.
+    CloseRoot,
     /// Delete the passwords and certificates that only these configurations use.
     CleanUp { earlier: Vec<Security> },
     /// Keep the old and a new password in a Secret, write one of them to the `Middleware`, and wait for what its operator does.
@@ -146,6 +159,8 @@ pub enum SecurityFact {
     TenantSecretOutdated {
         tenant: String,
     },
+    /// A shared ensemble must go on requiring SASL and enforcing quotas.
+    TenantsNeedIsolation,
     /// Connected clients can't have moved to something that the ensemble doesn't offer yet.
     ClientsCannotHaveMoved,
     PlaintextCloses,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::EnsembleName;
+use crate::{EnsembleName, znodes::ZnodePath};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -26,6 +26,22 @@ pub enum SharingFact {
     DeletedLoginsReturn {
         logins: Vec<String>,
     },
+    /// The members begin to keep tenants apart.
+    Isolates,
+    /// On this release, a client can get around ACLs.
+    AclsDontHold {
+        version: String,
+    },
+    AclsSkipped,
+    /// These clients, by workload or address, aren't known to sign in with SASL.
+    ClientsLockedOut {
+        clients: Vec<String>,
+    },
+    /// The first children of the root that are no tenant's. Their clients may not be connected now.
+    OtherData {
+        paths: Vec<ZnodePath>,
+        has_more: bool,
+    },
 }
 
 impl SharingFact {
@@ -43,6 +59,6 @@ impl SharingFact {
 
     /// Returns whether the user must have seen it, which the plan's fingerprint proves.
     pub fn needs_review(&self) -> bool {
-        self.needs_emergency()
+        self.needs_emergency() || matches!(self, Self::OtherData { .. })
     }
 }

@@ -454,7 +454,7 @@ impl Finding {
                 TenantProblem::HostAtRisk | TenantProblem::Refused => Health::AtRisk,
                 TenantProblem::ChangeFails(_) => Health::Degraded,
                 TenantProblem::Unchecked => Health::Unknown,
-                TenantProblem::OpenZnodes { .. } => Health::Healthy,
+                TenantProblem::OpenZnodes { .. } | TenantProblem::NotIsolated => Health::Healthy,
             },
             Finding::Stopped { .. } => Health::Stopped,
             Finding::Owner { problem, .. } => problem.severity(),

@@ -89,6 +89,11 @@ pub fn vulnerabilities(version: &str) -> Option<(Vec<&'static str>, &'static str
     (!ids.is_empty()).then_some((ids, if minor == 8 { "3.8.8" } else { "3.9.7" }))
 }
 
+/// Returns whether no client can get around the release's ACLs, or stop it with a quota. An unknown version can't promise that.
+pub fn holds_acls(version: &str) -> bool {
+    parse_version(version).is_some_and(|number| number >= (3, 8, 0)) && vulnerabilities(version).is_none()
+}
+
 /// Returns whether the release's AdminServer can snapshot and restore the entire database.
 pub fn has_snapshot_commands(version: &str) -> bool {
     parse_version(version).is_some_and(|number| number >= (3, 9, 0))
@@ -152,6 +157,12 @@ mod tests {
         ] {
             assert_eq!(vulnerabilities(version).map(|(ids, fixed_in)| (ids.len(), fixed_in)), expected, "{version}");
         }
+    }
+
+    #[test]
+    fn acls_hold_only_on_fixed_releases() {
+        let versions = ["3.7.2", "3.8.6", "3.8.8", "3.9.4", "3.9.6", "3.9.7-jre-17", "3.10.0", "latest"];
+        assert_eq!(Vec::from_iter(versions.into_iter().filter(|version| holds_acls(version))), ["3.8.8", "3.9.7-jre-17", "3.10.0"]);
     }
 
     #[test]

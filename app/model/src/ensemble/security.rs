@@ -12,6 +12,8 @@ use std::{collections::BTreeMap, fmt};
 
 use serde::{Deserialize, Serialize};
 
+use crate::tenants::is_tenant_user;
+
 /// The client port that speaks TLS.
 pub const TLS_PORT: u16 = 2281;
 /// The name under which the passwords of the super-user, Menagerie and the members are rotated together.
@@ -34,6 +36,9 @@ pub struct Security {
     pub requires_sasl: bool,
     /// Also the generation of Menagerie's and the members' SASL passwords.
     pub super_user: Overlap<Generation>,
+    /// Whether the member keeps tenants apart: it enforces quotas, and has no client addresses in its server list. Implies `requires_sasl`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_shared: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -109,6 +114,10 @@ impl Security {
 
     pub fn has_client_sasl(&self) -> bool {
         self.requires_sasl || !self.users.is_empty()
+    }
+
+    pub fn has_tenant_logins(&self) -> bool {
+        self.users.keys().any(|user| is_tenant_user(user))
     }
 
     pub fn has_sasl(&self) -> bool {
@@ -226,6 +235,11 @@ impl SecurityState {
         let is_everywhere =
             |generation: &Generation| self.all().all(|security| security.users.get(user).is_some_and(|known| known.accepts(generation)));
         self.template.users.get(user)?.all().copied().find(is_everywhere)
+    }
+
+    /// Returns whether the template and every pod keep tenants apart.
+    pub fn is_shared(&self) -> bool {
+        self.all().all(|security| security.is_shared)
     }
 
     /// Returns whether a change was left unfinished, within a round or between two.

@@ -8,6 +8,10 @@ use crate::znodes::{Acl, ZnodePath};
 pub enum IsolationFact {
     /// Whether every member checks ACLs. `None` if one didn't say.
     Acls(Option<bool>),
+    /// On this release of a member, a client can get around ACLs.
+    WeakRelease {
+        version: String,
+    },
     /// Whether every member rejects writes beyond a quota. `None` if one didn't say.
     Quotas(Option<bool>),
     /// The ACLs above the chroot let no client write.
@@ -35,15 +39,18 @@ impl IsolationFact {
             Self::Acls(is_enforced) | Self::Quotas(is_enforced) => *is_enforced,
             Self::AncestorRestricted { .. } => None,
             Self::AncestorsClosed | Self::QuotaTree { is_open: false } => Some(true),
-            Self::AncestorOpen { .. } | Self::QuotaTree { is_open: true } | Self::SharedResources => Some(false),
+            Self::WeakRelease { .. } | Self::AncestorOpen { .. } | Self::QuotaTree { is_open: true } | Self::SharedResources => Some(false),
         }
     }
 }
 
 /// Returns whether every client may change the znode, its children or its ACL.
 pub fn is_open_to_writes(acl: &[Acl]) -> bool {
-    let is_everyone = |entry: &Acl| entry.scheme == "world" || (entry.scheme == "ip" && entry.id.ends_with("/0"));
     acl.iter().any(|entry| is_everyone(entry) && allows_changes(entry))
+}
+
+pub fn is_everyone(entry: &Acl) -> bool {
+    entry.scheme == "world" || (entry.scheme == "ip" && entry.id.ends_with("/0"))
 }
 
 pub const fn allows_changes(entry: &Acl) -> bool {

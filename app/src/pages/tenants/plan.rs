@@ -31,7 +31,7 @@ pub fn render_plan(plan: &TenantPlan, action: &Href, cancel: &Href) -> AnyView {
     let facts: Vec<_> = facts.into_iter().filter_map(|(label, value)| Some(view! { <dt>{label}</dt><dd>{value?}</dd> })).collect();
     let effect = (text.planned_effect)(plan);
     let connected = plan.connected.as_ref().map(|connected| connected_clients(text.still_connected, connected));
-    let isolation = (!plan.isolation.is_empty()).then(|| render_isolation(&plan.isolation, None));
+    let isolation = (!plan.isolation.is_empty()).then(|| render_isolation(&plan.isolation));
     let checks = view! { <PolicyChecks decision=plan.policy.clone()/> };
     let is_refused = plan.policy.as_ref().is_some_and(|decision| decision.blocker().is_some());
     let class = if matches!(plan.change, TenantChange::Delete { .. }) { "btn danger primary" } else { "btn primary" };
@@ -61,14 +61,11 @@ pub fn render_refusal(plan: Option<&Result<TenantPlan, AppError>>) -> Option<Any
     Some(erased(view! { <Note shape=Shape::Down title=description.message detail=description.advice/> }))
 }
 
-/// `configure` links to the change that enforces quotas, for those who can make it.
-pub fn render_isolation(facts: &[IsolationFact], configure: Option<&Href>) -> AnyView {
+pub fn render_isolation(facts: &[IsolationFact]) -> AnyView {
     let text = &messages().tenants;
     let render_fact = |fact: &IsolationFact| {
         let shape = fact.is_protective().map_or(Shape::Unknown, |is_protective| if is_protective { Shape::Ok } else { Shape::Warn });
-        let link =
-            if *fact == IsolationFact::Quotas(Some(false)) { configure.map(|href| (href.to_string(), text.enforce_quota)) } else { None };
-        check_row(shape, (text.isolation_fact)(fact), link)
+        check_row(shape, (text.isolation_fact)(fact), None)
     };
     let rows: Vec<_> = facts.iter().map(render_fact).collect();
     erased(view! { <Panel id="isolation" title=text.isolation><ul class="guards">{rows}</ul></Panel> })

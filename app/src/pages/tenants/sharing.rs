@@ -1,11 +1,7 @@
 //! The terms on which an ensemble takes tenants, its spare logins, and those tenants.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    EnsembleName,
-    actions::{ActionKind, security::SecurityChange},
-    tenants::TenantField,
-};
+use menagerie_model::{EnsembleName, actions::security::SecurityChange, tenants::TenantField};
 use menagerie_routes as routes;
 use menagerie_view::{
     actions::security::form::SecurityForm,
@@ -49,8 +45,7 @@ pub fn Sharing() -> impl IntoView {
 
 fn render_body(page: &SharingPage, form: &SharingForm, rejected: &Rejected) -> AnyView {
     let shared = page.sharing.as_ref().map(|_| (render_logins(page), render_tenants(page)));
-    let configure = routes::action(&page.host, ActionKind::Configure);
-    let isolation = (!page.isolation.is_empty()).then(|| render_isolation(&page.isolation, Some(&configure)));
+    let isolation = (!page.isolation.is_empty()).then(|| render_isolation(&page.isolation));
     erased((shared, render_terms(page, form, rejected), isolation))
 }
 
@@ -59,7 +54,9 @@ fn render_logins(page: &SharingPage) -> AnyView {
     let (missing, stale) = page.refill.as_ref().map_or((0, 0), |refill| (refill.add_users.len(), refill.remove_users.len()));
     let [title, detail] = (text.logins)(page.ready_logins.into(), missing as u64, stale as u64);
     let Some(refill) = &page.refill else { return erased(view! { <Note shape=Shape::Ok title detail/> }) };
-    let shape = if page.ready_logins == 0 || stale > 0 { Shape::Warn } else { Shape::Ok };
+    let isolates = refill.requires_sasl.is_some();
+    let [title, detail] = if isolates { text.not_isolated.map(str::to_owned) } else { [title, detail] };
+    let shape = if page.ready_logins == 0 || stale > 0 || isolates { Shape::Warn } else { Shape::Ok };
     let href = review_link(&page.host, refill);
     let action = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.refill}</a> });
     erased(view! { <Note shape title detail action/> })

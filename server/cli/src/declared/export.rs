@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, ValueEnum};
-use menagerie_model::{EnsembleName, access::Scope, backups::mode, tenants::default_chroot};
+use menagerie_model::{EnsembleName, access::Scope, backups::mode, tenants::is_default_chroot};
 use menagerie_wire::{
     self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
     declared::{Backups, Binding, Declarations, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress, OnCreate, Receiver, Schedule},
@@ -170,7 +170,7 @@ impl Get {
         // An older server doesn't have this endpoint.
         let stored = none_if("no_page", fetch_all::<wire::Tenant>(client, &["tenants"], &[]).await)?.unwrap_or_default();
         let declare = |wire::Tenant { ensemble, shared_ensemble, chroot, quota, .. }| {
-            let is_default = matches!(ensemble.parse(), Ok(Scope::Ensemble(name)) if default_chroot(&name).as_str() == chroot);
+            let is_default = matches!(ensemble.parse(), Ok(Scope::Ensemble(name)) if is_default_chroot(&name, &chroot));
             DeclaredTenant {
                 name: ensemble,
                 shared_ensemble,

@@ -26,8 +26,11 @@ public final class Launcher extends Configuration {
     public static void main(String[] arguments) throws Exception {
         Path config = Paths.get(arguments[1]);
         String settings = "\n" + System.getenv("SECURITY_SETTINGS");
-        if (Files.exists(FILES.resolve("tls.crt"))) {
+        boolean hasTls = Files.exists(FILES.resolve("tls.crt"));
+        if (hasTls) {
             settings += KeyStores.start(FILES);
+        }
+        if (hasTls || System.getenv("HAS_TENANTS") != null) {
             removeClientAddresses(config.getParent());
         }
         Files.write(config, settings.getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
@@ -40,7 +43,7 @@ public final class Launcher extends Configuration {
 
     /**
      * Leaves the plaintext port to zoo.cfg. A reconfig can't close it, because the server fails to bind the same port on another address.
-     * This also keeps Curator from sending TLS clients to that port.
+     * This also keeps Curator from sending TLS clients to that port, and before 5.6 from dropping a tenant's chroot (CURATOR-593).
      */
     private static void removeClientAddresses(Path directory) throws IOException {
         Path temporary = directory.resolve("server-list.new");

@@ -14,7 +14,8 @@ use super::{
 use crate::{bundle::secret::DIGEST_KEY, driver::pod_template::read::CONTAINER, mark};
 
 /// The variables that exist only with TLS or SASL.
-pub(super) const VARIABLES: [&str; 5] = ["LAUNCHER", "SECURITY_DIR", "SECURITY_SETTINGS", "MEMBER_LOGIN", "OTHER_SUPER_DIGEST"];
+pub(super) const VARIABLES: [&str; 6] =
+    ["LAUNCHER", "SECURITY_DIR", "SECURITY_SETTINGS", "MEMBER_LOGIN", "OTHER_SUPER_DIGEST", "HAS_TENANTS"];
 const VOLUME: &str = "menagerie-security";
 const DIRECTORY: &str = "/menagerie-security";
 const PORT_NAME: &str = "secure-client";
@@ -60,7 +61,7 @@ fn variables(ensemble: &str, security: &Security) -> Vec<Value> {
     if security.is_default() {
         return Vec::new();
     }
-    let [launcher, directory, settings_name, member, other_digest] = VARIABLES;
+    let [launcher, directory, settings_name, member, other_digest, has_tenants] = VARIABLES;
     let settings: String = settings(security).iter().flat_map(|line| [line.as_str(), "\n"]).collect();
     let literal = [
         (launcher, "Launcher".to_owned()),
@@ -69,7 +70,8 @@ fn variables(ensemble: &str, security: &Security) -> Vec<Value> {
         (member, member_login(security.super_user.current)),
     ];
     let other = security.super_user.other.map(|other| json!({"name": other_digest, "valueFrom": super_digest(ensemble, other)}));
-    literal.into_iter().map(|(name, value)| json!({"name": name, "value": value})).chain(other).collect()
+    let shared = security.is_shared.then(|| (has_tenants, "true".to_owned()));
+    literal.into_iter().chain(shared).map(|(name, value)| json!({"name": name, "value": value})).chain(other).collect()
 }
 
 fn super_digest(ensemble: &str, generation: Generation) -> Value {
@@ -116,6 +118,9 @@ fn settings(security: &Security) -> Vec<String> {
         set("security.auth_to_local", &"RULE:[1:$1]");
         set("kerberos.removeRealmFromPrincipal", &true);
         set("sessionRequireClientSASLAuth", &security.requires_sasl);
+    }
+    if security.is_shared {
+        set("enforceQuota", &true);
     }
     if security.super_user.other.is_some() {
         set("authProvider.superDigests", &"SuperDigests");

@@ -187,7 +187,9 @@ impl Action {
             | Step::SaveMemberData { .. }
             | Step::ExpandClaims { .. }
             | Step::RecreateStatefulSet { .. }
-            | Step::Security(SecurityStep::CleanUp { .. } | SecurityStep::WritePassword { .. } | SecurityStep::EndRotation) => return None,
+            | Step::Security(
+                SecurityStep::CloseRoot | SecurityStep::CleanUp { .. } | SecurityStep::WritePassword { .. } | SecurityStep::EndRotation,
+            ) => return None,
             Step::RestartMember { myid, .. } => Effect::Restart(*myid),
             Step::StartMember { myid, .. } => Effect::StartMember(*myid),
             Step::StopMember { myid, .. } => Effect::StopMember(*myid),

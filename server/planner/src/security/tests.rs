@@ -50,6 +50,24 @@ fn empty_change_restarts_only_the_members_that_an_abort_left_behind() {
 }
 
 #[test]
+fn logins_for_tenants_bring_isolation_but_a_rotation_does_not() {
+    let user = "tenant-0123456789".to_owned();
+    let closes_root = |plan: &Plan| plan.steps.iter().any(|planned| planned.step == Step::Security(SecurityStep::CloseRoot));
+    let share = SecurityChange { add_users: vec![user.clone()], ..SecurityChange::default() };
+    assert!(closes_root(&plan(&ensemble(3).context(), &share, &SecurityInputs::default())));
+    let require = |is_required| SecurityChange { requires_sasl: Some(is_required), ..SecurityChange::default() };
+    assert_eq!(
+        facts(&plan_from(&ensemble(3), &state_after(&share, 3), &require(false)), GuardOutcome::Blocks),
+        [SecurityFact::TenantsNeedIsolation]
+    );
+
+    let template = Security { users: [(user.clone(), Default::default())].into(), ..Security::default() };
+    let earlier = SecurityState { template, ..SecurityState::default() };
+    assert!(!closes_root(&plan_from(&ensemble(3), &earlier, &SecurityChange { rotate: vec![user], ..SecurityChange::default() })));
+    assert!(closes_root(&plan_from(&ensemble(3), &earlier, &require(true))));
+}
+
+#[test]
 fn connected_clients_get_time_to_move() {
     let mut example = ensemble(3);
     example.status.clients = Some(2);

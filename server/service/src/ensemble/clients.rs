@@ -10,6 +10,7 @@
 mod cache;
 mod connected;
 mod counters;
+mod outsiders;
 mod owners;
 mod readable;
 mod reading;

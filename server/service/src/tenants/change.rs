@@ -12,7 +12,7 @@ use menagerie_model::{
     access::Scope,
     error::AppError,
     requests::direct_change::Effect,
-    tenants::{TenantBlocker, TenantChange, TenantQuota, TenantStage, default_chroot, is_tenant_user, tenants_root},
+    tenants::{TenantBlocker, TenantChange, TenantQuota, TenantStage, is_tenant_user, tenants_root},
     znodes::{Acl, ZnodePath},
 };
 use menagerie_store::{AuditIntent, NewTenant, StoredSharing, TenantRefusal, TenantUpdate};
@@ -24,7 +24,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 use uuid::Uuid;
 
-use super::{TenantService, blocked, logins};
+use super::{TenantService, blocked, logins, sharing::ensure_acls_hold};
 use crate::{
     audit::audited::Change,
     operations::validate_reason,
@@ -91,7 +91,10 @@ impl TenantService {
         }
         let policy = self.self_service().decide_tenant(name, &change).await?;
         if let TenantChange::Create { host, host_uid, path, quota } = &change {
-            let chroot = path.clone().unwrap_or_else(|| default_chroot(name));
+            let chroot = match path {
+                Some(path) => path.clone(),
+                None => logins::next_chroot(&self.sharing_for(name, host).await?, name),
+            };
             let (host, host_uid, quota) = (host.clone(), host_uid.clone(), *quota);
             let plan = TenantPlan {
                 name: name.clone(),
@@ -166,6 +169,7 @@ impl TenantService {
         if stored.host_uid != *host_uid || self.is_losing_data(&plan.host) {
             return Err(blocked(TenantBlocker::NotShared));
         }
+        ensure_acls_hold(&*self.status_of(&plan.host)?)?;
         if !plan.quota.fits(stored.sharing.max_quota) {
             return Err(blocked(TenantBlocker::AboveMaximum { max: stored.sharing.max_quota }));
         }

@@ -5,9 +5,11 @@
 use std::collections::HashSet;
 
 use menagerie_model::{
+    EnsembleName,
     actions::security::{MAX_USERS, SecurityChange},
     ensemble::security::SecurityState,
-    tenants::{USER_DIGITS, USER_PREFIX},
+    tenants::{CHROOT_DIGITS, USER_DIGITS, USER_PREFIX, default_chroot, is_tenant_user},
+    znodes::ZnodePath,
 };
 use menagerie_store::StoredSharing;
 use sha2::{Digest, Sha256};
@@ -17,6 +19,12 @@ fn user_name(stored: &StoredSharing, number: u32) -> String {
     format!("{USER_PREFIX}{}", &hex::encode(hash)[..USER_DIGITS])
 }
 
+/// Returns the chroot for the next tenant. It can't be guessed either, and it stays the same from a plan to its confirmation.
+pub fn next_chroot(stored: &StoredSharing, name: &EnsembleName) -> ZnodePath {
+    let hash = Sha256::new().chain_update(stored.login_salt).chain_update(stored.next_login.to_be_bytes()).chain_update(name.to_string());
+    default_chroot(name, &hex::encode(hash.finalize())[..CHROOT_DIGITS])
+}
+
 /// Returns the unused logins that every member accepts, with their numbers.
 pub fn ready(stored: &StoredSharing, security: &SecurityState) -> Vec<(u32, String)> {
     let unused = (stored.next_login..).take(MAX_USERS.into()).map(|number| (number, user_name(stored, number)));
@@ -24,6 +32,7 @@ pub fn ready(stored: &StoredSharing, security: &SecurityState) -> Vec<(u32, Stri
 }
 
 /// Returns the change that removes the logins of deleted tenants, and adds spare ones as far as there is room.
+/// While the members don't keep tenants apart, it requires SASL, which makes them do so.
 ///
 /// `in_use` must have been read after `stored`, or it could lack the newest tenant.
 pub fn refill(stored: &StoredSharing, security: &SecurityState, in_use: &HashSet<&str>) -> Option<SecurityChange> {
@@ -34,13 +43,15 @@ pub fn refill(stored: &StoredSharing, security: &SecurityState, in_use: &HashSet
     let wanted = if stored.sharing.teams.is_empty() { 0 } else { stored.sharing.spare_logins.into() };
     let spare = (stored.next_login..).take(wanted).map(|number| user_name(stored, number));
     let add_users: Vec<String> = spare.filter(|user| !users.contains_key(user)).take(room).collect();
-    let change = SecurityChange { add_users, remove_users, ..SecurityChange::default() };
+    let has_logins = !add_users.is_empty() || users.keys().any(|user| is_tenant_user(user) && !remove_users.contains(user));
+    let requires_sasl = (has_logins && !security.is_shared()).then_some(true);
+    let change = SecurityChange { requires_sasl, add_users, remove_users, ..SecurityChange::default() };
     (change != SecurityChange::default()).then_some(change)
 }
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::{EnsembleName, ensemble::security::Security, tenants::is_tenant_user};
+    use menagerie_model::ensemble::security::Security;
     use menagerie_view::tenants::SharingForm;
 
     use super::*;

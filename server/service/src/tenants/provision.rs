@@ -17,11 +17,12 @@ use menagerie_model::{
     timestamp::MINUTE,
 };
 use menagerie_store::StoredTenant;
+use menagerie_zookeeper::znodes::Write;
 use tracing::warn;
 use uuid::Uuid;
 
 use super::{TenantService, blocked};
-use crate::claim::renew_until_lost;
+use crate::{claim::renew_until_lost, znodes::chroot::SharedTree};
 
 const CLAIM_MS: i64 = 15_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -77,7 +78,7 @@ impl TenantService {
     pub(super) async fn needs_refresh(&self, tenant: &Tenant) -> Result<bool> {
         let tree = self.znodes().open_shared_tree(&tenant.host).await?;
         Ok(tree.is_frozen(&tenant.chroot).await?
-            || !tree.missing_writes(tenant).await?.is_empty()
+            || !self.missing_writes(&tree, tenant).await?.is_empty()
             || self.outdated_secret(tenant).await?.is_some())
     }
 
@@ -123,7 +124,7 @@ impl TenantService {
         let tenant = &stored.tenant;
         self.observed_host(tenant).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
         let tree = self.znodes().open_shared_tree(&tenant.host).await?;
-        let writes = tree.missing_writes(tenant).await?;
+        let writes = self.missing_writes(&tree, tenant).await?;
         if stored.owns_znodes {
             if !self.is_losing_data(&tenant.host) {
                 tree.thaw(&tenant.chroot).await?;
@@ -140,6 +141,12 @@ impl TenantService {
             tree.grant_existing_znodes(tenant).await?;
         }
         self.advance(claim).await
+    }
+
+    /// A restore, or an abort of the change that shares the ensemble, can leave its root open too.
+    async fn missing_writes(&self, tree: &SharedTree, tenant: &Tenant) -> Result<Vec<Write>> {
+        let closing = if self.security_of(&tenant.host).is_shared() { tree.closing_writes().await? } else { Vec::new() };
+        Ok([closing, tree.missing_writes(tenant).await?].concat())
     }
 
     async fn provide_secret(&self, tenant: &Tenant) -> Result<()> {

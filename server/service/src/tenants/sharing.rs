@@ -19,7 +19,7 @@ use menagerie_store::{AuditIntent, StoredSharing};
 use menagerie_view::tenants::{Offer, SharingForm, SharingPage};
 use serde_json::json;
 
-use super::{TenantService, blocked, logins};
+use super::{TenantService, blocked, isolation::weak_release, logins};
 use crate::znodes::{chroot::SharedTree, invalid};
 
 impl TenantService {
@@ -66,8 +66,13 @@ impl TenantService {
     pub fn plan_sharing(&self, cx: &RequestContext, host: &EnsembleName, form: &SharingForm) -> Result<Sharing> {
         cx.authorize(Verb::Admin, host)?;
         cx.authorize_grant(&Scope::Ensemble(host.clone()))?;
-        ensure_shareable(&*self.status_of(host)?)?;
-        form.to_sharing(&host.cluster).map_err(invalid)
+        let status = self.status_of(host)?;
+        ensure_shareable(&status)?;
+        let sharing = form.to_sharing(&host.cluster).map_err(invalid)?;
+        if !sharing.teams.is_empty() && !self.security_of(host).template.has_tenant_logins() {
+            ensure_acls_hold(&status)?;
+        }
+        Ok(sharing)
     }
 
     /// Saves the terms. Existing tenants stay as they are, and the logins follow with a refill.
@@ -89,8 +94,9 @@ impl TenantService {
         let (rules, acls) = tokio::join!(self.ensembles().enforced_rules(host), tree.check_acls(chroot));
         let versions = host.members.iter().filter_map(|member| parse_version(&member.current_srvr()?.value.version));
         let has_hard_quotas = versions.min().map(|oldest| oldest >= (3, 7, 0));
+        let checks_acls = IsolationFact::Acls(all_true(rules.iter().map(|rules| rules.map(|rules| rules.acls))));
         let mut facts = vec![
-            IsolationFact::Acls(all_true(rules.iter().map(|rules| rules.map(|rules| rules.acls)))),
+            weak_release(host).map_or(checks_acls, |version| IsolationFact::WeakRelease { version }),
             IsolationFact::Quotas(all_true(rules.iter().map(|rules| rules.map(|rules| rules.quotas)).chain([has_hard_quotas]))),
         ];
         facts.extend(acls?);
@@ -105,6 +111,10 @@ impl TenantService {
 
 fn ensure_shareable(status: &EnsembleStatus) -> Result<()> {
     if status.is_native() && !is_temporary(&status.name) { Ok(()) } else { Err(blocked(TenantBlocker::Unsupported)) }
+}
+
+pub(super) fn ensure_acls_hold(status: &EnsembleStatus) -> Result<()> {
+    weak_release(status).map_or(Ok(()), |version| Err(blocked(TenantBlocker::AclsDontHold { version })))
 }
 
 /// One `false` decides. Otherwise, one unknown answer leaves the result unknown.

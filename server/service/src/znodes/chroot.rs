@@ -8,19 +8,22 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Role, Timestamp,
     error::AppError,
-    tenants::{IsolationFact, Tenant, TenantQuota, allows_changes, is_open_to_writes},
+    tenants::{IsolationFact, Tenant, TenantQuota, allows_changes, is_everyone, is_open_to_writes, tenants_root},
     znodes::{
         Acl, Stat, ZnodePath,
         change::{QuotaLimit, QuotaLimits, ZnodeMode},
     },
 };
 use menagerie_zookeeper::{
+    name_list::NameRange,
     session::Session,
     znodes::{ReadError, StatResult, Walk, Write, WriteError, quota},
 };
 
 pub(super) use self::access::thaw_acl;
-use super::{Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes, join_limited, route::global_rights};
+use super::{
+    Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes, is_client_znode, join_limited, route::global_rights,
+};
 
 const ANY_VERSION: i32 = -1;
 const DELETES_PER_BATCH: usize = 500;
@@ -102,6 +105,33 @@ impl SharedTree {
         let quotas = self.acl(&quota::storage_path(&ZnodePath::root())).await?;
         facts.push(IsolationFact::QuotaTree { is_open: quotas.is_some_and(|acl| is_open_to_writes(&acl)) });
         Ok(facts)
+    }
+
+    /// Returns the writes after which not everyone may write outside the chroots, or list the tenants. Entries that name a user stay.
+    pub async fn closing_writes(&self) -> Result<Vec<Write>> {
+        let root = ZnodePath::root();
+        let readable = [root.child("zookeeper"), quota::storage_path(&root), root].map(|path| (path, true));
+        let hidden = [quota::storage_path(&tenants_root()), tenants_root()].map(|path| (path, false));
+        let mut writes = Vec::new();
+        for (path, stays_readable) in readable.into_iter().chain(hidden) {
+            let Some(acl) = self.acl(&path).await? else { continue };
+            let mut closed = acl.clone();
+            for entry in closed.iter_mut().filter(|entry| is_everyone(entry)) {
+                *entry =
+                    Acl { read: entry.read && stays_readable, write: false, create: false, delete: false, admin: false, ..entry.clone() };
+            }
+            if closed != acl {
+                writes.push(Write::Acl { path, acl: closed.into(), version: ANY_VERSION, czxid: None });
+            }
+        }
+        Ok(writes)
+    }
+
+    /// Lists the first children of the root that belong to clients, without those in `known`.
+    pub async fn list_other_data(&self, known: &[ZnodePath], limit: usize) -> Result<Vec<ZnodePath>> {
+        let root = ZnodePath::root();
+        let names = self.session.names(&root, NameRange::default()).await.map_err(|error| self.to_error(error, &root))?;
+        Ok(names.iter().map(|name| root.child(name)).filter(|path| is_client_znode(path) && !known.contains(path)).take(limit).collect())
     }
 
     /// Returns `None` if the znode doesn't exist.

@@ -4,6 +4,7 @@ use menagerie_core::observed::{ObservedEnsemble, ReportedConfig};
 use menagerie_model::{
     MemberState, Timestamp,
     ensemble::{driver::DriverKind, finding::Finding, heap, member::Source, release},
+    tenants::TenantProblem,
     timestamp::DAY,
 };
 
@@ -22,6 +23,7 @@ pub fn check(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &R
         leader.and_then(check_epoch),
         check_open_snapshots(observed, views, reported),
         skipped,
+        check_isolation(observed),
         check_release(observed, views, leader),
     ];
     findings.into_iter().flatten().collect()
@@ -35,6 +37,12 @@ pub fn check_memory(observed: &ObservedEnsemble, views: &[MemberView<'_>], now: 
     };
     let above = observed.startup.heap_above_limit.map(|(heap_mb, limit_mb)| Finding::HeapAboveLimit { heap_mb, limit_mb });
     views.iter().filter_map(killed).chain(above).collect()
+}
+
+/// Reports an ensemble that an earlier release has shared.
+fn check_isolation(observed: &ObservedEnsemble) -> Option<Finding> {
+    let template = &observed.startup.security.as_ref()?.template;
+    (template.has_tenant_logins() && !template.is_shared).then_some(Finding::Tenant { problem: TenantProblem::NotIsolated })
 }
 
 fn check_heap(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Option<Finding> {

@@ -133,7 +133,7 @@ mod tests {
         let now = Timestamp::from_ms(0);
         let name = EnsembleName::tenant("alpha", "shop", "cart");
         let tenant = Tenant {
-            chroot: default_chroot(&name),
+            chroot: default_chroot(&name, "3f"),
             name: name.clone(),
             uid: "t".into(),
             host: EnsembleName::new("alpha", "prod", "zk"),

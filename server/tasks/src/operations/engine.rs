@@ -121,6 +121,10 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.tenants().save_tenants(name, excused, locks_out).await
     }
 
+    async fn close_root(&self, name: &EnsembleName) -> Result<()> {
+        self.0.tenants().close_root(name).await
+    }
+
     async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
         self.0.backups().export_member(name, pod, operation).await
     }

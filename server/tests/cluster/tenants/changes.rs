@@ -9,7 +9,7 @@ use serde_json::json;
 use zookeeper_client::{Acls, CreateMode, Error};
 
 use super::{Fixture, assert_has_writes, chroot, put, read, write_until_refused};
-use crate::support::{kazoo::kazoo, operations::wait_until, users::api_client};
+use crate::support::{operations::wait_until, users::api_client};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn both_passwords_work_until_the_older_one_is_retired() {
@@ -93,16 +93,24 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
-    let fixture = Fixture::new(1).await;
-    let (cart, address) = (fixture.cart(), fixture.host.client_address().await);
-    let sign_in = "zk.add_auth('digest', 'ann:secret')";
-    let own = "zk.create(root + '/own', b'precious', acl=[make_digest_acl('ann', 'secret', all=True)])";
-    let left_by_quota = "zk.create('/zookeeper/quota' + root + '/own', makepath=True)";
-    let close_parent = "zk.set_acls('/apps', [make_digest_acl('ann', 'secret', all=True)])";
-    kazoo(&address, "/apps/cart", &[sign_in, "zk.create(root, makepath=True)", own, left_by_quota, close_parent]).await;
+    let fixture = Fixture::unshared(1, "ann").await;
+    let cart = fixture.cart();
+    let secrets = Api::<Secret>::namespaced(fixture.host.client.clone(), &fixture.host.namespace);
+    let mut secret = secrets.get(&format!("{}-user-ann-1", fixture.host.name().name)).await.unwrap().data.unwrap();
+    let password = String::from_utf8(secret.remove("password").unwrap().0).unwrap();
+    let ann = [("connectString", "/"), ("username", "ann"), ("password", &password)].map(|(key, value)| (key.into(), value.into())).into();
+    let earlier = fixture.sign_in(&ann).await.unwrap();
+    put(&earlier, "/apps", "").await;
+    for path in ["/apps/cart", "/zookeeper/quota/apps", "/zookeeper/quota/apps/cart", "/zookeeper/quota/apps/cart/own"] {
+        earlier.create(path, b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    }
+    put(&earlier, "/apps/cart/own", "precious").await;
+    drop(earlier);
+    let refusal = fixture.wait_for_refusal("/apps").await;
+    fixture.share(&["--plan", refusal.split_whitespace().next_back().unwrap()]).await;
     let plan =
         fixture.succeed(&["tenants", "create", &cart.to_string(), "--on", &fixture.host(), "--path", "/apps/cart", "--dry-run"]).await;
-    assert!(plan.contains("Some clients may write to /apps.") && plan.contains("Every client may write to /."), "{plan}");
+    assert!(plan.contains("Some clients may write to /apps."), "{plan}");
 
     let team = api_client(&fixture.server, "admin", &format!("test/{}", cart.namespace)).await;
     let body =
@@ -125,12 +133,12 @@ async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
     assert_eq!(read(&client, "/own").await, "precious");
     put(&client, "/third", "").await;
     assert_eq!(client.create("/fourth", b"", &CreateMode::Persistent.with_acls(Acls::creator_all())).await, Err(Error::QuotaExceeded));
-    assert!(kazoo(&address, "/apps/cart", &["result = zk.exists('/zookeeper/quota' + root + '/own')"]).await.is_null());
-    let lines = [sign_in, "result = zk.get(root + '/own')[0].decode()"];
-    assert_eq!(kazoo(&address, "/apps/cart", &lines).await, "precious");
+    let earlier = fixture.sign_in(&ann).await.unwrap();
+    assert_eq!(earlier.check_stat("/zookeeper/quota/apps/cart/own").await, Ok(None));
+    assert_eq!(read(&earlier, "/apps/cart/own").await, "precious");
 
     std::fs::write(&file, fixture.succeed(&["get", "tenants", "-o", "yaml"]).await).unwrap();
     assert!(!fixture.succeed(&["apply", "-f", file.to_str().unwrap()]).await.contains(": applied"));
     fixture.succeed(&["tenants", "delete", &cart.to_string(), "--keep-znodes", "--reason", "a test"]).await;
-    assert_eq!(kazoo(&address, "/apps/cart", &lines).await, "precious");
+    assert_eq!(read(&earlier, "/apps/cart/own").await, "precious");
 }

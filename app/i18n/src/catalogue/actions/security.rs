@@ -121,6 +121,7 @@ pub fn step(step: &SecurityStep) -> String {
         SecurityStep::BeginRound { number, of, .. } => {
             message!("Round {number} of {of}: write the pod template", "第 {number} 轮，共 {of} 轮：写入 Pod 模板")
         }
+        SecurityStep::CloseRoot => message!("Close / and /zookeeper/quota to new children", "禁止在 / 和 /zookeeper/quota 下新建子节点"),
         SecurityStep::CleanUp { .. } => message!("Delete unused passwords and certificates", "删除不再使用的密码和证书"),
         SecurityStep::WritePassword { restores: false } => {
             message!("Write the new password to the Middleware", "把新密码写入 Middleware")
@@ -140,6 +141,7 @@ pub const fn step_note(step: &SecurityStep) -> &'static str {
                 "创建所需的密码和证书。新旧成员可以互相连接。"
             )
         }
+        SecurityStep::CloseRoot => text!("Users that their ACLs name keep their permissions.", "ACL 中列出的用户保留其权限。"),
         SecurityStep::CleanUp { .. } => text!("Only objects created by Menagerie.", "仅限 Menagerie 创建的对象。"),
         SecurityStep::WritePassword { .. } => {
             text!(
@@ -173,6 +175,10 @@ pub fn guard(fact: &SecurityFact) -> String {
         SecurityFact::TenantSecretOutdated { tenant } => {
             message!("The Secret of {tenant} may still have the older password.", "{tenant} 的 Secret 中可能仍是旧密码。")
         }
+        SecurityFact::TenantsNeedIsolation => message!(
+            "An ensemble that has logins for tenants must require SASL and enforce quotas.",
+            "带有租户账号的集群必须要求 SASL 并强制执行配额。"
+        ),
         SecurityFact::ClientsCannotHaveMoved => {
             message!("Every connected client would be locked out.", "所有已连接的客户端都将无法访问。")
         }

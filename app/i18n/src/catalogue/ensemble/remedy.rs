@@ -14,6 +14,7 @@ pub fn label(remedy: &Remedy) -> String {
         Remedy::ReplaceMember(myid) => message!("Replace member {myid}", "替换成员 {myid}"),
         Remedy::ScaleTo(voters) => message!("Scale to {voters}", "调整到 {voters} 个投票成员"),
         Remedy::UpgradeTo(version) => message!("Upgrade to {version}", "升级到 {version}"),
+        Remedy::IsolateTenants => message!("Isolate the tenants", "隔离租户"),
         Remedy::Logs(_) => message!("Show log", "查看日志"),
         Remedy::Clients => message!("Show connections", "查看连接"),
         Remedy::Znode(_) => message!("Open the znode", "打开该 znode"),

@@ -61,6 +61,10 @@ pub(super) fn fact(problem: TenantProblem) -> String {
         TenantProblem::ChangeFails(TenantFailure::Backup) => {
             message!("Its znodes couldn't be saved, so they haven't been deleted.", "其 znode 未能保存，因此尚未删除。")
         }
+        TenantProblem::NotIsolated => message!(
+            "The ensemble is shared, but its members aren't set up to keep tenants apart.",
+            "该集群已共享，但其成员尚未配置为隔离各租户。"
+        ),
         TenantProblem::OpenZnodes { count } => {
             message!(
                 "Every client of the shared ensemble may change {}.",
@@ -87,6 +91,10 @@ pub(super) const fn advice(problem: TenantProblem) -> &'static str {
             text!("delete the tenant, and create one with another name.", "删除此租户，换一个名称重新创建。")
         }
         TenantProblem::ChangeFails(_) => text!("Menagerie keeps trying, and logs the cause.", "Menagerie 会不断重试，并在日志中记录原因。"),
+        TenantProblem::NotIsolated => text!(
+            "plan the change that enforces quotas, requires SASL and closes the root. `menagerie tenants refill` makes it too.",
+            "请规划强制执行配额、要求 SASL 并关闭根节点的变更。`menagerie tenants refill` 也会执行该变更。"
+        ),
         TenantProblem::OpenZnodes { .. } => text!(
             "znodes don't inherit ACLs: give these the ACL auth::cdrwa, and have the clients create theirs with it.",
             "znode 不会继承 ACL：请把这些 znode 的 ACL 改为 auth::cdrwa，并让客户端在创建时使用它。"

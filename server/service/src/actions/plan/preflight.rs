@@ -30,6 +30,9 @@ impl ActionService {
         {
             plan.add_guard(Guard::blocks(SecurityFact::TenantSecretOutdated { tenant: tenant.to_string() }));
         }
+        for guard in Box::pin(self.tenants().isolation_guards(plan, &status)).await {
+            plan.add_guard(guard);
+        }
         if let Some(guard) = self.lease_guard(&plan.ensemble).await {
             plan.add_guard(guard);
         }

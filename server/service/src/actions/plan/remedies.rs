@@ -84,6 +84,7 @@ impl ActionService {
             Remedy::ReplaceMember(myid) => can_plan(Intent::Replace { myid: *myid }),
             Remedy::ScaleTo(to) => can_plan(Intent::Scale { to: *to }),
             Remedy::UpgradeTo(_) => rights.is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none()),
+            Remedy::IsolateTenants => may(Verb::Admin),
             Remedy::Logs(_) => may(Verb::LogRead),
             Remedy::Clients => may(Verb::ZnodeRead),
             Remedy::Znode(path) => rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path)),
