@@ -1,7 +1,7 @@
 //! Messages of the pages that share an ensemble, and that create and change tenants.
 
 use menagerie_model::tenants::{IsolationFact, TenantChange, TenantField, TenantQuota};
-use menagerie_view::tenants::TenantPlan;
+use menagerie_view::tenants::{ClosingPlan, TenantPlan};
 
 pub struct TenantMessages {
     pub own_ensemble: &'static str,
@@ -41,6 +41,12 @@ pub struct TenantMessages {
     pub delete: &'static str,
     pub delete_hint: &'static str,
     pub keep_znodes: &'static str,
+    pub open_znodes: &'static str,
+    pub open_znodes_hint: &'static str,
+    pub review_closing: &'static str,
+    pub closing_effect: fn(&ClosingPlan) -> String,
+    pub affected: &'static str,
+    pub close: &'static str,
     pub sharing: &'static str,
     pub sharing_intro: &'static str,
     pub open_sharing: &'static str,

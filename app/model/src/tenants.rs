@@ -286,7 +286,7 @@ pub enum TenantProblem {
     /// The members don't have the tenant's login, or its chroot is missing or refuses it.
     Refused,
     ChangeFails(TenantFailure),
-    /// At least this many znodes let every client write.
+    /// At least this many znodes let others read or write.
     OpenZnodes {
         count: u64,
     },

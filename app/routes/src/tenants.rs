@@ -2,7 +2,7 @@
 
 use menagerie_model::EnsembleName;
 use menagerie_view::actions::security::form::SecurityForm;
-use menagerie_view::tenants::{NewTenantForm, SharingForm, TenantChangeForm};
+use menagerie_view::tenants::{NewTenantForm, SharingForm, TenantAction, TenantChangeForm};
 
 use super::{Href, ensemble_path, query};
 
@@ -12,6 +12,11 @@ pub fn new(form: &NewTenantForm) -> Href {
 
 pub fn settings(tenant: &EnsembleName, form: &TenantChangeForm) -> Href {
     Href(ensemble_path(tenant, "/tenant") + &query::suffix(form))
+}
+
+/// Leads to the plan that closes a tenant's open znodes.
+pub fn close(tenant: &EnsembleName) -> Href {
+    settings(tenant, &TenantChangeForm { action: Some(TenantAction::Close), ..TenantChangeForm::default() })
 }
 
 /// `form` is the input of a rejected save.

@@ -32,6 +32,7 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         Remedy::Clients => routes::clients(name),
         Remedy::Znode(path) => routes::znode(name, path.as_str()),
         Remedy::CleanUp(path) => routes::znode_change(name, ZnodeAction::Clear, path.as_str()),
+        Remedy::CloseZnodes => routes::tenants::close(name),
         Remedy::Backups => routes::backups(name),
         Remedy::Addresses => routes::addresses(&Default::default()),
         Remedy::Credentials => routes::credentials(&Default::default()),

@@ -54,6 +54,26 @@ pub struct TenantPlan {
     pub policy: Option<PolicyDecision>,
 }
 
+/// The closing of the znodes that others may read or write.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ClosingPlan {
+    pub znodes: u64,
+    pub first: Vec<ZnodePath>,
+    /// The further open znodes, whose ACLs the tenant may not change.
+    pub locked: u64,
+    /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the tenant's login.
+    pub affected: Connected,
+    pub policy: Option<PolicyDecision>,
+}
+
+/// What a closing has done.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Closed {
+    pub znodes: u64,
+    /// The numbers by which its changes can be undone.
+    pub changes: Vec<i64>,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TenantRow {
     pub tenant: Tenant,
@@ -83,8 +103,10 @@ pub struct TenantPage {
     pub max_quota: Option<TenantQuota>,
     pub can_resize: bool,
     pub can_delete: bool,
+    pub can_close: bool,
     pub administers_host: bool,
     pub plan: Option<Result<TenantPlan, AppError>>,
+    pub closing: Option<Result<ClosingPlan, AppError>>,
     pub now: Timestamp,
 }
 

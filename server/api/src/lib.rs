@@ -196,6 +196,7 @@ fn endpoints() -> Vec<Endpoint> {
         route!(tenants::get),
         route!(tenants::resize),
         route!(tenants::delete),
+        route!(tenants::close),
         route!(tenants::get_sharing),
         route!(tenants::save_sharing),
         route!(addresses::list),

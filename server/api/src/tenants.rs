@@ -11,7 +11,8 @@ use menagerie_view::{
     tenants::{NewTenantForm, SharingForm, SharingPage, TenantAction, TenantChangeForm, TenantPlan},
 };
 use menagerie_wire::{
-    ChangeRequest, DeleteTenant, NewTenant, Page, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange,
+    ChangeRequest, CloseZnodes, DeleteTenant, NewTenant, Page, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange,
+    ZnodesClosed,
 };
 
 use crate::{
@@ -95,6 +96,29 @@ pub(crate) async fn delete(
     let form = TenantChangeForm { keep_znodes: body.keep_znodes, ..TenantChangeForm::default() };
     let plan = Box::pin(services.tenants().plan_form(&cx, &name, TenantAction::Delete, &form)).await?;
     submit(&services, cx, &params, plan, &body.reason).await
+}
+
+/// Closes the znodes of a tenant that everyone, an address or another tenant may read or write, under the policies' rule for `znode_write`.
+///
+/// A dry run lists the first of them, and the clients that may lose their access.
+#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/tenant/close", tag = "tenants", operation_id = "closeTenantZnodes",
+    params(EnsemblePath, ChangeParams), request_body = CloseZnodes,
+    responses((status = 200, body = ZnodesClosed), (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+pub(crate) async fn close(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiJson(body): ApiJson<CloseZnodes>,
+) -> Result<Response, ApiError> {
+    let planned = ZnodesClosed::from(Box::pin(services.znodes().plan_closing(&cx, &name)).await?);
+    if params.dry_run {
+        return Ok(Json(planned).into_response());
+    }
+    let cx = params.apply(cx)?;
+    match Box::pin(services.znodes().close_open_znodes(&cx, &name, &body.reason)).await? {
+        Submitted::Started(closed) => Ok(Json(ZnodesClosed { znodes: closed.znodes, changes: closed.changes, ..planned }).into_response()),
+        Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
+    }
 }
 
 /// Returns the terms on which an ensemble takes tenants, with its spare logins and its tenants.

@@ -3,10 +3,10 @@
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand};
-use menagerie_model::EnsembleName;
+use menagerie_model::{EnsembleName, znodes::escape_invisible};
 use menagerie_wire::{
-    ChangeSecurity, DeleteTenant, IsolationCheck, NewTenant, Plan, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant,
-    TenantChange, TenantQuota,
+    ChangeSecurity, CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, Plan, PolicyDecision, ResizeTenant, SharedEnsemble, Sharing,
+    SharingTerms, Tenant, TenantChange, TenantQuota, ZnodesClosed,
 };
 use serde::Serialize;
 
@@ -62,6 +62,13 @@ pub enum Tenants {
         /// Leave the znodes and the quota, as an administrator of the shared ensemble.
         #[arg(long)]
         keep_znodes: bool,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Close the znodes of a tenant that others may read or write. `znodes undo` opens them again.
+    Close {
+        #[command(flatten)]
+        name: Name,
         #[command(flatten)]
         options: Options,
     },
@@ -169,6 +176,7 @@ impl Tenants {
                 let body = DeleteTenant { keep_znodes: *keep_znodes, reason: options.reason.clone() };
                 change(client, output, &ensemble_path(&full_name(&name.tenant)?, &["tenant", "delete"])?, &body, options).await
             }
+            Self::Close { name, options } => close(client, output, &full_name(&name.tenant)?, options).await,
             Self::Rotate(Restart { name, confirm }) => {
                 let tenant = fetch_tenant(client, &name.tenant).await?.body;
                 let rotation = ChangeSecurity { rotate: vec![tenant.user.clone()], ..ChangeSecurity::default() };
@@ -287,8 +295,32 @@ async fn change(client: &ApiClient, output: Output, path: &[&str], body: &impl S
     ensure_done(&reply.body)
 }
 
+async fn close(client: &ApiClient, output: Output, tenant: &str, options: &Options) -> Result<(), Failure> {
+    let path = ensemble_path(tenant, &["tenant", "close"])?;
+    let body = CloseZnodes { reason: options.reason.clone() };
+    if options.dry_run {
+        let plan: Reply<ZnodesClosed> = client.post(&path, &[("dryRun", "true")], &body).await?;
+        show(output, &plan, |plan| format!("{}{}", describe_closing(plan), policy_checks(plan.policy.as_ref())))?;
+        return ensure_not_refused(plan.body.policy.as_ref());
+    }
+    let reply = submit::<ZnodesClosed>(client, output, &path, &[], &body, &options.schedule, options.wait).await?;
+    reply.map_or(Ok(()), |reply| show(output, &reply, describe_closing))
+}
+
+fn describe_closing(closed: &ZnodesClosed) -> String {
+    let mut lines = vec![closed.effect.clone()];
+    lines.extend(closed.paths.iter().map(|path| format!("open: {}", escape_invisible(path))));
+    lines.extend((closed.znodes > 0).then(|| format!("may lose access: {}", connected_clients(&closed.affected))));
+    lines.extend(closed.changes.iter().map(|number| format!("closed as change {number}")));
+    lines.join("\n")
+}
+
 pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
-    let mut checks = plan.policy.iter().flat_map(|policy| &policy.checks);
+    ensure_not_refused(plan.policy.as_ref())
+}
+
+fn ensure_not_refused(policy: Option<&PolicyDecision>) -> Result<(), Failure> {
+    let mut checks = policy.into_iter().flat_map(|policy| &policy.checks);
     checks.find(|check| check.result == "refuses").map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
 }
 

@@ -72,7 +72,9 @@ fn client_pages(cx: &PlanContext<'_>, finding: &Finding, is_available: &dyn Fn(&
     let path = cx.status.explanation_of(finding).and_then(|explanation| explanation.clues.iter().find_map(Clue::path));
     let problem = match finding {
         Finding::Clients { problem } => problem,
-        Finding::Tenant { .. } => return path.map(Remedy::Znode).into_iter().filter(is_available).collect(),
+        Finding::Tenant { problem: TenantProblem::OpenZnodes { .. } } => {
+            return [Remedy::CloseZnodes].into_iter().chain(path.map(Remedy::Znode)).filter(is_available).collect();
+        }
         _ => return Vec::new(),
     };
     let pages = match problem {

@@ -29,9 +29,10 @@ use menagerie_model::{
     ensemble::driver::DriverKind,
     error::AppError,
     tenants::{Tenant, TenantBlocker, TenantQuota},
+    znodes::ZnodePath,
 };
 use menagerie_store::StoredTenant;
-use menagerie_view::tenants::{TenantChangeForm, TenantPage, TenantRow};
+use menagerie_view::tenants::{TenantAction, TenantChangeForm, TenantPage, TenantRow};
 use parking_lot::RwLock;
 use tokio::sync::{Mutex, Notify};
 
@@ -69,18 +70,21 @@ impl TenantService {
     pub async fn get_tenant_page(&self, cx: &RequestContext, name: &EnsembleName, form: &TenantChangeForm) -> Result<TenantPage> {
         let row = self.get_tenant(cx, name)?;
         let stored = self.store.sharings(Some(&row.tenant.host_uid)).await?.pop();
-        let plan = match form.action {
-            Some(action) => Some(Box::pin(self.plan_form(cx, name, action, form)).await.map_err(|error| error.kind)),
-            None => None,
+        let (plan, closing) = match form.action {
+            Some(TenantAction::Close) => (None, Some(Box::pin(self.znodes().plan_closing(cx, name)).await.map_err(|error| error.kind))),
+            Some(action) => (Some(Box::pin(self.plan_form(cx, name, action, form)).await.map_err(|error| error.kind)), None),
+            None => (None, None),
         };
         let has_host = self.host_of(name).is_some();
         Ok(TenantPage {
             max_quota: if has_host { stored.map(|stored| stored.sharing.max_quota) } else { None },
             can_resize: cx.rights().may(Verb::Scale, name),
             can_delete: cx.rights().may(Verb::Delete, name),
+            can_close: cx.rights().may_at(Verb::ZnodeWrite, name, &ZnodePath::root()),
             administers_host: has_host && cx.rights().may_within(Verb::Admin, &Scope::Ensemble(row.tenant.host.clone())),
             row,
             plan,
+            closing,
             now: self.clock.now(),
         })
     }

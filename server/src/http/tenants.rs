@@ -16,7 +16,7 @@ use menagerie_view::{
     actions::security::form::SecurityForm,
     original::WithOriginal,
     requests::page::Submitted,
-    tenants::{NewTenantForm, SharingForm, TenantChangeForm, TenantRow},
+    tenants::{NewTenantForm, SharingForm, TenantAction, TenantChangeForm, TenantRow},
 };
 
 use super::forms::submit::{ReasonForm, WithSubmit, submit_context};
@@ -47,9 +47,18 @@ pub(crate) async fn change(
         let cx = submit_context(&cx, &submit)?;
         services.tenants().get_tenant(&cx, &name)?;
         let action = form.action.ok_or_else(|| Error::new(AppError::BadRequest, "could not find the change in a tenant's form"))?;
-        services.tenants().submit_change(&cx, services.tenants().plan_form(&cx, &name, action, &form).await?, &reason).await
+        if action != TenantAction::Close {
+            return next_page(
+                services.tenants().submit_change(&cx, services.tenants().plan_form(&cx, &name, action, &form).await?, &reason).await,
+            );
+        }
+        // The explorer lists the changes, each with its undo.
+        Ok(match services.znodes().close_open_znodes(&cx, &name, &reason).await? {
+            Submitted::Started(_) => routes::znode(&name, "/"),
+            Submitted::Requested(id) => routes::request(&id),
+        })
     };
-    let url = next_page(Box::pin(submitted).await).map_or_else(
+    let url = Box::pin(submitted).await.map_or_else(
         |error| submit.append_to(routes::tenants::settings(&name, &form).with_problem(&problem::log(error, &cx.request_id), &reason)),
         |href| href.to_string(),
     );

@@ -85,8 +85,8 @@ pub use self_service::policy::{Policy, PolicyCeilings, PolicyDifference, PolicyP
 pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage};
 pub use stream::StreamEvent;
 pub use tenants::{
-    DeleteTenant, IsolationCheck, NewTenant, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange, TenantQuota,
-    TenantUsage,
+    CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange,
+    TenantQuota, TenantUsage, ZnodesClosed,
 };
 pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
 pub use znodes::change::{ChildrenCleared, ChildrenToClear, Subtree, ZnodeChangeResult, ZnodeChangeRow};

@@ -135,6 +135,50 @@ pub struct DeleteTenant {
     pub reason: String,
 }
 
+/// The closing of a tenant's open znodes.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"reason": "Only the cart needs these"}))]
+pub struct CloseZnodes {
+    /// For the audit log. A dry run needs none.
+    #[serde(default)]
+    pub reason: String,
+}
+
+/// The result of closing a tenant's open znodes, or of its dry run.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(example = json!({"effect": "There is nothing to close.", "znodes": 0, "paths": [], "locked": 0,
+    "affected": {"names": [], "complete": true}, "policy": null, "changes": []}))]
+pub struct ZnodesClosed {
+    /// What the change does.
+    pub effect: String,
+    /// The number of znodes that it closes.
+    pub znodes: u64,
+    /// The first open znodes.
+    pub paths: Vec<String>,
+    /// The number of further open znodes, whose ACLs the tenant may not change.
+    pub locked: u64,
+    /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the tenant's login.
+    pub affected: ConnectedClients,
+    pub policy: Option<PolicyDecision>,
+    /// The numbers by which the changes can be undone. Empty in a dry run.
+    pub changes: Vec<i64>,
+}
+
+impl From<view::ClosingPlan> for ZnodesClosed {
+    fn from(plan: view::ClosingPlan) -> Self {
+        Self {
+            effect: (messages().tenants.closing_effect)(&plan),
+            znodes: plan.znodes,
+            paths: plan.first.into_iter().map(Into::into).collect(),
+            locked: plan.locked,
+            affected: plan.affected.into(),
+            policy: plan.policy.map(Into::into),
+            changes: Vec::new(),
+        }
+    }
+}
+
 /// The result of a tenant's change, or of its dry run.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]

@@ -4,7 +4,7 @@ use menagerie_model::{
     tenants::{IsolationFact, TenantBlocker, TenantChange, TenantField, TenantQuota},
     znodes::escape_invisible,
 };
-use menagerie_view::tenants::format_bytes;
+use menagerie_view::tenants::{ClosingPlan, format_bytes};
 
 use super::{
     actions::sharing::{FIXED_RELEASES, acls_dont_hold},
@@ -85,6 +85,15 @@ pub const TENANTS: TenantMessages = TenantMessages {
         "删除前会先保存 znode。预览会显示仍然连接的客户端。"
     ),
     keep_znodes: text!("Leave the znodes and the quota on the shared ensemble", "把 znode 和配额留在共享集群上"),
+    open_znodes: text!("Open znodes", "开放的 znode"),
+    open_znodes_hint: text!(
+        "Znodes don't inherit ACLs. The review finds those that others may read or write.",
+        "znode 不会继承 ACL。预览会找出他人可以读取或写入的 znode。"
+    ),
+    review_closing: text!("Review the open znodes", "查看开放的 znode"),
+    closing_effect,
+    affected: text!("Clients that may lose their access", "可能失去访问权限的客户端"),
+    close: text!("Close the znodes", "关闭这些 znode 的开放权限"),
     sharing: text!("Tenants", "租户"),
     sharing_intro: text!(
         "Let teams create tenants here. Each gets a chroot with its own user and quota, and a Secret in its namespace.",
@@ -163,6 +172,25 @@ const fn effect(change: &TenantChange) -> &'static str {
             "Menagerie 会从所有 ACL 中收回该租户的权限，并删除 Secret。znode 和配额会保留，其他客户端的权限不变。"
         ),
     }
+}
+
+fn closing_effect(plan: &ClosingPlan) -> String {
+    let closing = match plan.znodes {
+        0 => message!("There is nothing to close.", "没有需要关闭的 znode。"),
+        znodes => message!(
+            "Menagerie takes the entries for everyone, for addresses and for other tenants out of the ACLs of {}. The tenant's login keeps its access. Another client is listed only if it has an ephemeral znode or a watch here. You can undo the change.",
+            "Menagerie 会从 {}的 ACL 中移除面向所有人、IP 地址和其他租户的条目。该租户的账号保留其权限。其他客户端只有在此处有临时节点或 watch 时才会列出。此变更可以撤销。",
+            count::znodes(znodes)
+        ),
+    };
+    if plan.locked == 0 {
+        return closing;
+    }
+    message!(
+        "{closing} The tenant may not change the ACLs of another {}, so those stay open.",
+        "{closing}该租户无权修改另外 {}的 ACL，因此它们仍保持开放。",
+        count::znodes(plan.locked)
+    )
 }
 
 fn quota(quota: TenantQuota) -> String {

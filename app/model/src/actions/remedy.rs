@@ -35,6 +35,8 @@ pub enum Remedy {
     Znode(ZnodePath),
     /// The deletion of its children.
     CleanUp(ZnodePath),
+    /// The closing of a tenant's open znodes.
+    CloseZnodes,
     Backups,
     Credentials,
     /// The page of the ensembles outside Kubernetes.
@@ -65,6 +67,7 @@ impl Remedy {
             | Self::Clients
             | Self::Znode(_)
             | Self::CleanUp(_)
+            | Self::CloseZnodes
             | Self::Backups
             | Self::Credentials
             | Self::Addresses

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::{Tenant, is_tenant_user};
 use crate::znodes::{Acl, ZnodePath};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,6 +45,39 @@ impl IsolationFact {
     }
 }
 
+impl Tenant {
+    pub fn is_open_to_others(&self, acl: &[Acl]) -> bool {
+        acl.iter().any(|entry| self.admits_others(entry))
+    }
+
+    /// Returns the ACL without the entries that admit others. The tenant gets what its own clients may have had through those.
+    pub fn close(&self, acl: &[Acl]) -> Vec<Acl> {
+        let has =
+            |permission: fn(&Acl) -> bool| acl.iter().any(|entry| permission(entry) && (self.is_named_by(entry) || is_anonymous(entry)));
+        let own = Acl {
+            read: has(|entry| entry.read),
+            write: has(|entry| entry.write),
+            create: has(|entry| entry.create),
+            delete: has(|entry| entry.delete),
+            admin: has(|entry| entry.admin),
+            ..self.acl_entry()
+        };
+        let kept = acl.iter().filter(|entry| !self.admits_others(entry) && !self.is_named_by(entry));
+        [own].into_iter().chain(kept.cloned()).collect()
+    }
+
+    /// Digests, certificates and ordinary users don't count, because the team has chosen each of them.
+    fn admits_others(&self, entry: &Acl) -> bool {
+        let is_neighbour = entry.scheme == "sasl" && is_tenant_user(&entry.id) && !self.is_named_by(entry);
+        (is_anonymous(entry) || is_neighbour) && (entry.read || allows_changes(entry))
+    }
+}
+
+/// An address says nothing about a team, because pods come and go.
+fn is_anonymous(entry: &Acl) -> bool {
+    entry.scheme == "world" || entry.scheme == "ip"
+}
+
 /// Returns whether every client may change the znode, its children or its ACL.
 pub fn is_open_to_writes(acl: &[Acl]) -> bool {
     acl.iter().any(|entry| is_everyone(entry) && allows_changes(entry))
@@ -60,6 +94,37 @@ pub const fn allows_changes(entry: &Acl) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{
+        EnsembleName, Timestamp,
+        tenants::{TenantQuota, TenantStage},
+    };
+
+    #[test]
+    fn closing_removes_others_and_keeps_what_the_team_could_do() {
+        let name = EnsembleName::tenant("alpha", "shop", "cart");
+        let tenant = Tenant {
+            host: name.clone(),
+            name,
+            uid: "t".into(),
+            host_uid: "u".into(),
+            chroot: ZnodePath::root(),
+            user: "tenant-0000000001".into(),
+            quota: TenantQuota::default(),
+            stage: TenantStage::Ready,
+            failure: None,
+            created_at: Timestamp::from_ms(0),
+        };
+        let parse = |text: &str| -> Vec<Acl> { text.split(',').map(|entry| entry.parse().unwrap()).collect() };
+        for (open, closed) in [
+            ("world:anyone:cdrwa", "sasl:tenant-0000000001:cdrwa"),
+            ("sasl:tenant-0000000001:cdrwa,world:anyone:r", "sasl:tenant-0000000001:cdrwa"),
+            ("ip:10.0.0.0/8:r,digest:ann:hash:a", "sasl:tenant-0000000001:r,digest:ann:hash:a"),
+            ("sasl:tenant-0000000001:ra,sasl:tenant-0000000002:w,sasl:app:r", "sasl:tenant-0000000001:ra,sasl:app:r"),
+        ] {
+            assert_eq!(tenant.close(&parse(open)), parse(closed));
+            assert!(tenant.is_open_to_others(&parse(open)) && !tenant.is_open_to_others(&parse(closed)), "{open}");
+        }
+    }
 
     #[test]
     fn only_a_write_permission_for_everyone_is_open() {

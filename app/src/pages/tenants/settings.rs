@@ -1,4 +1,4 @@
-//! A tenant's quota, password and deletion, and the review of a change to them.
+//! A tenant's quota, password, open znodes and deletion, and the review of a change to them.
 
 use leptos::prelude::*;
 use menagerie_model::tenants::TenantField;
@@ -10,7 +10,7 @@ use menagerie_view::{
 
 use super::{
     Rejected,
-    plan::{render_plan, render_refusal},
+    plan::{render_closing, render_plan, render_refusal},
     sharing::render_rotation_link,
 };
 use crate::{
@@ -42,11 +42,27 @@ pub fn TenantSettings() -> impl IntoView {
 
 fn render_body(page: &TenantPage, form: &TenantChangeForm) -> AnyView {
     let name = &page.row.tenant.name;
+    let (action, cancel) = (routes::tenants::settings(name, form), routes::tenants::settings(name, &TenantChangeForm::default()));
     if let Some(Ok(plan)) = &page.plan {
-        return render_plan(plan, &routes::tenants::settings(name, form), &routes::tenants::settings(name, &TenantChangeForm::default()));
+        return render_plan(plan, &action, &cancel);
     }
+    if let Some(Ok(plan)) = &page.closing {
+        return render_closing(plan, &action, &cancel);
+    }
+    let refusal = render_refusal(page.plan.as_ref()).or_else(|| render_refusal(page.closing.as_ref()));
+    let open_znodes = page.can_close.then(|| render_open_znodes(page));
     let deletion = page.can_delete.then(|| render_deletion(page));
-    erased((render_refusal(page.plan.as_ref()), render_quota(page, form), render_password(page), deletion))
+    erased((refusal, render_quota(page, form), render_password(page), open_znodes, deletion))
+}
+
+fn render_open_znodes(page: &TenantPage) -> AnyView {
+    let text = &messages().tenants;
+    let href = routes::tenants::close(&page.row.tenant.name).to_string();
+    erased(view! {
+        <Panel id="open-znodes" title=text.open_znodes>
+            <div class="body stack tight"><p>{text.open_znodes_hint}</p><div class="row"><a class="btn" href=href>{text.review_closing}</a></div></div>
+        </Panel>
+    })
 }
 
 fn render_quota(page: &TenantPage, form: &TenantChangeForm) -> AnyView {

@@ -82,6 +82,8 @@ impl NewTenantForm {
 pub enum TenantAction {
     Resize,
     Delete,
+    /// Closes the znodes that others can reach.
+    Close,
 }
 
 /// A change of a tenant. An empty limit stays as it is.

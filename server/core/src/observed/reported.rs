@@ -29,7 +29,7 @@ pub struct TenantReport {
     /// Why the last check couldn't read the chroot.
     pub access: Option<TenantProblem>,
     pub used: Option<TenantQuota>,
-    /// The number of znodes that everyone may write, and the first of them.
+    /// The number of znodes that others may read or write, and the first of them.
     pub open_count: u64,
     pub open_znodes: Vec<Clue>,
 }

@@ -66,6 +66,7 @@ impl TenantService {
         let change = match action {
             TenantAction::Resize => TenantChange::Resize { quota: form.quota(tenant.quota).map_err(invalid)? },
             TenantAction::Delete => TenantChange::Delete { left_to: form.keep_znodes.then_some(tenant.host) },
+            TenantAction::Close => return Err(Error::new(AppError::BadRequest, "could not plan a change of znodes as one of a tenant")),
         };
         self.plan_change(cx, name, change).await
     }

@@ -106,7 +106,7 @@ impl TenantService {
     async fn scan(&self, check: &mut TenantCheck, tenant: &Tenant, host: &Host) {
         let now = self.clock.now();
         check.scanned = Some((now, check.report.used));
-        let Some(open) = self.znodes().find_open_znodes(&tenant.name, MAX_CLUES).await.ok_or_debug("could not read a tenant's ACLs") else {
+        let Some(open) = self.znodes().find_open_znodes(tenant, MAX_CLUES).await.ok_or_debug("could not read a tenant's ACLs") else {
             return;
         };
         check.report.open_count = open.count;

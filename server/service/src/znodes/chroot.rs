@@ -3,6 +3,7 @@
 //! Each write can be repeated after an interruption.
 
 mod access;
+mod open;
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
@@ -27,19 +28,11 @@ use super::{
 
 const ANY_VERSION: i32 = -1;
 const DELETES_PER_BATCH: usize = 500;
-/// The search for open znodes ends after this many.
-const MAX_SCANNED_ZNODES: usize = 100_000;
 
 /// A shared ensemble's tree, through a session of its super-user.
 pub(crate) struct SharedTree {
     name: EnsembleName,
     session: Session,
-}
-
-/// The znodes of a tenant that everyone may write.
-pub(crate) struct OpenZnodes {
-    pub count: u64,
-    pub first: Vec<ZnodePath>,
 }
 
 impl ZnodeService {
@@ -64,22 +57,6 @@ impl ZnodeService {
         };
         let quota = self.retry_if_lost(name, read).await?;
         Ok(quota.and_then(|quota| Some(TenantQuota { znodes: quota.znodes?, bytes: quota.bytes? })))
-    }
-
-    pub(crate) async fn find_open_znodes(&self, name: &EnsembleName, max_listed: usize) -> Result<OpenZnodes, ZnodeAccessError> {
-        let session = self.tenant_session(name).await?;
-        let mut walk = Walk::new(&ZnodePath::root());
-        let mut open = OpenZnodes { count: 0, first: Vec::new() };
-        for _ in 0..MAX_SCANNED_ZNODES / MAX_CONCURRENT_READS {
-            let Some(znodes) = read_acls(&session, &mut walk).await? else { break };
-            for znode in znodes.into_iter().filter(|znode| is_open_to_writes(&znode.acl)) {
-                open.count += 1;
-                if open.first.len() < max_listed {
-                    open.first.push(znode.path);
-                }
-            }
-        }
-        Ok(open)
     }
 
     async fn tenant_session(&self, name: &EnsembleName) -> Result<Session, ZnodeAccessError> {

@@ -8,9 +8,9 @@ use menagerie_model::{
     },
 };
 use serde_json::json;
-use zookeeper_client::{Acls, CreateMode};
+use zookeeper_client::{Acl, Acls, AuthId, CreateMode, Error, Permission};
 
-use super::{Fixture, put, read};
+use super::{Fixture, chroot, put, read};
 use crate::support::{
     operations::{admin, wait_until},
     shell::Shell,
@@ -69,7 +69,8 @@ async fn team_gets_its_own_path_under_its_policy_and_nothing_of_its_neighbour() 
 
     let client = fixture.connect(&cart).await;
     put(&client, "/items", "precious").await;
-    client.create("/open", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    let like_kafka = [Acl::new(Permission::ALL, AuthId::authed()), Acl::new(Permission::READ, AuthId::anyone())];
+    client.create("/open", b"", &CreateMode::Persistent.with_acls(Acls::new(&like_kafka))).await.unwrap();
     let overview = format!("/ensembles/{cart}");
     wait_until("the open znode is found", 90, async || team.get(&overview).await.1["findings"].to_string().contains("open_znodes")).await;
     wait_until("the use is known", 60, async || fixture.get(&cart).await["used"] == json!({"znodes": 3, "bytes": 8})).await;
@@ -115,6 +116,27 @@ async fn team_gets_its_own_path_under_its_policy_and_nothing_of_its_neighbour() 
         .await;
     assert_eq!(read(&client, "/items").await, "edited");
     assert_eq!(read(&neighbour, "/neighbours-secret").await, "theirs");
+
+    client.create("/open/to-all", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    let outsider = fixture.connect_outside(&kafka).await;
+    let root = chroot(&fixture.credentials(&cart).await.unwrap()).to_owned();
+    let paths = ["/open", "/open/to-all"].map(|path| format!("{root}{path}"));
+    let (_, _, _watch) = outsider.get_and_watch_data(&paths[0]).await.unwrap();
+    let close = format!("{overview}/tenant/close");
+    let api = api_client(server, "editor", &scope).await;
+    let shell = Shell::new(&server.url, &api.secret);
+    let plan = async || api.post(&format!("{close}?dryRun=true"), &json!({})).await.1;
+    wait_until("the plan names the outsider", 30, async || plan().await["affected"]["names"][0].is_string()).await;
+    assert!(editor.get_text(&format!("{overview}/tenant?change=close")).await.contains("/open/to-all"));
+    let (code, output) = shell.run(&["tenants", "close", &name, "--reason", "a test"]).await;
+    assert_eq!(code, 0, "{output}");
+    for path in &paths {
+        assert_eq!(outsider.get_data(path).await, Err(Error::NoAuth), "{path}");
+    }
+    client.set_data("/open/to-all", b"still ours", None).await.unwrap();
+    assert_eq!(plan().await["znodes"], 0);
+    assert_eq!(shell.run(&["znodes", "undo", &name, output.split_whitespace().next_back().unwrap()]).await.0, 0);
+    assert_eq!(read(&outsider, &paths[1]).await, "still ours");
 }
 
 #[tokio::test(flavor = "multi_thread")]

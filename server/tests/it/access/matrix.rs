@@ -459,6 +459,7 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ("getTenant", OnEnsemble(Verb::View), Independent, ""),
     ("resizeTenant", OnEnsemble(Verb::Scale), PolicyOnPods, "{}"),
     ("deleteTenant", OnEnsemble(Verb::Delete), PolicyOnPods, "{}"),
+    ("closeTenantZnodes", OnEnsemble(Verb::ZnodeWrite), PolicyOnPods, "{}"),
     ("getSharing", OnEnsemble(Verb::Admin), Independent, ""),
     ("saveSharing", OnEnsemble(Verb::Admin), Independent, r#"{"teams":[]}"#),
     ("listRestores", OnEnsemble(Verb::View), Independent, ""),

@@ -118,7 +118,7 @@ fn kind(key: &str) -> &'static str {
         "tenant_refused" => text!("Tenant refused", "租户被拒绝"),
         "tenant_change_fails" => text!("Change of a tenant fails", "租户变更失败"),
         "tenants_not_isolated" => text!("Tenants not isolated", "租户未隔离"),
-        "open_znodes" => text!("Znodes that everyone may change", "任何人都可修改的 znode"),
+        "open_znodes" => text!("Znodes that others can reach", "他人可以访问的 znode"),
         "tls_only" => text!("TLS-only client port", "客户端端口仅支持 TLS"),
         "members_elsewhere" => text!("Members outside the namespace", "成员在命名空间之外"),
         "server_lists_differ" => text!("Different server lists", "服务器列表不一致"),

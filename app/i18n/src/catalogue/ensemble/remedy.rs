@@ -19,6 +19,7 @@ pub fn label(remedy: &Remedy) -> String {
         Remedy::Clients => message!("Show connections", "查看连接"),
         Remedy::Znode(_) => message!("Open the znode", "打开该 znode"),
         Remedy::CleanUp(_) => message!("Clean up its children", "清理其子节点"),
+        Remedy::CloseZnodes => message!("Close the znodes", "关闭这些 znode 的开放权限"),
         Remedy::Backups => message!("Back up the data", "备份数据"),
         Remedy::Addresses => message!("Open the addresses", "打开地址设置"),
         Remedy::Credentials => message!("Add a credential", "添加凭据"),

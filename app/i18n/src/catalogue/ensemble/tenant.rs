@@ -67,8 +67,8 @@ pub(super) fn fact(problem: TenantProblem) -> String {
         ),
         TenantProblem::OpenZnodes { count } => {
             message!(
-                "Every client of the shared ensemble may change {}.",
-                "共享集群的任何客户端都可以修改其中的 {}。",
+                "Other clients of the shared ensemble may read or change {}.",
+                "共享集群的其他客户端可以读取或修改其中的 {}。",
                 count::znodes(count)
             )
         }
@@ -96,8 +96,8 @@ pub(super) const fn advice(problem: TenantProblem) -> &'static str {
             "请规划强制执行配额、要求 SASL 并关闭根节点的变更。`menagerie tenants refill` 也会执行该变更。"
         ),
         TenantProblem::OpenZnodes { .. } => text!(
-            "znodes don't inherit ACLs: give these the ACL auth::cdrwa, and have the clients create theirs with it.",
-            "znode 不会继承 ACL：请把这些 znode 的 ACL 改为 auth::cdrwa，并让客户端在创建时使用它。"
+            "znodes don't inherit ACLs: close these, and have the clients create theirs with the ACL auth::cdrwa.",
+            "znode 不会继承 ACL：请关闭这些 znode 的开放权限，并让客户端在创建时使用 ACL auth::cdrwa。"
         ),
     }
 }

@@ -12,6 +12,7 @@ use menagerie_model::{
         explanation::{Clue, ClueSource},
         finding::Finding,
     },
+    znodes::ZnodePath,
 };
 use menagerie_planner::{context::PlanContext, remedy, replace::MemberResources};
 
@@ -89,6 +90,7 @@ impl ActionService {
             Remedy::Clients => may(Verb::ZnodeRead),
             Remedy::Znode(path) => rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path)),
             Remedy::CleanUp(path) => path.depth() > 0 && rights.is_none_or(|rights| rights.may_at(Verb::ZnodeDelete, name, path)),
+            Remedy::CloseZnodes => rights.is_none_or(|rights| rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root())),
             Remedy::Backups => rights.is_some_and(|rights| self.backups().backup_summary(rights, name).is_some()),
             Remedy::Credentials => may(Verb::Admin),
             Remedy::Command(Purpose::ExpandVolume, _) => {

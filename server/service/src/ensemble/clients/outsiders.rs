@@ -4,10 +4,18 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use menagerie_model::{EnsembleName, ensemble::security::Security};
-use menagerie_view::ensemble::{client::ClientSession, client_load::LoadQuery};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName,
+    ensemble::{client::parse_session_id, security::Security},
+    tenants::Tenant,
+};
+use menagerie_view::ensemble::{
+    client::{ClientSession, Connected, ConnectedClient},
+    client_load::LoadQuery,
+};
 
-use super::{EnsembleService, workloads};
+use super::{EnsembleService, MAX_AGE, watches::MemberWatches, workloads};
 
 impl EnsembleService {
     /// Lists the workloads and addresses that aren't signed in as one of these users. `None` if a member doesn't list its sessions.
@@ -19,6 +27,28 @@ impl EnsembleService {
         let (workloads, _) = workloads::group(clients.sessions, &LoadQuery::default());
         let names: BTreeSet<String> = workloads.iter().map(|workload| workload.key()).collect();
         (!names.is_empty() || clients.unreachable.is_empty()).then(|| names.into_iter().collect())
+    }
+
+    /// Lists the clients that have ephemeral znodes or watches in a tenant's chroot, and aren't signed in as that tenant.
+    pub(crate) async fn list_outsiders(&self, cx: &RequestContext, tenant: &Tenant) -> Result<Connected> {
+        let readable = self.readable(cx, &tenant.name)?;
+        let (mut clients, listed) =
+            tokio::join!(Box::pin(self.connected_clients(&readable, MAX_AGE)), self.read_watches(&readable.host, MAX_AGE));
+        let count_watches = |session: &ClientSession| match listed.get(&session.member)? {
+            MemberWatches::Listed(paths) => readable.count(paths.get(parse_session_id(&session.session)?)),
+            MemberWatches::Crowded(_) | MemberWatches::Unlisted => None,
+        };
+        let is_known = clients.sessions.iter().all(|session| session.ephemerals.is_some() && count_watches(session).is_some());
+        clients.sessions.retain(|session| !session.znodes.is_empty() || count_watches(session).is_some_and(|count| count > 0));
+        self.describe_sessions(&readable.host, &mut clients.sessions).await;
+        clients.sessions.retain(|session| !session.is_own && users_of(session).all(|user| user != tenant.user));
+        let (workloads, more) = workloads::group(clients.sessions, &LoadQuery::default());
+        let outsiders = workloads.iter().map(|workload| ConnectedClient {
+            name: workload.key(),
+            sessions: workload.figures.sessions,
+            ephemerals: workload.figures.ephemerals,
+        });
+        Ok(Connected { clients: outsiders.collect(), is_complete: is_known && clients.unreachable.is_empty() && more == 0 })
     }
 }
 
