@@ -4,6 +4,7 @@ mod apply;
 mod backup;
 mod database;
 mod database_0060;
+mod database_0072;
 mod exact_backup;
 mod rest_document;
 mod rolling_upgrade;

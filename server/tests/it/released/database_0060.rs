@@ -26,7 +26,7 @@ use crate::support::{
 };
 
 #[derive(Deserialize)]
-struct Recording {
+pub struct Recording {
     at: Timestamp,
     token: String,
     /// Responses, keyed by REST path.
@@ -44,33 +44,42 @@ async fn extend_lifetimes(database: &TestDatabase, recorded_at: Timestamp) {
     database.pool.execute(sqlx::AssertSqlSafe(updates)).await.unwrap();
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn released_database_and_store_give_recorded_responses() {
-    let file = File::open(repository("end2end/released/answers-b3e042b4.json.gz")).unwrap();
-    let recording: Recording = serde_json::from_reader(GzDecoder::new(file)).unwrap();
+/// Restores a released database, and checks that the migrations keep all its rows and its audit.
+pub async fn restore_and_migrate(dump: &str, recording: &Recording) -> TestDatabase {
     let database = TestDatabase::without_schema().await;
-    restore_dump(&database, "database-0060.sql.gz");
+    restore_dump(&database, dump);
     let before = row_counts(&database).await;
     database.store.migrate().await.unwrap();
     let after = row_counts(&database).await;
     assert!(before.iter().all(|(table, rows)| after.get(table) == Some(rows)), "{before:?} became {after:?}");
     assert_eq!(verify_audit(&database.store).await.code, 0);
     extend_lifetimes(&database, recording.at).await;
+    database
+}
+
+pub async fn assert_recorded_responses(server: &TestServer, recording: &Recording, ignored: &[&str]) {
+    let admin = ApiClient::new(&server.url, &recording.token);
+    let mut mismatches = Vec::new();
+    for (path, released) in &recording.answers {
+        let found = differences(released, &admin.get(path).await.1, ignored);
+        mismatches.extend(found.into_iter().map(|difference| format!("{path}: {difference}")));
+    }
+    assert!(mismatches.is_empty(), "{mismatches:#?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn released_database_and_store_give_recorded_responses() {
+    let file = File::open(repository("end2end/released/answers-b3e042b4.json.gz")).unwrap();
+    let recording: Recording = serde_json::from_reader(GzDecoder::new(file)).unwrap();
+    let database = restore_and_migrate("database-0060.sql.gz", &recording).await;
 
     let mut config = config(&database.url(), vec![offline_cluster()]);
     let files = repository(exact_backup::FOLDER);
     let exact = ExactBackupConfig { key_file: Some(files.join("key")), ..ExactBackupConfig::default() };
     config.backup = BackupConfig { folder: Some(files.join("encrypted")), ensembles: Vec::new(), exact, ..BackupConfig::default() };
     let server = TestServer::start(config).await;
-    let admin = ApiClient::new(&server.url, &recording.token);
     // Logs aren't shipped here, because the ensemble doesn't exist.
-    let ignored = [VOLATILE, AGE_DEPENDENT, &["open"]].concat();
-    let mut mismatches = Vec::new();
-    for (path, released) in &recording.answers {
-        let found = differences(released, &admin.get(path).await.1, &ignored);
-        mismatches.extend(found.into_iter().map(|difference| format!("{path}: {difference}")));
-    }
-    assert!(mismatches.is_empty(), "{mismatches:#?}");
+    assert_recorded_responses(&server, &recording, &[VOLATILE, AGE_DEPENDENT, &["open"]].concat()).await;
     let store = &server.app.services.store;
     let rehearsals = store.rehearsals(&uid(&database).await.into()).await.unwrap();
     assert!(rehearsals[0].rehearsal.proof.is_some());

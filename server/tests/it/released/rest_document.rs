@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::support::environment::repository;
 
-const RELEASED: [&str; 3] = ["openapi-released.json", "openapi-8ac5f9c.json", "openapi-b3e042b4.json"];
+const RELEASED: [&str; 4] = ["openapi-released.json", "openapi-8ac5f9c.json", "openapi-b3e042b4.json", "openapi-c78db390.json"];
 
 /// OpenAPI keywords that are only documentation.
 const DOC_KEYWORDS: [&str; 6] = ["description", "summary", "example", "examples", "title", "tags"];
