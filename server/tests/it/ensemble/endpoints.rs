@@ -11,7 +11,7 @@ use crate::support::{
 };
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 83] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
@@ -28,7 +28,6 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 83] = [
     ("POST", "/ensembles/nothing/nothing/nothing/package"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/import"),
-    ("GET", "/ensembles/nothing/nothing/nothing/znodes/export"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/carry"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/undo/nothing"),
     ("POST", "/ensembles/nothing/nothing/nothing/znodes/bookmark"),
@@ -97,6 +96,9 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 83] = [
     ("POST", "/access/tokens/nothing/revoke"),
 ];
 
+/// Links that lead on to a download. Like pages, they send anonymous users to the sign-in page.
+const LINKS: [&str; 1] = ["/ensembles/nothing/nothing/nothing/znodes/export"];
+
 /// Paths that don't require sign-in.
 const PUBLIC_PATHS: [&str; 10] = [
     "/login",
@@ -156,7 +158,8 @@ fn endpoint_lists_cover_every_route() {
         .filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next())
         .map(fill_parameters)
         .collect();
-    let mut covered: Vec<String> = PROTECTED_ENDPOINTS.iter().map(|(_, path)| *path).chain(PUBLIC_PATHS).map(str::to_owned).collect();
+    let mut covered: Vec<String> =
+        PROTECTED_ENDPOINTS.iter().map(|(_, path)| *path).chain(LINKS).chain(PUBLIC_PATHS).map(str::to_owned).collect();
     routes.sort();
     covered.sort();
     assert_eq!(covered, routes, "decide who may use the new route, and add it to a list above");
@@ -167,7 +170,7 @@ fn endpoint_lists_cover_every_route() {
 #[tokio::test(flavor = "multi_thread")]
 async fn anonymous_requests_require_sign_in() {
     let (server, _database) = start_server().await;
-    for path in pages().iter().filter(|path| !PUBLIC_PATHS.contains(&path.as_str())) {
+    for path in pages().iter().map(String::as_str).filter(|path| !PUBLIC_PATHS.contains(path)).chain(LINKS) {
         let response = send(&server, "GET", path).await;
         assert_eq!(response.status(), 303, "{path}");
         assert!(TestServer::location(&response).starts_with("/login"), "{path}");

@@ -52,7 +52,7 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
         })
         .map(|row| row.0)
         .collect();
-    expected.retain(|id| !["listClients", "getClientLoad", "undoZnodeChange"].contains(id));
+    expected.retain(|id| !["listClients", "getClientLoad", "undoZnodeChange", "closeTenantZnodes"].contains(id));
     assert_eq!(ZNODE_OPERATIONS.iter().map(|row| row.0).collect::<BTreeSet<_>>(), expected, "add the new operation above");
 
     let (server, _database) = signed_in_to(shared_namespace().await).await;
