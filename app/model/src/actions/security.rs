@@ -56,7 +56,8 @@ impl SecurityChange {
         }
         target.requires_sasl = self.requires_sasl.unwrap_or(current.requires_sasl);
         self.change_users(current, &mut target)?;
-        // Logins that an earlier release has added don't suffice, so that a rotation locks nobody out.
+        // An ensemble can have tenants' logins without being isolated. Only requiring SASL or adding such a login isolates it, because
+        // an unrelated change, such as a rotation, must not lock out the clients that don't use SASL.
         let begins_sharing =
             self.requires_sasl == Some(true) || self.add_users.iter().any(|user| is_tenant_user(user) && !current.users.contains_key(user));
         target.is_shared = target.has_tenant_logins() && (current.is_shared || begins_sharing);
@@ -119,7 +120,7 @@ fn passwords_of<'a>(security: &'a mut Security, user: &str) -> Result<&'a mut Ov
 pub enum SecurityStep {
     /// Create the passwords and certificates that `to` needs, and write it to the template, which must have `from`.
     BeginRound { number: u8, of: u8, from: Box<Security>, to: Box<Security> },
-    /// Close the root and the quotas of a shared ensemble to new children.
+    /// Set the ACLs of `/` and `/zookeeper/quota` in a shared ensemble, so that tenants can't create children there.
     CloseRoot,
     /// Delete the passwords and certificates that only these configurations use.
     CleanUp { earlier: Vec<Security> },
@@ -159,7 +160,7 @@ pub enum SecurityFact {
     TenantSecretOutdated {
         tenant: String,
     },
-    /// A shared ensemble must go on requiring SASL and enforcing quotas.
+    /// The change would stop a shared ensemble from requiring SASL or from enforcing quotas.
     TenantsNeedIsolation,
     /// Connected clients can't have moved to something that the ensemble doesn't offer yet.
     ClientsCannotHaveMoved,
