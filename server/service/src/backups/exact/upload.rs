@@ -3,8 +3,9 @@
 //! The files arrive in any order, so they wait in a temporary folder. Only snapshots and logs are kept, by their names without folders.
 
 use std::{
-    fs::File,
+    fs::{File, Permissions},
     io::{self, BufRead, BufReader, Read},
+    os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
     sync::Arc,
     time::Duration,
@@ -122,7 +123,8 @@ struct Spool {
 
 impl Spool {
     fn new(max_mib: u32) -> io::Result<Self> {
-        let folder = tempfile::Builder::new().prefix("menagerie-upload-").tempdir()?;
+        // The files aren't encrypted yet, and the machine's other users share the temporary folder.
+        let folder = tempfile::Builder::new().prefix("menagerie-upload-").permissions(Permissions::from_mode(0o700)).tempdir()?;
         Ok(Self { folder, max_mib, bytes: 0, files: 0, snapshots_from: None, logs_from: None })
     }
 
@@ -316,6 +318,11 @@ mod tests {
             builder.append_data(&mut header, path, io::repeat(7).take(*bytes as u64)).unwrap();
         }
         builder.into_inner().unwrap()
+    }
+
+    #[test]
+    fn spool_is_closed_to_other_users() {
+        assert_eq!(Spool::new(1).unwrap().folder.path().metadata().unwrap().permissions().mode() & 0o777, 0o700);
     }
 
     fn unpack(archive: Vec<u8>) -> Result<Vec<String>, UploadFault> {
