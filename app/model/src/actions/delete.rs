@@ -29,4 +29,7 @@ pub struct LastRun {
     pub heap_mb: Option<String>,
     /// Also `None` if `jute.maxbuffer` wasn't set.
     pub max_buffer: Option<String>,
+    /// The JVM option for the encoding in which the members decoded passwords. Also `None` if that was the image's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub encoding_option: Option<String>,
 }

@@ -3,9 +3,12 @@
 //! `formed` is added once the ensemble serves. From then on, a member with an empty volume joins the others instead of bootstrapping a new
 //! ensemble.
 
+use std::collections::BTreeMap;
+
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use menagerie_model::actions::{
     create::CreateSpec,
+    pod_template::jvm_options::UTF8_OPTION,
     settings::{SettingChange, SettingValues, zoo_cfg},
 };
 use serde_json::{Value, json};
@@ -14,6 +17,8 @@ use crate::security::template;
 
 /// The key that marks the ensemble as having served.
 pub(super) const FORMED_KEY: &str = "formed";
+/// The key that marks the ensemble as having begun with the data of a deleted one.
+const KEPT_VOLUMES_KEY: &str = "kept-volumes";
 pub(crate) const SCRIPT_KEY: &str = "start.sh";
 pub(crate) const TRIAL_KEY_PREFIX: &str = "trial-";
 pub(crate) const JSON_LOG_KEY: &str = "logback-json.xml";
@@ -109,10 +114,18 @@ pub(super) fn for_spec(spec: &CreateSpec) -> Value {
     let mut body = body(spec.reuses_volumes);
     let set = |text: String, change: &SettingChange| zoo_cfg::set(&text, change.key, change.after.as_deref());
     body["data"]["zoo.cfg"] = json!(spec.settings.iter().fold(initial_zoo_cfg(spec.reuses_volumes), set));
+    if spec.reuses_volumes {
+        body["data"][KEPT_VOLUMES_KEY] = json!("yes");
+    }
     if !spec.security.is_default() {
         template::add_classes(&mut body);
     }
     body
+}
+
+/// Returns whether the start script in this ConfigMap makes UTF-8 the encoding of a JVM that has no option for it.
+pub(crate) fn defaults_to_utf8(data: &BTreeMap<String, String>) -> bool {
+    !data.contains_key(KEPT_VOLUMES_KEY) && data.get(SCRIPT_KEY).is_some_and(|script| script.contains(UTF8_OPTION))
 }
 
 /// Returns the settings that a new ensemble has unless it is given others.
@@ -214,6 +227,21 @@ mod tests {
         let overridden = START_SCRIPT.replace("  -cp ", "  -Djute.maxbuffer=9000000 -cp ");
         for script in [&overridden, "set -e\nexec zkServer.sh start-foreground\n", "set -e\nexec java -Djute.maxbuffer=9000000 Main\n"] {
             assert_eq!((passes_max_buffer(script), add_max_buffer(script)), (false, None), "{script}");
+        }
+    }
+
+    #[test]
+    fn script_leaves_the_encoding_of_kept_volumes_alone() {
+        let (functions, _) = START_SCRIPT.split_once("mkdir -p").unwrap();
+        for (keys, flags) in [(&[SCRIPT_KEY][..], UTF8_OPTION), (&[SCRIPT_KEY, KEPT_VOLUMES_KEY], "")] {
+            let folder = tempfile::tempdir().unwrap();
+            keys.iter().for_each(|key| std::fs::write(folder.path().join(key), "").unwrap());
+            let functions = functions.replace("/config/", &format!("{}/", folder.path().display()));
+            let script = format!("HOSTNAME=zk-0 SET_NAME=zk NAMESPACE=test JAVA_TOOL_OPTIONS=\n{functions}\necho ${{jvm_flags[*]}}");
+            let output = std::process::Command::new("bash").args(["-c", &script]).output().unwrap();
+            assert_eq!(String::from_utf8(output.stdout).unwrap(), format!("{flags}\n"));
+            let data = keys.iter().map(|key| ((*key).to_owned(), START_SCRIPT.to_owned())).collect();
+            assert_eq!(defaults_to_utf8(&data), !flags.is_empty());
         }
     }
 

@@ -60,7 +60,8 @@ remembered_list() {
 # An adopted ensemble has a script that sets these, and that exits if the volume isn't the expected one.
 adoption='' extra_settings='' jvm_flags=()
 # ZooKeeper decodes passwords in the JVM's encoding, which is ASCII in an image without a locale. An adopted ensemble keeps its own flags.
-if [[ ${JAVA_TOOL_OPTIONS:-} != *-Dfile.encoding=* ]]; then jvm_flags=(-Dfile.encoding=UTF-8); fi
+# The digests on kept volumes may depend on the image's encoding, so only a JVM option changes it there.
+if [[ ! -f /config/kept-volumes && ${JAVA_TOOL_OPTIONS:-} != *-Dfile.encoding=* ]]; then jvm_flags=(-Dfile.encoding=UTF-8); fi
 if [[ -f /config/adopted.sh ]]; then . /config/adopted.sh; fi
 
 mkdir -p "$conf"

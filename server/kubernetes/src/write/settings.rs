@@ -10,7 +10,7 @@ use kube::{
 };
 use menagerie_model::{
     Timestamp, Uid,
-    actions::settings::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, zoo_cfg},
+    actions::settings::{SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource, start_config_map, zoo_cfg},
     ensemble::driver::DriverKind,
 };
 use serde_json::{Map, Value, json};
@@ -18,7 +18,7 @@ use serde_json::{Map, Value, json};
 use super::{WriteError, patch_params, with_timeout};
 use crate::{
     Cluster,
-    bundle::config_map::{SCRIPT_KEY, TRIAL_KEY_PREFIX, add_max_buffer, add_trials, passes_max_buffer, trial_key},
+    bundle::config_map::{SCRIPT_KEY, TRIAL_KEY_PREFIX, add_max_buffer, add_trials, defaults_to_utf8, passes_max_buffer, trial_key},
     flags,
     json_patch::nest,
     mark,
@@ -120,6 +120,12 @@ impl Cluster {
     pub async fn is_fips_mode_off(&self, namespace: &str, object: &SettingsObject) -> Result<bool, WriteError> {
         let map = self.config_map(namespace, &object.config_map).await?;
         Ok(map.and_then(|map| map.data?.remove(ZOO_CFG)).is_some_and(|text| turns_fips_mode_off(&text)))
+    }
+
+    /// Checks whether the start script of one of Menagerie's own ensembles makes UTF-8 the default encoding.
+    pub async fn defaults_to_utf8(&self, namespace: &str, stateful_set: &str) -> Result<bool, WriteError> {
+        let map = self.config_map(namespace, &start_config_map(stateful_set)).await?;
+        Ok(map.and_then(|map| map.data).is_some_and(|data| defaults_to_utf8(&data)))
     }
 
     /// Applies the changes if the resource version still matches. An older start script learns `jute.maxbuffer` in the same write.

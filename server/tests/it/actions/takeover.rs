@@ -59,5 +59,6 @@ async fn takeover_starts_as_the_deleted_ensemble_ran_and_refuses_an_older_releas
     assert!(blockers.any(|guard| guard.to_string().contains("From 3.9.4 to 3.7.2")), "{older}");
     let newer = plan("3.9.7").await.to_string();
     assert!(newer.contains("jute.maxbuffer=4194304"), "{newer}");
+    assert!(newer.contains("name: JAVA_TOOL_OPTIONS") && newer.contains("value: -Dfile.encoding=UTF-8"), "{newer}");
     env.remove().await;
 }

@@ -234,8 +234,8 @@ pub fn guard(fact: &CreateFact) -> String {
 pub fn guard_note(fact: &CreateFact) -> Option<String> {
     Some(match fact {
         CreateFact::VolumesTakenOver { known: true, .. } => message!(
-            "Sessions and ephemeral znodes of the old ensemble expire; all other data is restored. Of its settings, only jute.maxbuffer is, if Menagerie deleted it.",
-            "旧集群的会话和临时 znode 会过期；其余数据都会恢复。其配置中只有 jute.maxbuffer 会恢复，前提是旧集群由 Menagerie 删除。"
+            "Sessions and ephemeral znodes of the old ensemble expire; all other data is restored. Of its settings, only jute.maxbuffer and the encoding of passwords are, if Menagerie deleted it.",
+            "旧集群的会话和临时 znode 会过期；其余数据都会恢复。其配置中只有 jute.maxbuffer 和密码的编码会恢复，前提是旧集群由 Menagerie 删除。"
         ),
         CreateFact::VolumesTakenOver { known: false, .. } => message!(
             "Its servers would not find the data. Restore the ensemble the way it was created.",

@@ -4,6 +4,8 @@
 
 use super::PodFieldError;
 
+pub const UTF8_OPTION: &str = "-Dfile.encoding=UTF-8";
+
 const MAX_OPTIONS: usize = 40;
 const MAX_OPTION_LEN: usize = 100;
 const SIZES: [&str; 3] = ["-Xms", "-Xmn", "-Xss"];
@@ -25,6 +27,11 @@ pub fn check(input: &str) -> Result<String, PodFieldError> {
     // The JVM refuses an option that comes before the one that unlocks it.
     options.sort_by_key(|option| !option.starts_with("-XX:+Unlock"));
     Ok(options.join("\n"))
+}
+
+/// Returns the option that sets the JVM's encoding. Of several, the JVM takes the last.
+pub fn find_encoding(options: &str) -> Option<&str> {
+    options.split_whitespace().rfind(|option| option.starts_with("-Dfile.encoding="))
 }
 
 pub fn is_tuning(option: &str) -> bool {
