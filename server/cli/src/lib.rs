@@ -13,6 +13,7 @@ mod clusters;
 mod declared;
 mod exit;
 mod fleet;
+mod losses;
 mod moves;
 mod opensaola;
 mod progress;

@@ -178,6 +178,9 @@ pub enum ZnodeCommand {
         ensemble: String,
         /// A JSON lines file, a backup, a folder, ZooKeeper's data folder or a snapshot, or - for standard input.
         from: PathBuf,
+        /// Confirm what an import of ZooKeeper's own files would lose. --dry-run shows that.
+        #[arg(long)]
+        accept_losses: bool,
         #[command(flatten)]
         options: ImportArgs,
     },

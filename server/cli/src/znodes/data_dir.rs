@@ -3,27 +3,49 @@
 use std::{collections::BTreeMap, path::Path};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_datadir::{DataDir, Lifetime, LoadError, Loaded, StoredAcl, Znode, is_snapshot, load_snapshot};
+use menagerie_datadir::{DataDir, Lifetime, LoadError, Loaded, StoredAcl, Warning, Znode, is_snapshot, load_snapshot};
 use menagerie_model::{
     Timestamp,
     znodes::{Acl, ZnodePath, change::MAX_DATA_BYTES},
 };
 use menagerie_wire::ZnodeRecord;
 
-use crate::Failure;
+use crate::{Failure, losses};
 
 /// The tree is held in memory, as on the server that wrote it.
 const MAX_TREE_BYTES: u64 = 4 << 30;
 
-/// Returns the znodes with parents first, or `None` if `from` is something else. Tells `note` which state they have, and what is lost.
-pub fn read(from: &Path, mut note: impl FnMut(&str)) -> Result<Option<impl ExactSizeIterator<Item = ZnodeRecord> + 'static>, Failure> {
+/// Returns the znodes with parents first, or `None` if `from` is something else. Tells `note` which state they have.
+///
+/// Fails if the import would lose something, unless the user `accepts_losses`.
+pub fn read(
+    from: &Path,
+    accepts_losses: bool,
+    mut note: impl FnMut(&str),
+) -> Result<Option<impl ExactSizeIterator<Item = ZnodeRecord> + 'static>, Failure> {
     let Some(loaded) = load(from).map_err(|error| to_failure(from, &error))? else { return Ok(None) };
-    describe(&loaded, from.is_dir()).iter().for_each(|line| note(line));
+    let mut losses = Vec::new();
+    if from.is_dir() {
+        describe(&loaded).iter().for_each(|line| note(line));
+        losses.extend(losses_in_logs(&loaded));
+    } else {
+        let advice = "For one moment and the later writes, name the folder with the snapshots and the transaction logs";
+        losses.push(format!("{} alone has znodes from different moments up to zxid {}. {advice}", from.display(), loaded.zxid));
+    }
     let mut znodes = loaded.tree.into_znodes();
-    losses(&znodes).iter().for_each(|loss| note(&format!("warning: {loss}")));
-    znodes.retain(|path, znode| !ZnodePath::is_reserved(path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)));
+    losses.extend(losses_in_tree(&znodes));
+    let ephemerals = znodes.values().filter(|znode| is_ephemeral(znode)).count();
+    if ephemerals > 0 {
+        note(&format!("warning: ephemeral znodes that are skipped: {ephemerals}"));
+    }
+    znodes.retain(|path, znode| !ZnodePath::is_reserved(path) && !is_ephemeral(znode));
     znodes.iter().try_for_each(|(path, znode)| check(path, znode))?;
+    losses::confirm(&losses, accepts_losses)?.iter().for_each(|warning| note(warning));
     Ok(Some(znodes.into_iter().map(|(path, znode)| to_record(path, znode))))
+}
+
+const fn is_ephemeral(znode: &Znode) -> bool {
+    matches!(znode.stat.lifetime, Lifetime::Ephemeral(_))
 }
 
 fn load(from: &Path) -> Result<Option<Loaded>, LoadError> {
@@ -34,35 +56,34 @@ fn load(from: &Path) -> Result<Option<Loaded>, LoadError> {
     }
 }
 
-fn describe(loaded: &Loaded, has_logs: bool) -> Vec<String> {
-    let snapshot = loaded.snapshot.display();
-    let zxid = loaded.zxid;
-    if !has_logs {
-        let advice = "For one moment and the later writes, name the folder with the snapshots and the transaction logs";
-        return vec![format!("warning: {snapshot} alone has znodes from different moments up to zxid {zxid}. {advice}")];
-    }
+fn describe(loaded: &Loaded) -> Vec<String> {
     let time = loaded.time_ms.map(|ms| format!(" of {}", Timestamp::from_ms(ms).rfc3339())).unwrap_or_default();
-    let digest = match loaded.matches_digest {
-        Some(true) => "The tree has the digest that ZooKeeper logged",
-        Some(false) => "warning: the tree differs from the digest that ZooKeeper logged. Try the files of another member",
-        None => "The logs have no digest to compare the tree with",
-    };
-    let warnings = loaded.warnings.iter().map(|warning| format!("warning: {warning}"));
-    [format!("Read {snapshot} and the logs up to zxid {zxid}{time}"), digest.into()].into_iter().chain(warnings).collect()
+    let mut lines = vec![format!("Read {} and the logs up to zxid {}{time}", loaded.snapshot.display(), loaded.zxid)];
+    match loaded.matches_digest {
+        Some(true) => lines.push("The tree has the digest that ZooKeeper logged".into()),
+        Some(false) => {}
+        None => lines.push("The logs have no digest to compare the tree with".into()),
+    }
+    let skipped = loaded.warnings.iter().filter(|warning| matches!(warning, Warning::SnapshotSkipped(_)));
+    lines.extend(skipped.map(|warning| format!("warning: {warning}")));
+    lines
 }
 
-/// Counts what the client API can't carry over.
-fn losses(znodes: &BTreeMap<String, Znode>) -> Vec<String> {
-    let count = |has: fn(Lifetime) -> bool| znodes.values().filter(|znode| has(znode.stat.lifetime)).count();
+/// Lists the signs that the logs lack writes.
+fn losses_in_logs(loaded: &Loaded) -> Vec<String> {
+    let unfinished = loaded.warnings.iter().filter(|warning| matches!(warning, Warning::LogUnfinished { .. }));
+    let mut losses: Vec<String> = unfinished.map(Warning::to_string).collect();
+    if loaded.matches_digest == Some(false) {
+        losses.push("the tree differs from the digest that ZooKeeper logged. Try the files of another member".into());
+    }
+    losses
+}
+
+/// Counts what an import doesn't carry over.
+fn losses_in_tree(znodes: &BTreeMap<String, Znode>) -> Vec<String> {
+    let expiring = znodes.values().filter(|znode| matches!(znode.stat.lifetime, Lifetime::Container | Lifetime::Ttl { .. })).count();
     let quotas = znodes.keys().filter(|path| ZnodePath::is_reserved(path) && path.ends_with("/zookeeper_limits")).count();
-    let counts = [
-        ("ephemeral znodes that are skipped", count(|lifetime| matches!(lifetime, Lifetime::Ephemeral(_)))),
-        (
-            "container and TTL znodes that become persistent",
-            count(|lifetime| matches!(lifetime, Lifetime::Container | Lifetime::Ttl { .. })),
-        ),
-        ("quotas that are skipped", quotas),
-    ];
+    let counts = [("container and TTL znodes that become persistent", expiring), ("quotas that are skipped", quotas)];
     let mut losses: Vec<String> =
         counts.into_iter().filter(|(_, count)| *count > 0).map(|(subject, count)| format!("{subject}: {count}")).collect();
     let root_acl = znodes.get("/").and_then(|root| root.acl.clone()).unwrap_or_default();
@@ -127,24 +148,25 @@ mod tests {
     #[test]
     fn folder_tells_its_state_and_what_is_lost() {
         let mut notes = String::new();
-        assert!(read(&recording("version-2"), |note| notes.push_str(note)).unwrap().is_some());
+        assert!(read(&recording("version-2"), true, |note| notes.push_str(note)).unwrap().is_some());
         for expected in ["the logs up to zxid 0x", "has the digest", "ephemeral znodes that are skipped: 1", "become persistent: 2"] {
             assert!(notes.contains(expected), "{notes}");
         }
     }
 
     #[test]
-    fn snapshot_is_recognized_under_any_name_and_warns() {
+    fn snapshot_is_recognized_under_any_name_and_needs_a_confirmation() {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::copy(recording("version-2/snapshot.0"), &file).unwrap();
+        assert!(matches!(read(file.path(), false, |_| {}), Err(Failure::Blocked(_))));
         let mut notes = String::new();
-        let paths: Vec<String> = read(file.path(), |note| notes.push_str(note)).unwrap().unwrap().map(|znode| znode.path).collect();
+        let paths: Vec<String> = read(file.path(), true, |note| notes.push_str(note)).unwrap().unwrap().map(|znode| znode.path).collect();
         assert_eq!((paths, notes.contains("different moments")), (vec!["/".to_owned()], true), "{notes}");
     }
 
     #[test]
     fn znode_with_an_unknown_acl_is_refused() {
-        let Err(Failure::Usage(message)) = read(&recording("version-2/snapshot.35"), |_| {}) else { panic!("it was accepted") };
+        let Err(Failure::Usage(message)) = read(&recording("version-2/snapshot.35"), false, |_| {}) else { panic!("it was accepted") };
         assert!(message.contains("an ACL that the snapshot doesn't list"), "{message}");
     }
 }

@@ -119,9 +119,9 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             show_list(output, backups.items, table::backups)
         }
         ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
-        ZnodeCommand::Import { ensemble, from, options } => {
+        ZnodeCommand::Import { ensemble, from, accept_losses, options } => {
             let mut import = Import::new(client, ensemble, options)?;
-            let (znodes, total) = source::read(from, options.under.is_some())?;
+            let (znodes, total) = source::read(from, options.under.is_some(), *accept_losses || options.dry_run)?;
             import.expected = total;
             for znode in znodes {
                 let znode = znode.map_err(|failure| import.with_progress(failure))?;

@@ -20,9 +20,9 @@ type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 /// Returns the znodes, parents first, and their number if it is known. Warns about what is left out.
 ///
 /// A file or folder is read twice, so that a mistake near its end is found before anything is written. A pipe can't be.
-pub fn read(from: &Path, has_target_path: bool) -> Result<(Znodes, Option<u64>), Failure> {
+pub fn read(from: &Path, has_target_path: bool, accepts_losses: bool) -> Result<(Znodes, Option<u64>), Failure> {
     progress::set("Reading the znodes");
-    if let Some(znodes) = data_dir::read(from, progress::note)? {
+    if let Some(znodes) = data_dir::read(from, accepts_losses, progress::note)? {
         let total = znodes.len() as u64;
         return Ok((Box::new(znodes.map(Ok)), Some(total)));
     }

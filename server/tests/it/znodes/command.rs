@@ -67,15 +67,20 @@ async fn data_folder_of_a_server_is_imported_with_its_logs() {
     let shell = Shell::new(&server.url, &api_client(&server, "editor", "*").await.secret);
     server.wait_until("the ensemble is serving", async || shell.run(&["znodes", "get", &name, "/"]).await.0 == 0).await;
     let root = format!("/data-dir-{:08x}", rand::random::<u32>());
-    let import =
-        async |from: &Path| shell.run(&["znodes", "import", &name, from.to_str().unwrap(), "--under", &root, "--reason", "CHG-5"]).await;
+    let import = async |from: &Path, options: &[&str]| {
+        shell.run(&[&["znodes", "import", &name, from.to_str().unwrap(), "--under", &root, "--reason", "CHG-5"], options].concat()).await
+    };
     let recording = repository("server/datadir/fixtures/recorded/3.9.4");
 
     let without_logs = tempfile::tempdir().unwrap();
     fs::copy(recording.join("version-2/snapshot.0"), without_logs.path().join("snapshot.0")).unwrap();
-    let (code, output) = import(without_logs.path()).await;
+    let (code, output) = import(without_logs.path(), &[]).await;
     assert_eq!((code, output.contains("dataLogDir")), (2, true), "{output}");
-    let (code, output) = import(&recording).await;
+    let (code, output) = import(&recording, &[]).await;
+    assert_eq!((code, output.contains("become persistent: 2")), (3, true), "{output}");
+    assert_eq!(kazoo(&shared.addresses[0].to_string(), &root, &["result = zk.exists(root) is None"]).await, true);
+    assert_eq!(import(&recording, &["--dry-run"]).await.0, 0);
+    let (code, output) = import(&recording, &["--accept-losses"]).await;
     assert_eq!((code, output.contains("counters were reset")), (0, false), "{output}");
 
     let script = [
