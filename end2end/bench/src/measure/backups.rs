@@ -123,7 +123,7 @@ async fn measure_reader(arguments: &Arguments, file: &Path, znodes: usize, repor
     let folder = arguments.config.with_file_name("unpacked");
     drop(std::fs::remove_dir_all(&folder));
     let started = Instant::now();
-    run(Command::new(&arguments.panel).args(["backups", "unpack"]).arg(file).arg(&folder)).await?;
+    run(Command::new(&arguments.panel).args(["backups", "unpack", "--keep-epoch"]).arg(file).arg(&folder)).await?;
     let unpack_ms = elapsed_ms(started);
     let mut files = std::fs::read_dir(folder.join("version-2"))?.flatten();
     let snapshot = files.find(|entry| entry.file_name().to_string_lossy().starts_with("snapshot.")).ok_or("no snapshot was unpacked")?;

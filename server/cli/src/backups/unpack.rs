@@ -7,11 +7,11 @@ use std::{
 };
 
 use clap::Args;
-use menagerie_backup::{Error, Keys, Manifest, Open, Point, Until, read_manifest, read_surroundings};
+use menagerie_backup::{Error, Keys, Manifest, Open, Point, Summary, Until, read_manifest, read_surroundings};
 use menagerie_core::{clock::Clock, typed_time::TypedTime};
 use menagerie_model::{Timestamp, Zxid};
 
-use crate::{Failure, run::print, zone};
+use crate::{Failure, losses, run::print, zone};
 
 const FOLDER: &str = "version-2";
 
@@ -34,6 +34,12 @@ pub struct UnpackArgs {
     /// End all sessions in this new epoch, as a restore does. It must be above every epoch that the ensemble has had.
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=i64::from(i32::MAX)))]
     epoch: Option<u32>,
+    /// Keep the backup's epoch and sessions, to look at the data on a server that no client uses.
+    #[arg(long, conflicts_with = "epoch")]
+    keep_epoch: bool,
+    /// Confirm that the result may lack writes or ACLs. Without it, the command names them and writes nothing.
+    #[arg(long)]
+    accept_losses: bool,
 }
 
 fn parse_until(text: &str) -> Result<Until, Failure> {
@@ -76,6 +82,14 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     if args.epoch.is_some_and(|epoch| epoch <= summary.zxid.epoch()) {
         return Err(Failure::Usage(format!("--epoch must be above {}, the epoch of the backup", summary.zxid.epoch())));
     }
+    if args.epoch.is_none() && !args.keep_epoch {
+        return Err(Failure::Usage(format!(
+            "servers that go on in epoch {} would use zxids twice, and bring ended sessions back. Give --epoch, 100 above the highest \
+             acceptedEpoch on the ensemble's volumes. To only look at the data, give --keep-epoch",
+            summary.zxid.epoch()
+        )));
+    }
+    let warnings = losses::confirm(&list_losses(&point, &summary, shipped_at, gap), args.accept_losses)?;
     let closing = args.epoch.map(|epoch| survey.close_sessions(epoch, Clock.now()));
 
     // The folder gets its name last, so that no server starts from a part of it.
@@ -91,38 +105,48 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     let time = summary.at.map(|at| format!(" of {}", at.rfc3339())).unwrap_or_default();
     let mut lines =
         vec![format!("{} has {} znodes of {}, up to zxid {}{time}", target.display(), summary.znodes, backup.ensemble, summary.zxid)];
-    lines.push(match summary.matches_digest {
-        Some(true) => "The tree has the digest that ZooKeeper logged".into(),
-        Some(false) => "warning: the tree differs from the digest that ZooKeeper logged".into(),
-        None => "The files have no digest to compare the tree with".into(),
-    });
-    if matches!(point.until, Until::Time(until) if until > shipped_at) {
-        lines.push(format!("warning: the newest file is of {}, so later writes may be missing", shipped_at.rfc3339()));
+    match summary.matches_digest {
+        Some(true) => lines.push("The tree has the digest that ZooKeeper logged".into()),
+        Some(false) => {}
+        None => lines.push("The files have no digest to compare the tree with".into()),
     }
-    lines.extend(check_clock(&point));
-    lines.extend(gap.map(|after| format!("warning: the logs have a gap after {after}. If the member lagged, earlier writes may be in it")));
+    lines.extend(warnings);
     lines.extend(summary.contents.has_ttl.then(|| "The server needs extendedTypesEnabled=true, or it deletes the TTL znodes".into()));
-    if summary.unknown_acls > 0 {
-        lines.push(format!("warning: the files have no ACL for {} znodes, which now permit nothing", summary.unknown_acls));
-    }
     lines.push(match args.epoch {
         Some(epoch) => format!("All sessions end in epoch {epoch}. Name the server list zoo.cfg.dynamic.{:x}", u64::from(epoch) << 32),
-        None => "The backup's sessions and epoch stay. To replace the data of an ensemble that has run since, add --epoch".into(),
+        None => "The backup's sessions and epoch stay".into(),
     });
     Ok(lines.join("\n"))
 }
 
-/// Warns if writes that follow the cut have times before it.
+/// Lists how the result may differ from the tree at the requested point. `shipped_at` is the time of the newest file.
+fn list_losses(point: &Point<'_>, summary: &Summary, shipped_at: Timestamp, gap: Option<Zxid>) -> Vec<String> {
+    let mut losses = Vec::new();
+    if summary.matches_digest == Some(false) {
+        losses.push("the tree differs from the digest that ZooKeeper logged".into());
+    }
+    if matches!(point.until, Until::Time(until) if until > shipped_at) {
+        losses.push(format!("the newest file is of {}, so later writes may be missing", shipped_at.rfc3339()));
+    }
+    losses.extend(check_clock(point));
+    losses.extend(gap.map(|after| format!("the logs have a gap after {after}. If the member lagged, earlier writes may be in it")));
+    if summary.unknown_acls > 0 {
+        losses.push(format!("the files have no ACL for {} znodes, which then permit nothing", summary.unknown_acls));
+    }
+    losses
+}
+
+/// Checks whether writes that follow the cut have times before it.
 fn check_clock(point: &Point<'_>) -> Option<String> {
     if !matches!(point.until, Until::Time(_)) {
         return None;
     }
     match read_surroundings(&point.segments, &point.keys, point.until) {
         Ok(surroundings) if surroundings.has_earlier_times => {
-            Some("warning: the leader's clock went back, so some writes with earlier times are left out. Give --until a zxid".into())
+            Some("the leader's clock went back, so some writes with earlier times are left out. Give --until a zxid".into())
         }
         Ok(_) => None,
-        Err(error) => Some(format!("warning: could not check whether the leader's clock went back: {error}")),
+        Err(error) => Some(format!("could not check whether the leader's clock went back: {error}")),
     }
 }
 

@@ -117,6 +117,7 @@ async fn check_unpacking(fixture: &Fixture, backup: &ExactBackup, time: &str) {
     let offline = Shell::new("http://127.0.0.1:1", "");
     let (code, message) = offline.run(&["backups", "unpack", file, to]).await;
     assert!(code == 2 && message.contains("--key-file"), "{message}");
-    let report = succeed(&offline, &["backups", "unpack", file, to, "--logs", logs, "--until", time, "--key-file", key]).await;
+    let report =
+        succeed(&offline, &["backups", "unpack", file, to, "--keep-epoch", "--logs", logs, "--until", time, "--key-file", key]).await;
     assert!(report.contains("has the digest") && report.contains("extendedTypesEnabled"), "{report}");
 }

@@ -26,7 +26,10 @@ fn recorded_tree(file: &str) -> Tree {
 async fn unpack(exact: &str, backup: &str, to: &Path, options: &[&str]) -> String {
     let exact = repository(FOLDER).join(exact);
     let [backup, logs] = [backup, "logs"].map(|name| exact.join(name).display().to_string());
-    let arguments = [&["backups", "unpack", &backup, to.to_str().unwrap(), "--logs", &logs], options].concat();
+    let mut arguments = [&["backups", "unpack", &backup, to.to_str().unwrap(), "--logs", &logs], options].concat();
+    if !options.contains(&"--epoch") {
+        arguments.push("--keep-epoch");
+    }
     let (code, report) = Shell::new("http://127.0.0.1:1", "").run(&arguments).await;
     assert!(code == 0 && report.contains("has the digest"), "{code} {report}");
     report
@@ -77,7 +80,7 @@ async fn missing_segment_stops_only_the_times_that_need_it() {
     for (until, is_reached) in [("2027-01-01T15:27:01Z", true), ("2027-01-01T15:27:30Z", false)] {
         let (backup, to) = (exact.join("20270101T152602Z.tar.gz"), tempfile::tempdir().unwrap());
         let [backup, to, logs] = [backup.as_path(), to.path(), logs.path()].map(|path| path.to_str().unwrap());
-        let arguments = ["backups", "unpack", backup, to, "--logs", logs, "--until", until];
+        let arguments = ["backups", "unpack", backup, to, "--logs", logs, "--until", until, "--keep-epoch", "--accept-losses"];
         let (code, report) = Shell::new("http://127.0.0.1:1", "").run(&arguments).await;
         assert_eq!((code == 0, report.contains("Stop there with --until")), (is_reached, !is_reached), "{until}: {report}");
     }
@@ -92,4 +95,21 @@ async fn unpacking_into_a_new_epoch_ends_the_sessions() {
     assert_eq!(server.zxid().await.epoch(), 102);
     let tree = read_tree(&server.address).await;
     assert!(tree.contains_key("/kafka/brokers/ids") && !tree.contains_key("/kafka/controller"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unpacking_writes_nothing_until_the_epoch_is_chosen_and_losses_are_accepted() {
+    let exact = repository(FOLDER).join("plain/beta/app-kafka/zk/exact");
+    let (backup, logs, folder) = (exact.join("20270101T152602Z.tar.gz"), exact.join("logs"), tempfile::tempdir().unwrap());
+    let [backup, logs, to] = [backup.as_path(), &logs, folder.path()].map(|path| path.to_str().unwrap());
+    let beyond_the_logs = ["backups", "unpack", backup, to, "--logs", logs, "--until", "2027-01-02T00:00:00Z"];
+    for (options, expected, message) in [
+        (&["--accept-losses"][..], 2, "use zxids twice"),
+        (&["--epoch", "102"], 3, "later writes may be missing"),
+        (&["--epoch", "102", "--accept-losses"], 0, "later writes may be missing"),
+    ] {
+        let (code, report) = Shell::new("http://127.0.0.1:1", "").run(&[&beyond_the_logs[..], options].concat()).await;
+        assert_eq!((code, report.contains(message)), (expected, true), "{report}");
+        assert_eq!(fs::read_dir(to).unwrap().count(), usize::from(expected == 0));
+    }
 }
