@@ -4,6 +4,7 @@ pub mod admission;
 pub mod deployed_settings;
 mod fingerprint;
 mod guard;
+mod losses;
 pub mod preflight;
 pub mod proposed_change;
 pub mod setting_risk;

@@ -62,6 +62,9 @@ pub struct Apply {
     /// Allow a shorter retention to delete stored backups.
     #[arg(long)]
     delete_backups: bool,
+    /// Confirm the losses that the ensembles' plans warn of. `diff` shows them.
+    #[arg(long)]
+    accept_losses: bool,
 }
 
 /// Checks the reason up front, because dry runs don't.
@@ -72,7 +75,7 @@ fn parse_reason(text: &str) -> Result<String, &'static str> {
 impl Diff {
     pub(super) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         let files = file::read_all(&self.files)?;
-        let cx = Context { client, output, files: &files, reason: "", should_wait: false, may_delete_backups: true };
+        let cx = Context { client, output, files: &files, reason: "", should_wait: false, may_delete_backups: true, accepts_losses: true };
         let mut planned = plan(&cx).await?;
         planned.retain(|(_, differences)| !differences.is_empty());
         for (entry, differences) in &planned {
@@ -96,6 +99,7 @@ impl Apply {
             reason: &self.reason,
             should_wait: self.wait,
             may_delete_backups: self.delete_backups,
+            accepts_losses: self.accept_losses,
         };
         let mut outcomes = Vec::new();
         for (entry, differences) in plan(&cx).await? {

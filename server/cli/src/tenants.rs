@@ -342,20 +342,10 @@ async fn wait_for_secret(client: &ApiClient, tenant: &Tenant) -> Result<(), Fail
     }
 }
 
-/// These commands have no dry run, so a refusal says how to confirm a plan that only lacks its review.
 async fn change_logins(client: &ApiClient, output: Output, host: &str, change: ChangeSecurity, confirm: &Confirm) -> Result<(), Failure> {
     let path = ensemble_path(host, &["security"])?;
     let change = ChangeSecurity { reason: confirm.reason.clone(), plan: confirm.plan.clone(), ..change };
-    match (Submitter { client, output, is_dry_run: false }).post(&path, &format!("security {host}"), &change, confirm).await {
-        Err(Failure::Refused(problem)) if problem.kind == "blocked" && confirm.plan.is_none() => {
-            let plan: Reply<Plan> = client.post(&path, &[("dryRun", "true")], &change).await?;
-            if plan.body.verdict == "blocked" {
-                return Err(Failure::Refused(problem));
-            }
-            Err(Failure::Blocked(format!("{} {}\nTo confirm that: --plan {}", problem.title, problem.detail, plan.body.fingerprint)))
-        }
-        result => result,
-    }
+    Submitter { client, output, is_dry_run: false }.post(&path, &format!("security {host}"), &change, confirm).await
 }
 
 fn describe_quota(quota: &TenantQuota) -> String {

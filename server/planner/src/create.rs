@@ -245,6 +245,20 @@ mod tests {
     }
 
     #[test]
+    fn data_in_pods_and_a_missing_network_policy_are_losses() {
+        for (spec, policy_refused, losses) in [
+            (spec(3), false, 0),
+            (spec(3), true, 1),
+            (CreateSpec { network_policy: false, ..spec(3) }, false, 0),
+            (CreateSpec { volumes: VolumePolicy::Ephemeral, ..spec(3) }, false, 1),
+            (CreateSpec { volumes: VolumePolicy::Delete, ..spec(3) }, false, 0),
+        ] {
+            let plan = plan(EnsembleName::new("alpha", "prod", "orders"), spec, CreateContext { policy_refused, ..context() });
+            assert_eq!(plan.losses().count(), losses, "{:?}", plan.guards);
+        }
+    }
+
+    #[test]
     fn open_ports_and_flawed_release_warn() {
         let warnings = |spec: CreateSpec, policy_refused| {
             let plan = plan(EnsembleName::new("alpha", "prod", "orders"), spec, CreateContext { policy_refused, ..context() });

@@ -27,7 +27,7 @@ use menagerie_view::{
 
 use super::actions::create::requested_name;
 
-pub(super) use self::confirm::{invalid, validate_optional_reason, validate_reason, validate_reason_in};
+pub(super) use self::confirm::{ensure_losses_confirmed, invalid, validate_optional_reason, validate_reason, validate_reason_in};
 
 subject! {
     /// The use cases of starting, controlling and listing operations.
@@ -38,14 +38,14 @@ subject! {
 #[derive(Clone, Copy, Debug)]
 pub struct Confirmation<'a> {
     pub reason: &'a str,
-    /// The fingerprint of the plan that the user has seen. `None` accepts the current plan.
+    /// The fingerprint of the plan that the user has seen. `None` accepts the current plan, unless that has losses.
     pub fingerprint: Option<&'a str>,
     /// The name as the user has typed it. `None` through REST, which asks for none.
     pub typed_name: Option<&'a str>,
 }
 
 impl OperationService {
-    /// Requests the change that was planned with this fingerprint. Without a fingerprint, accepts the current plan.
+    /// Requests the change that was planned with this fingerprint. Without one, accepts the current plan unless that has losses.
     pub async fn request(
         &self,
         cx: &RequestContext,

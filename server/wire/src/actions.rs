@@ -24,7 +24,7 @@ pub struct Confirm {
     #[serde(default)]
     #[schema(example = "CHG-1042: new certificates", nullable = false)]
     pub reason: String,
-    /// The `fingerprint` from a dry run. If set, the request fails if the plan has changed.
+    /// The `fingerprint` from a dry run. If set, the request fails if the plan has changed. A plan with `losses` requires it.
     pub plan: Option<String>,
 }
 

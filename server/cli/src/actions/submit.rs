@@ -49,12 +49,33 @@ impl Submitter<'_> {
                 _ => Ok(()),
             };
         }
-        let started = requests::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await?;
-        let Some(operation) = started else { return Ok(()) };
+        let started = requests::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await;
+        if let Err(Failure::Refused(problem)) = &started
+            && problem.kind == "blocked"
+            && confirm.plan.is_none()
+        {
+            self.refuse_losses(path, body).await?;
+        }
+        let Some(operation) = started? else { return Ok(()) };
         if confirm.wait {
             wait(self.client, self.output, &operation.body.row.id).await
         } else {
             show(self.output, &operation, table::operation)
         }
     }
+
+    /// Fails with all losses and the option that confirms them, if nothing else keeps the plan from starting.
+    async fn refuse_losses(&self, path: &[&str], body: &impl Serialize) -> Result<(), Failure> {
+        let plan: Plan = self.client.post(path, &[("dryRun", "true")], body).await?;
+        if plan.verdict == "blocked" || plan.losses.is_empty() {
+            return Ok(());
+        }
+        Err(Failure::Blocked(format!("{}\nTo confirm that: --plan {}", describe_losses(&plan), plan.fingerprint)))
+    }
+}
+
+/// Returns a line for each of the plan's losses.
+pub(crate) fn describe_losses(plan: &Plan) -> String {
+    let lines: Vec<String> = plan.losses.iter().map(|loss| format!("{} {}", loss.fact, loss.note).trim_end().to_owned()).collect();
+    lines.join("\n")
 }

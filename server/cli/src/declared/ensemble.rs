@@ -15,6 +15,7 @@ use super::{
 };
 use crate::{
     Failure,
+    actions::submit::describe_losses,
     client::{ApiClient, Reply},
     progress,
     requests::{Schedule, report, submit},
@@ -50,7 +51,7 @@ pub async fn plan(cx: &Context<'_>, declared: &Ensemble) -> Result<Vec<Differenc
             dry_run(cx.client, declared, &step).await?;
             differences.push(Difference::note(format!("Operation {id} is in progress.")));
         } else if current.is_some() || step.action == ActionKind::Create {
-            differences.extend(check(cx.client, declared, &step).await?.notes().into_iter().map(Difference::note));
+            differences.extend(check(cx, declared, &step).await?.notes().into_iter().map(Difference::note));
         }
     }
     Ok(differences)
@@ -91,7 +92,7 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
         let checked = if done.contains(&step.action) {
             Err(EntryError::new(step.field, format!("the ensemble still differs after the {} operation", step.action.key())))
         } else {
-            check(cx.client, declared, step).await
+            check(cx, declared, step).await
         };
         if checked.is_err() && Instant::now() < settled_at {
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -157,20 +158,24 @@ pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<C
     Ok(Some(current))
 }
 
-/// Fails if a check blocks the step, or if an open request asks for the same action with other values.
-async fn check(client: &ApiClient, declared: &Ensemble, step: &Step) -> Result<Checked> {
-    let plan = dry_run(client, declared, step).await?;
+/// Fails if a check blocks the step, if a loss is unconfirmed, or if an open request asks for the same action with other values.
+async fn check(cx: &Context<'_>, declared: &Ensemble, step: &Step) -> Result<Checked> {
+    let plan = dry_run(cx.client, declared, step).await?;
     if let Some(guard) = plan.guards.iter().find(|guard| guard.outcome == "blocks") {
         return Err(EntryError::new(step.field, format!("{} {}", guard.fact, guard.note).trim_end()));
     }
     let mut same_change = None;
-    for (request, requested) in open_requests(client, declared).await? {
+    for (request, requested) in open_requests(cx.client, declared).await? {
         // Both plans are fresh, so the same change has the same fingerprint.
         if requested.fingerprint == plan.fingerprint {
             same_change = Some(request);
         } else if requested.action == plan.action {
             return Err(conflict(step.field, &request.body));
         }
+    }
+    // Whoever filed the request has confirmed its losses.
+    if same_change.is_none() && !plan.losses.is_empty() && !cx.accepts_losses {
+        return Err(EntryError::new(step.field, format!("{} To confirm that: --accept-losses", describe_losses(&plan))));
     }
     Ok(Checked { plan, request: same_change })
 }

@@ -21,6 +21,7 @@ pub struct Context<'a> {
     pub reason: &'a str,
     pub should_wait: bool,
     pub may_delete_backups: bool,
+    pub accepts_losses: bool,
 }
 
 impl Context<'_> {

@@ -45,6 +45,19 @@ fn restore_saves_before_it_switches_and_says_what_is_lost() {
 }
 
 #[test]
+fn undone_metadata_and_a_doubtful_backup_are_losses() {
+    let kafka = RestoreFact::Application(Application::Kafka);
+    for (is_own, matches_digest, expected) in
+        [(true, Some(true), Some(kafka)), (false, Some(true), None), (false, Some(false), Some(RestoreFact::DigestDiffers))]
+    {
+        let mut inputs = with_backup(7, Contents { applications: [Application::Kafka].into(), ..Contents::default() });
+        inputs.backup = inputs.backup.map(|backup| BackupFacts { is_own, matches_digest, ..backup });
+        let losses: Vec<GuardFact> = restore(&ensemble(3), &inputs).losses().cloned().collect();
+        assert_eq!(losses, Vec::from_iter(expected.map(GuardFact::Restore)));
+    }
+}
+
+#[test]
 fn restore_warns_of_ttl_znodes_and_of_what_the_logs_show() {
     let contents = Contents { has_ttl: true, ttl_znodes: 12, ..Contents::default() };
     let inputs = RestoreInputs { log_warnings: vec![RestoreFact::ClockWentBack], ..with_backup(7, contents) };

@@ -158,7 +158,7 @@ fn upgrade_past_3_9_5_warns_if_sasl_meets_fips_mode() {
         let mut example = ensemble(3);
         example.status.version = Some(from.into());
         let target = Target { version: to.into(), image: Some(format!("zookeeper:{to}")), image_seen: true, has_sasl_in_fips_mode };
-        let warning = Guard::warns(UpgradeFact::FipsRefusesSasl { version: to.into() });
-        assert_eq!(plan(&example.context(), &target).guards.contains(&warning), expected, "{from} to {to}");
+        let warning = GuardFact::Upgrade(UpgradeFact::FipsRefusesSasl { version: to.into() });
+        assert_eq!(plan(&example.context(), &target).losses().any(|loss| *loss == warning), expected, "{from} to {to}");
     }
 }

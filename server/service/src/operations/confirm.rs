@@ -7,7 +7,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId,
-    actions::{intent::Intent, sharing::SharingFact},
+    actions::intent::Intent,
     error::AppError,
     form_field::{Field, FieldError},
     plan::{GuardFact, Plan},
@@ -71,8 +71,8 @@ impl OperationService {
         if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
             return Err(outdated(&name));
         }
-        refuse_for(&plan, |fact| fact.needs_review() && fingerprint.is_none())?;
-        refuse_for(&plan, |fact| fact.needs_emergency() && cx.submit.emergency.is_none())?;
+        ensure_losses_confirmed(&plan, fingerprint)?;
+        ensure_emergency_declared(&plan, cx.submit.emergency.as_deref())?;
         let reason = validate_reason(reason)?;
         let events = match self.requests().admit(cx, plan.policy.as_ref())? {
             Admission::Request => return self.requests().file_operation(cx, &plan, reason).await.map(Submitted::Requested),
@@ -108,7 +108,7 @@ impl OperationService {
         let requested_emergency = options.request.as_ref().and_then(|stored| stored.request.emergency.as_ref());
         let emergency = requested_emergency.map(|decision| decision.comment.as_str()).or(cx.submit.emergency.as_deref());
         // A request may have been filed when it needed none.
-        refuse_for(&new.plan, |fact| fact.needs_emergency() && emergency.is_none())?;
+        ensure_emergency_declared(&new.plan, emergency)?;
         let mut options = options.clone();
         options.events.extend(self.tenants().tenant_events(cx, &new.plan, reason, emergency));
         // The other ensemble's administrators get every znode of the source.
@@ -138,11 +138,25 @@ impl OperationService {
     }
 }
 
-/// Fails with the first warning about tenants or sharing that the user hasn't confirmed in the way that it asks for.
-fn refuse_for(plan: &Plan, is_unconfirmed: impl Fn(&SharingFact) -> bool) -> Result<()> {
-    let Some(fact) = plan.sharing_facts().find(|fact| is_unconfirmed(fact)) else { return Ok(()) };
+/// Fails with the plan's first loss, unless a fingerprint shows that the user has read the plan. The caller has compared the fingerprint.
+pub(crate) fn ensure_losses_confirmed(plan: &Plan, fingerprint: Option<&str>) -> Result<()> {
+    match (plan.losses().next(), fingerprint) {
+        (Some(loss), None) => Err(unconfirmed(plan, loss.clone())),
+        _ => Ok(()),
+    }
+}
+
+/// Fails if the plan overrides the protection of tenants without an emergency.
+fn ensure_emergency_declared(plan: &Plan, emergency: Option<&str>) -> Result<()> {
+    match (plan.sharing_facts().find(|fact| fact.needs_emergency()), emergency) {
+        (Some(fact), None) => Err(unconfirmed(plan, fact.clone().into())),
+        _ => Ok(()),
+    }
+}
+
+fn unconfirmed(plan: &Plan, fact: GuardFact) -> Error {
     let message = format!("could not change ensemble `{}`: a warning is unconfirmed", plan.ensemble);
-    Err(Error::new(AppError::Blocked { fact: Box::new(fact.clone().into()) }, message))
+    Error::new(AppError::Blocked { fact: Box::new(fact) }, message)
 }
 
 fn busy(name: &EnsembleName, operation: OperationId) -> Error {

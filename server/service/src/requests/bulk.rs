@@ -27,7 +27,7 @@ use super::{
     RequestService,
     file::{ensure_schedulable, schedule},
 };
-use crate::operations::invalid;
+use crate::operations::{ensure_losses_confirmed, invalid};
 
 pub(super) use self::plan::warnings_fingerprint;
 
@@ -117,6 +117,9 @@ impl RequestService {
         self.admit(cx, decision.as_ref())?;
         if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
             return Err(refused(AppError::PlanOutdated));
+        }
+        for item in plan.plans() {
+            ensure_losses_confirmed(item, fingerprint)?;
         }
         let canary = plan.plans().next();
         if let (Some(at), Some(canary)) = (cx.submit.start.time(), canary) {

@@ -4,7 +4,7 @@ use futures::future::join_all;
 use menagerie_model::{
     EnsembleName, Operation,
     access::Scope,
-    actions::intent::Intent,
+    actions::{create::VersionOffer, intent::Intent},
     operations::ControlRequest,
     requests::{
         Cause, ChangeRequest,
@@ -230,4 +230,30 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
     assert_eq!(bulk.wait_for([Succeeded, Outdated, Cancelled]).await, RequestState::Failed);
     assert_eq!(bulk.request().await.cause, Some(Cause::ApprovalRequired));
     assert_eq!(ensembles[1].pod_uids().await, untouched);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn downgrade_is_refused_in_bulk_and_by_apply_without_a_confirmation() {
+    let database = TestDatabase::new().await;
+    let home = TestEnsemble::empty_namespace(&test_cluster()).await;
+    let mut config = server_config(&database.url(), &home);
+    let older = VersionOffer { version: "3.9.4".into(), image: "docker.io/local/zookeeper:3.9.4".into(), driver: Default::default() };
+    config.versions.push(older);
+    let server = TestServer::start(config).await;
+    server.sign_in().await;
+    let (services, name) = (&server.app.services, home.name());
+    assert_succeeded(&create_from_form(services, &form(&name, 1), "StatefulSet").await);
+    wait_for_plan(services, &name, &Intent::RESTART).await;
+    let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(file.path(), format!("ensembles: [{{name: {name}, version: 3.9.4}}]")).unwrap();
+    let apply = ["apply", "-f", file.path().to_str().unwrap()];
+
+    for arguments in [&["bulk", "upgrade", "--to", "3.9.4", &name.to_string(), "--reason", "CHG-1"][..], &apply] {
+        let (code, output) = shell.run(arguments).await;
+        assert!(code != 0 && output.contains("can read newer data"), "{arguments:?}: {code} {output}");
+    }
+    let (code, output) = shell.run(&[&apply[..], &["--accept-losses", "--wait"]].concat()).await;
+    assert_eq!(code, 0, "{output}");
+    assert_eq!(versions(services, &name), ["3.9.4"]);
 }

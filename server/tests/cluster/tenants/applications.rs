@@ -123,7 +123,9 @@ async fn kafka_and_curator_stay_apart_through_a_killed_replica_a_full_quota_and_
     let backup = fixture.admin.get(&backups).await.1["items"][0].take();
     assert_eq!(curator.ask("put /items/1 overwritten").await, "done");
     drop(curator);
-    fixture.restart_for(&["restore", &fixture.host(), "--to", backup["zxid"].as_str().unwrap()]).await;
+    let restore = ["restore", &fixture.host(), "--to", backup["zxid"].as_str().unwrap()];
+    let plan = fixture.succeed(&[&["plan"], &restore[..]].concat()).await;
+    fixture.restart_for(&[&restore[..], &["--plan", plan.split_whitespace().next_back().unwrap()]].concat()).await;
 
     let mut broker = fixture.start_kafka(logs.path(), "third").await;
     assert_eq!(broker.report().await, format!("{cluster_id} topics=[first, orders, second, third] orders=[first, second, third]"));

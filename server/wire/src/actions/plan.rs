@@ -27,6 +27,9 @@ pub struct Plan {
     /// `allowed`, `warned` or `blocked`.
     pub verdict: String,
     pub guards: Vec<GuardResult>,
+    /// The warnings that name a loss. If there is one, the change starts only with `fingerprint`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub losses: Vec<GuardResult>,
     pub steps: Vec<PlanStep>,
     pub writes: Vec<ObjectDiff>,
     /// The lines to commit, if Helm or GitOps must deploy the change.
@@ -76,6 +79,7 @@ impl From<plan::Plan> for Plan {
             verdict: variant_name(&plan.verdict),
             values_to_deploy: plan.values_to_deploy(),
             restores_to: if let Intent::Restore { at, zxid: None, .. } = plan.intent { Some(at.rfc3339()) } else { None },
+            losses: plan.losses().cloned().map(Guard::warns).map(GuardResult::from).collect(),
             guards: plan.guards.into_iter().map(GuardResult::from).collect(),
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
             writes: plan.writes.into_iter().map(ObjectDiff::from).collect(),

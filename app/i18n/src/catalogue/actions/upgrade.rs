@@ -66,7 +66,10 @@ const fn change_note(change: VersionChange) -> Option<&'static str> {
             "ZooKeeper doesn't guarantee that an older release can read newer data: it could be lost.",
             "ZooKeeper 不保证旧版本能读取新版本写入的数据：数据可能丢失。"
         ),
-        VersionChange::Unknown => text!("The versions can't be compared.", "两者之一不是版本号，因此无法判断是升级还是降级。"),
+        VersionChange::Unknown => text!(
+            "This may be a downgrade. ZooKeeper doesn't guarantee that an older release can read newer data.",
+            "这可能是降级。ZooKeeper 不保证旧版本能读取新版本写入的数据。"
+        ),
     })
 }
 

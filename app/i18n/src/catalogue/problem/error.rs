@@ -280,6 +280,13 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
         AppError::Blocked { fact } if matches!(**fact, GuardFact::Sharing(_)) => {
             ((GUARDS.fact)(fact), (GUARDS.note)(fact).unwrap_or_default())
         }
+        AppError::Blocked { fact } if fact.can_be_loss() => {
+            let advice = message!(
+                "If the plan only warns of this, confirm it on the page, or with the plan's fingerprint (--plan; REST: plan).",
+                "如果计划对此只是警告，请在页面上确认，或提供计划的指纹（--plan；REST：plan）。"
+            );
+            ((GUARDS.fact)(fact), with_note((GUARDS.note)(fact).unwrap_or_default(), Some(advice)))
+        }
         AppError::Blocked { fact } => (message!("Blocked by a failed check.", "没有写入：检查未通过。"), (GUARDS.fact)(fact)),
         AppError::InvalidState => pair(
             text!("Too late: the operation has already moved on.", "太晚了：操作已进入下一阶段。"),

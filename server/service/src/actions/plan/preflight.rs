@@ -51,7 +51,7 @@ impl ActionService {
         }
     }
 
-    /// Blocks on a deployed setting that deletes data. The other risks only warn, because a restart is also how a user takes one on purpose.
+    /// Blocks on a deployed setting that deletes data. The other risks are warnings, because a restart is how a user takes one on purpose.
     async fn check_deployed_settings(&self, plan: &mut Plan, inputs: PlanInputs) {
         let deployed = match inputs.deployed {
             None => self.deployed_inputs(&plan.ensemble, &[]).await.ok_or_debug("could not read the deployed settings").flatten(),

@@ -3,6 +3,7 @@
 use menagerie_model::{
     actions::{deployment::DeploymentFact, settings::SettingRisk},
     ensemble::finding::Finding,
+    error::AppError,
     plan::Guard,
 };
 use serde_json::Value;
@@ -139,6 +140,8 @@ async fn wrong_settings_stop_before_or_at_the_first_member_and_a_restart_leads_b
     let warning = Guard::warns(GuardFact::Setting(SettingRisk::MaxBufferLowered));
     let warns = async || services.actions().plan(&admin(), &fixture.name, &Intent::RESTART).await.unwrap().guards.contains(&warning);
     wait_until("a restart warns of the lost flag", 60, warns).await;
+    let unconfirmed = services.operations().request(&admin(), &fixture.name, Intent::RESTART, "a test", None).await;
+    assert_eq!(unconfirmed.unwrap_err().kind, AppError::Blocked { fact: Box::new(warning.fact) });
     deploy_values(namespace, &values);
     fixture.run(Intent::RESTART).await;
     holder.assert_nothing_lost().await;

@@ -258,8 +258,8 @@ async fn every_governed_route_meets_its_rule_and_changes_nothing() {
     let folder = tempfile::tempdir().unwrap();
     let mut fixture = Fixture::start(ensemble.cluster(), |mut config| {
         config.backup = BackupConfig { folder: Some(folder.path().into()), every_hours: u16::MAX, ..BackupConfig::default() };
-        let image = "docker.io/local/zookeeper:3.9.5".into();
-        config.versions.push(VersionOffer { version: "3.9.5".into(), image, driver: Default::default() });
+        let image = "docker.io/local/zookeeper:3.9.99".into();
+        config.versions.push(VersionOffer { version: "3.9.99".into(), image, driver: Default::default() });
         config
     })
     .await;

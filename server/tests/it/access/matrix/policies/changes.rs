@@ -260,9 +260,9 @@ pub const CHANGES: &[Change] = &[
         action: Action::Upgrade,
         verb: Verb::Upgrade,
         stage: Managed,
-        plans: &["/ensembles/{e}/upgrade?version=3.9.5", "/ui/plan_upgrade?{n}&version=3.9.5"],
-        form: ("/ensembles/{e}/upgrade", "version=3.9.5"),
-        rest: Some(("/api/v1/ensembles/{e}/upgrade", r#"{"version":"3.9.5","reason":"x"}"#)),
+        plans: &["/ensembles/{e}/upgrade?version=3.9.99", "/ui/plan_upgrade?{n}&version=3.9.99"],
+        form: ("/ensembles/{e}/upgrade", "version=3.9.99"),
+        rest: Some(("/api/v1/ensembles/{e}/upgrade", r#"{"version":"3.9.99","reason":"x"}"#)),
     },
     Change {
         action: Action::Configure,
