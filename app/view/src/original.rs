@@ -4,7 +4,7 @@
 //! [`Original::edited`] drops those that the user left alone. If it replaces all values, [`Original::rebase`] fills those in with what is
 //! stored by then. A submission without that field, such as a link, counts as edited throughout.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
@@ -30,8 +30,48 @@ pub struct OriginalQuery {
     pub original: Original,
 }
 
-/// A field whose entries users add and remove one by one, and the character between them.
-pub type ListField = (&'static str, char);
+/// How a field lists the entries that users add and remove one by one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ListFormat {
+    Commas,
+    Lines,
+    /// Lines of `key=value`, at most one for each key.
+    Pairs,
+    /// Lines of `scheme:id:permissions`. ZooKeeper would grant an identity the permissions of all its lines.
+    Acl,
+}
+
+impl ListFormat {
+    const fn separator(self) -> &'static str {
+        if matches!(self, Self::Commas) { "," } else { "\n" }
+    }
+
+    /// Returns the part of an entry that only one entry may have.
+    fn key(self, entry: &str) -> &str {
+        let parts = match self {
+            Self::Commas | Self::Lines => None,
+            Self::Pairs => entry.split_once('='),
+            Self::Acl => entry.rsplit_once(':'),
+        };
+        parts.map_or(entry, |(key, _)| key.trim_end())
+    }
+
+    /// Adds to and removes from the stored entries what the user added to and removed from the original ones.
+    ///
+    /// If both have changed the entry of one key, the user's change wins.
+    pub fn merge(self, original: &str, input: &str, stored: &str) -> String {
+        if is_same(original, stored) {
+            return input.to_owned();
+        }
+        let [original, input, stored]: [Vec<&str>; 3] =
+            [original, input, stored].map(|text| text.split(self.separator()).map(str::trim).filter(|entry| !entry.is_empty()).collect());
+        let [was_listed, is_entered, is_stored] = [&original, &input, &stored].map(|list| list.iter().copied().collect::<BTreeSet<_>>());
+        let edited: BTreeSet<&str> = was_listed.symmetric_difference(&is_entered).map(|entry| self.key(entry)).collect();
+        let kept = stored.into_iter().filter(|entry| is_entered.contains(entry) || !edited.contains(self.key(entry)));
+        let added = input.into_iter().filter(|entry| !was_listed.contains(entry) && !is_stored.contains(entry));
+        kept.chain(added).collect::<Vec<_>>().join(self.separator())
+    }
+}
 
 impl Original {
     pub const FIELD: &str = "original";
@@ -83,14 +123,14 @@ impl Original {
     }
 
     /// Applies the user's edits to the form of what is stored now. If both have changed a field that is no list, the user's value wins.
-    pub fn rebase<T: Clone + Serialize + DeserializeOwned>(&self, input: &T, current: &T, lists: &[ListField]) -> T {
+    pub fn rebase<T: Clone + Serialize + DeserializeOwned>(&self, input: &T, current: &T, lists: &[(&str, ListFormat)]) -> T {
         let (Some(original), Ok(Value::Object(mut merged))) = (self.fields(), serde_json::to_value(input)) else { return input.clone() };
         let (entered, stored) = (text_fields(input), text_fields(current));
         for name in original.keys().chain(stored.keys()) {
             let [original, entered, stored] = [&original, &entered, &stored].map(|fields| fields.get(name).map_or("", String::as_str));
             let text = match lists.iter().find(|(list, _)| *list == name.as_str()) {
                 _ if is_same(original, entered) => stored.to_owned(),
-                Some((_, separator)) => merge_list(original, entered, stored, *separator),
+                Some((_, format)) => format.merge(original, entered, stored),
                 None => continue,
             };
             merged.insert(name.clone(), text.into());
@@ -109,18 +149,6 @@ fn is_same(original: &str, input: &str) -> bool {
     original.trim().lines().eq(input.trim().lines())
 }
 
-/// Adds to and removes from the stored entries what the user added to and removed from the original ones.
-pub fn merge_list(original: &str, input: &str, stored: &str, separator: char) -> String {
-    if is_same(original, stored) {
-        return input.to_owned();
-    }
-    let [original, input, stored]: [Vec<&str>; 3] =
-        [original, input, stored].map(|text| text.split(separator).map(str::trim).filter(|entry| !entry.is_empty()).collect());
-    let kept = stored.iter().filter(|entry| input.contains(entry) || !original.contains(entry));
-    let added = input.iter().filter(|entry| !original.contains(entry) && !stored.contains(entry));
-    kept.chain(added).copied().collect::<Vec<_>>().join(&separator.to_string())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -131,7 +159,19 @@ mod tests {
         for (original, input, stored, expected) in
             [("a,b", "a, b, c", "a,b,d", "a,b,d,c"), ("a,b", "b", "a,d", "d"), ("a", "a,c", "a,c", "a,c"), ("a", "b; c", "a", "b; c")]
         {
-            assert_eq!(merge_list(original, input, stored, ','), expected, "{original} {input} {stored}");
+            assert_eq!(ListFormat::Commas.merge(original, input, stored), expected, "{original} {input} {stored}");
+        }
+    }
+
+    #[test]
+    fn users_entry_replaces_one_of_the_same_key_that_was_edited_meanwhile() {
+        for (format, original, input, stored, expected) in [
+            (ListFormat::Pairs, "team=a", "team = b", "team=c\ntier=1", "tier=1\nteam = b"),
+            (ListFormat::Pairs, "team=a\ntier=1", "tier=1", "team=c\ntier=2", "tier=2"),
+            (ListFormat::Acl, "ip:fd00::/8:r", "ip:fd00::/8:rw", "ip:fd00::/8:ra\nsasl:ann:r", "sasl:ann:r\nip:fd00::/8:rw"),
+            (ListFormat::Lines, "pool=a", "pool=b", "pool=c", "pool=c\npool=b"),
+        ] {
+            assert_eq!(format.merge(original, input, stored), expected, "{format:?} {input}");
         }
     }
 

@@ -15,7 +15,7 @@ use menagerie_view::{
         list::AlertQuery,
         receiver::{HostForm, ReceiverForm},
     },
-    original::{Original, OriginalQuery, WithOriginal},
+    original::{ListFormat, Original, OriginalQuery, WithOriginal},
     timeline::range::TimeQuery,
 };
 
@@ -111,7 +111,7 @@ pub(crate) async fn save_receiver(Caller(services, cx): Caller, Form(pairs): For
         let mut edited = form.clone();
         if form.replace && !original.is_unknown() {
             let current = services.alerts().get_receiver(&cx, &form.name).await?.to_form();
-            edited = original.rebase(&form, &current, &[("topics", ','), ("to", ',')]);
+            edited = original.rebase(&form, &current, &[("topics", ListFormat::Commas), ("to", ListFormat::Commas)]);
         }
         services.alerts().save_receiver(&cx, &edited, &secrets).await.map(drop)
     };

@@ -14,7 +14,7 @@ use menagerie_model::error::AppError;
 use menagerie_routes::{self as routes, Href};
 use menagerie_view::{
     actions::security::form::SecurityForm,
-    original::WithOriginal,
+    original::{ListFormat, WithOriginal},
     requests::page::Submitted,
     tenants::{NewTenantForm, SharingForm, TenantAction, TenantChangeForm, TenantRow},
 };
@@ -75,7 +75,7 @@ pub(crate) async fn share(
         let mut edited = form.clone();
         if !original.is_unknown() {
             let current = SharingForm::new(services.tenants().get_sharing(&cx, &host).await?.sharing.as_ref());
-            edited = original.rebase(&form, &current, &[("teams", ',')]);
+            edited = original.rebase(&form, &current, &[("teams", ListFormat::Commas)]);
         }
         services.tenants().save_sharing(&cx, &host, &edited).await
     };

@@ -6,7 +6,7 @@
 pub(super) mod export;
 pub(super) mod import;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 
 use axum::{
     Extension, Form, Json,
@@ -87,7 +87,6 @@ pub(crate) async fn change_znode(
             let blank = ZnodeForm { path: form.path.clone(), ..ZnodeForm::default() };
             let current = Box::pin(state.services.znodes().plan_znode_change(&cx, &name, action, blank, None)).await?;
             edited = edited.rebase(&original, &current.form);
-            edited.acl = prefer_edited_entries(&edited.acl, &original.get("acl").unwrap_or_default(), &form.acl);
         }
         let change = edited.to_change(action, file).map_err(invalid)?;
         let confirmation = Confirmation {
@@ -253,15 +252,4 @@ async fn read_fields(mut request: Request) -> Result<(HashMap<String, String>, O
         }
     }
     Ok((fields, file))
-}
-
-/// Keeps only the user's entry for an identity that someone else has edited too. ZooKeeper would grant the permissions of both.
-fn prefer_edited_entries(merged: &str, original: &str, entered: &str) -> String {
-    fn identity(entry: &str) -> &str {
-        entry.rsplit_once(':').map_or(entry, |(identity, _permissions)| identity)
-    }
-    let [original, entered]: [BTreeSet<&str>; 2] = [original, entered].map(|acl| acl.lines().map(str::trim).collect());
-    let edited: BTreeSet<&str> = original.symmetric_difference(&entered).map(|entry| identity(entry)).collect();
-    let kept = merged.lines().map(str::trim).filter(|entry| entered.contains(entry) || !edited.contains(identity(entry)));
-    kept.collect::<Vec<_>>().join("\n")
 }

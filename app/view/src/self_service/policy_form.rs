@@ -21,7 +21,10 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::{original::Original, self_service::policy_check::parse_amount};
+use crate::{
+    original::{ListFormat, Original},
+    self_service::policy_check::parse_amount,
+};
 
 pub use page::{FormState, PoliciesPage, PoliciesQuery, PolicyEditorPage, PolicyPage, PolicyQuery};
 
@@ -83,17 +86,18 @@ impl PolicyForm {
             return;
         }
         let lists = [
-            PolicyField::Tolerations,
-            PolicyField::NodeSelectors,
-            PolicyField::Labels,
-            PolicyField::Annotations,
-            PolicyField::ServiceAccounts,
-            PolicyField::PriorityClasses,
-            PolicyField::PodDefaults,
-            PolicyField::Windows,
-            PolicyField::Freezes,
+            (PolicyField::Versions, ListFormat::Commas),
+            (PolicyField::Tolerations, ListFormat::Lines),
+            (PolicyField::NodeSelectors, ListFormat::Lines),
+            (PolicyField::Labels, ListFormat::Lines),
+            (PolicyField::Annotations, ListFormat::Lines),
+            (PolicyField::ServiceAccounts, ListFormat::Lines),
+            (PolicyField::PriorityClasses, ListFormat::Lines),
+            (PolicyField::PodDefaults, ListFormat::Pairs),
+            (PolicyField::Windows, ListFormat::Lines),
+            (PolicyField::Freezes, ListFormat::Lines),
         ];
-        let lists: Vec<_> = lists.into_iter().map(|field| (field.key(), '\n')).chain([(PolicyField::Versions.key(), ',')]).collect();
+        let lists = lists.map(|(field, format)| (field.key(), format));
         let revision = self.revision();
         *self = original.rebase(self, current, &lists);
         self.set_revision(revision);

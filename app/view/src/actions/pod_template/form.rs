@@ -5,7 +5,7 @@
 
 use crate::{
     checkbox,
-    original::{Original, merge_list},
+    original::{ListFormat, Original},
 };
 use menagerie_model::{
     actions::pod_template::{
@@ -79,8 +79,10 @@ impl PodForm {
     /// Returns the input for `key`, with the lines that others have added to or removed from `current` since the form was opened.
     fn rebased_value(&self, key: PodKey, current: &str) -> Option<String> {
         let input = self.value(key)?;
+        let has_keys = matches!(key.format(), PodValueFormat::Pairs | PodValueFormat::Probe);
         Some(match self.original.get(key.key()) {
-            Some(original) if key.is_multiline() => merge_list(&original, input, current, '\n'),
+            Some(original) if has_keys => ListFormat::Pairs.merge(&original, input, current),
+            Some(original) if key.is_multiline() => ListFormat::Lines.merge(&original, input, current),
             _ => input.to_owned(),
         })
     }

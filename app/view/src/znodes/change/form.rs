@@ -1,6 +1,9 @@
 //! The form for changing a znode, and its conversion to a `ZnodeChange`.
 
-use crate::{checkbox, original::Original};
+use crate::{
+    checkbox,
+    original::{ListFormat, Original},
+};
 use menagerie_model::{
     Timestamp, Zxid,
     form_field::{Field, FieldError},
@@ -161,7 +164,7 @@ impl ZnodeForm {
     /// Applies the edits of an ACL or a quota to the `current` one.
     #[must_use]
     pub fn rebase(self, original: &Original, current: &Self) -> Self {
-        let Self { acl, znodes, bytes, hard_znodes, hard_bytes, .. } = original.rebase(&self, current, &[("acl", '\n')]);
+        let Self { acl, znodes, bytes, hard_znodes, hard_bytes, .. } = original.rebase(&self, current, &[("acl", ListFormat::Acl)]);
         Self { acl, znodes, bytes, hard_znodes, hard_bytes, ..self }
     }
 
