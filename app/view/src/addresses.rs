@@ -3,6 +3,8 @@
 use menagerie_model::{EnsembleName, Health, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use crate::{checkbox, original::Original};
+
 /// The longest connect string that a rejected form carries in its URL.
 const MAX_ECHOED_LEN: usize = 2_000;
 
@@ -23,16 +25,15 @@ pub struct AddressRow {
 impl AddressRow {
     pub fn to_form(&self) -> AddressForm {
         let admin_port = self.admin_port.map(|port| port.to_string()).unwrap_or_default();
+        let fields = [("connectString", self.connect_string.as_str()), ("tls", checkbox::value(self.uses_tls)), ("adminPort", &admin_port)];
         AddressForm {
+            original: Original::new(fields),
             edit: true,
             group: self.name.namespace.clone(),
             name: self.name.name.clone(),
             connect_string: self.connect_string.clone(),
             tls: self.uses_tls,
-            admin_port: admin_port.clone(),
-            was_connect_string: self.connect_string.clone(),
-            was_tls: self.uses_tls,
-            was_admin_port: admin_port,
+            admin_port,
             tree: None,
             pattern: String::new(),
         }
@@ -52,11 +53,9 @@ pub struct AddressForm {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub tls: bool,
     pub admin_port: String,
-    /// The values that an edit began with. The connect string is empty if the form replaces whatever is stored.
-    pub was_connect_string: String,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub was_tls: bool,
-    pub was_admin_port: String,
+    /// Unknown if the form replaces whatever is stored.
+    #[serde(skip_serializing_if = "Original::is_unknown")]
+    pub original: Original,
     /// How to take a changed address that isn't proven to lead to the same tree. Without a choice it is refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tree: Option<TreeChoice>,
@@ -76,20 +75,9 @@ pub enum TreeChoice {
 impl AddressForm {
     /// Takes the fields that the user hasn't changed from `current`, which others may have changed since the form was opened.
     #[must_use]
-    pub fn merged_with(mut self, current: &Self) -> Self {
-        if self.was_connect_string.is_empty() {
-            return self;
-        }
-        if self.connect_string == self.was_connect_string {
-            self.connect_string.clone_from(&current.connect_string);
-        }
-        if self.tls == self.was_tls {
-            self.tls = current.tls;
-        }
-        if self.admin_port == self.was_admin_port {
-            self.admin_port.clone_from(&current.admin_port);
-        }
-        self
+    pub fn rebase(&self, current: &Self) -> Self {
+        let tls = if self.original.is_untouched("tls", checkbox::value(self.tls)) { current.tls } else { self.tls };
+        Self { tls, ..self.original.rebase(self, current, &[]) }
     }
 
     /// Leaves out what can't go into a URL, because it is too long or may hold a password.

@@ -151,7 +151,7 @@ impl AddressService {
             return Err(refusal(Field::Name, AddressError::Exists));
         }
         match before {
-            Some(before) => address = parse_form(&form.clone().merged_with(&self.to_row(&before.address, false).to_form()))?,
+            Some(before) => address = parse_form(&form.rebase(&self.to_row(&before.address, false).to_form()))?,
             None if all.len() >= MAX_ENSEMBLES.into() => return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_ENSEMBLES })),
             None => {}
         }

@@ -12,7 +12,7 @@ use crate::{
     adaptations::erased,
     i18n::{messages, punctuation},
     state::use_form_error,
-    ui::{Field, Panel},
+    ui::{Field, Panel, original_field},
 };
 
 pub fn render_address_form(form: &AddressForm) -> AnyView {
@@ -24,9 +24,7 @@ pub fn render_address_form(form: &AddressForm) -> AnyView {
         let fields = view! {
             <input type="hidden" name="edit" value="true"/>
             {render_hidden_name(form)}
-            <input type="hidden" name="wasConnectString" value=form.was_connect_string.clone()/>
-            <input type="hidden" name="wasTls" value=form.was_tls.to_string()/>
-            <input type="hidden" name="wasAdminPort" value=form.was_admin_port.clone()/>
+            {original_field(&form.original)}
         };
         (title, erased(fields))
     } else {

@@ -112,7 +112,8 @@ async fn page_asks_about_an_unproven_tree_and_changes_only_what_was_edited() {
     allow(&fixture.admin, &first.subnet()).await;
     // Someone else has set the port since the form was opened.
     fixture.add(json!({"connectString": was, "adminPort": 8080})).await;
-    let mut form = vec![("edit", "true"), ("group", "vm"), ("name", "zk"), ("connectString", &silent), ("wasConnectString", &was)];
+    let original = json!({"connectString": was}).to_string();
+    let mut form = vec![("edit", "true"), ("group", "vm"), ("name", "zk"), ("connectString", &silent), ("original", &original)];
     let stored = async || fixture.admin.get("/addresses").await.1["items"][0].take();
 
     let page = server.get(&TestServer::location(&server.post("/addresses", &form).await)).await.text().await.unwrap();
