@@ -15,7 +15,7 @@ pub fn for_alert(cx: &PlanContext<'_>, alert: &Alert, versions: &[VersionOffer],
         // The stored finding may be outdated: an alert keeps firing for a while after its cause is gone.
         return match cx.status.findings.iter().find(|finding| alert.evidence.is_about(finding)) {
             Some(finding) => for_finding(cx, finding, versions, is_available),
-            None if alert.rule == Rule::BackupOverdue => Vec::new(),
+            None if alert.rule == Rule::BackupOverdue && is_available(&Remedy::Backups) => vec![Remedy::Backups],
             None if alert.rule == Rule::Unreachable => vec![kubectl.check_network()],
             None => vec![kubectl.describe_pods(&kubectl.all_members())],
         };
