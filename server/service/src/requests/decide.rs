@@ -75,7 +75,7 @@ impl RequestService {
             }
             RequestAction::Override => {
                 if let Subject::Operation { ensemble, intent, .. } = &stored.request.subject {
-                    self.tenants().authorize_override(cx, ensemble, intent)?;
+                    self.tenants().authorize_override(cx, ensemble, intent).await?;
                 }
                 stored.request.emergency = decision;
                 schedule(&mut stored, None, now);

@@ -62,8 +62,10 @@ impl TenantService {
     }
 
     /// Checks that the caller may let a waiting request start at once. It may be waiting for the window of a tenant.
-    pub(crate) fn authorize_override(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<()> {
-        if matches!(intent, Intent::Delete { .. } | Intent::Restore { .. }) && !self.rows_on(&self.status_of(name)?.uid).is_empty() {
+    pub(crate) async fn authorize_override(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<()> {
+        if matches!(intent, Intent::Delete { .. } | Intent::Restore { .. })
+            && !self.tenants_on(&self.status_of(name)?.uid).await?.is_empty()
+        {
             cx.authorize_within(Verb::Admin, &Scope::Cluster(name.cluster.clone()))?;
         }
         Ok(())
