@@ -3,7 +3,7 @@
 use serde::{Deserialize, Deserializer, Serialize};
 use strum::IntoStaticStr;
 
-use crate::{OperationId, Timestamp, access::Scope, audit::AuditAction};
+use crate::{EnsembleName, OperationId, Timestamp, access::Scope, audit::AuditAction};
 
 /// An event that the people of a scope should hear of. Stored as JSON: new fields need a default, and serialized names must not change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,6 +25,14 @@ pub struct Notice {
     /// Whether a withdrawn request is a bulk change that had begun.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_aborted: bool,
+}
+
+impl Notice {
+    /// Describes a change of an ensemble that belongs to no request.
+    pub fn without_request(kind: NoticeKind, at: Timestamp, name: &EnsembleName, actor: &str, action: AuditAction, reason: &str) -> Self {
+        let scope = Scope::Ensemble(name.clone());
+        Self { kind, at, scope, request: None, operation: None, actor: actor.into(), action, reason: reason.into(), is_aborted: false }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]

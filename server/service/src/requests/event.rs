@@ -25,17 +25,7 @@ impl RequestService {
         let at = self.clock.now();
         let reason = cx.submit.emergency.as_deref().unwrap_or_default().trim();
         let audit = AuditIntent::new(cx, AuditAction::EmergencyOverride, at).with_ensemble(name).with_reason(reason);
-        let notice = Notice {
-            kind: NoticeKind::Overridden,
-            at,
-            scope: Scope::Ensemble(name.clone()),
-            request: None,
-            operation: None,
-            actor: cx.actor.clone(),
-            action,
-            reason: reason.to_owned(),
-            is_aborted: false,
-        };
+        let notice = Notice::without_request(NoticeKind::Overridden, at, name, &cx.actor, action, reason);
         AuditedNotice { audit: audit.with_change(None, Some(json!({"action": action}))), notices: vec![notice] }
     }
 }

@@ -83,17 +83,7 @@ impl TenantService {
             .flat_map(|fact| if let SharingFact::TenantsAffected { tenants } = fact { tenants.as_slice() } else { &[] });
         let mut events = Vec::new();
         for tenant in affected {
-            let notice = Notice {
-                kind: NoticeKind::SharedEnsembleChanges,
-                at,
-                scope: Scope::Ensemble(tenant.clone()),
-                request: None,
-                operation: None,
-                actor: cx.actor.clone(),
-                action,
-                reason: reason.to_owned(),
-                is_aborted: false,
-            };
+            let notice = Notice::without_request(NoticeKind::SharedEnsembleChanges, at, tenant, &cx.actor, action, reason);
             events.push(AuditedNotice { audit: row(action, tenant, reason), notices: vec![notice] });
             if plan.sharing_facts().any(|fact| fact.overridden_tenants().contains(tenant)) {
                 events.push(AuditedNotice {
