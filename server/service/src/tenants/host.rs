@@ -14,6 +14,7 @@ use menagerie_model::{
     audit::AuditAction,
     backups::BackupState,
     plan::{Guard, Plan, Step},
+    self_service::policy::Timing,
     tenants::{Tenant, TenantStage},
 };
 use menagerie_store::{AuditIntent, AuditedNotice, StoredTenant};
@@ -81,11 +82,12 @@ impl TenantService {
         let affected = plan
             .sharing_facts()
             .flat_map(|fact| if let SharingFact::TenantsAffected { tenants } = fact { tenants.as_slice() } else { &[] });
+        let skips_wait = emergency.is_some() && plan.policy.as_ref().is_some_and(|policy| policy.timing() != Timing::Open);
         let mut events = Vec::new();
         for tenant in affected {
             let notice = Notice::without_request(NoticeKind::SharedEnsembleChanges, at, tenant, &cx.actor, action, reason);
             events.push(AuditedNotice { audit: row(action, tenant, reason), notices: vec![notice] });
-            if plan.sharing_facts().any(|fact| fact.overridden_tenants().contains(tenant)) {
+            if skips_wait || plan.sharing_facts().any(|fact| fact.overridden_tenants().contains(tenant)) {
                 events.push(AuditedNotice {
                     audit: row(AuditAction::EmergencyOverride, tenant, emergency.unwrap_or_default()),
                     notices: Vec::new(),
