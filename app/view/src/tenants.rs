@@ -54,23 +54,23 @@ pub struct TenantPlan {
     pub policy: Option<PolicyDecision>,
 }
 
-/// The closing of the znodes that others may read or write.
+/// The plan to close a tenant's znodes that others may read or write.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ClosingPlan {
     pub znodes: u64,
     pub first: Vec<ZnodePath>,
-    /// The further open znodes, whose ACLs the tenant may not change.
+    /// The number of znodes that stay open, because the tenant may not change their ACLs.
     pub locked: u64,
     /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the tenant's login.
     pub affected: Connected,
     pub policy: Option<PolicyDecision>,
 }
 
-/// What a closing has done.
+/// The result of a [`ClosingPlan`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Closed {
     pub znodes: u64,
-    /// The numbers by which its changes can be undone.
+    /// The number of each change, which an undo takes.
     pub changes: Vec<i64>,
 }
 

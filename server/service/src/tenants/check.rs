@@ -23,7 +23,7 @@ use crate::znodes::ZnodeAccessError;
 const IDLE_INTERVAL_MS: i64 = 10 * MINUTE;
 const BUSY_INTERVAL_MS: i64 = 30_000;
 const RETRY_INTERVAL_MS: i64 = 10_000;
-/// ACLs are read one by one, so the pause between two searches grows with the tree, up to an hour.
+/// ACLs are read one by one, so the pause between two searches grows with the tree, up to an hour. The quota limits its size.
 const SCAN_PAUSE_MS_PER_ZNODE: i64 = 100;
 const MAX_CLUES: usize = 3;
 
