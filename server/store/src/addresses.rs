@@ -134,7 +134,8 @@ impl Store {
     pub async fn save_found_members(&self, stored: &StoredAddress, found: &FoundMembers) -> Result<()> {
         let proven: Vec<String> = found.proven.iter().map(ToString::to_string).collect();
         let query = sqlx::query!(
-            "update ensemble_address set configuration = $3, proven_members = $4 where uid = $1 and connect_string = $2",
+            "update ensemble_address set configuration = $3, proven_members = $4
+             where uid = $1 and connect_string = $2 and (configuration, proven_members) is distinct from ($3, $4)",
             stored.uid.as_str(),
             stored.address.connect_string.to_string(),
             found.configuration,

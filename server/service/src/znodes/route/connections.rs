@@ -29,9 +29,10 @@ impl ZnodeService {
         let connection = session.connection();
         let mut by_ensemble = self.znodes.address_connections.0.lock();
         let open = by_ensemble.entry(name.clone()).or_default();
-        if open.iter().all(|other| other.connection != connection) {
-            open.push(OpenConnection { uid, address, connection });
+        if open.iter().any(|other| other.connection == connection) {
+            return;
         }
+        open.push(OpenConnection { uid, address, connection });
         drop(by_ensemble);
         self.cut_stale_connections(name);
     }
