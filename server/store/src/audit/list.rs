@@ -57,18 +57,19 @@ impl Store {
     pub async fn list_audit(&self, query: &AuditQuery, scopes: &[Scope]) -> Result<AuditList> {
         let filter = filter::parse(query);
         let scopes = ScopeColumns::new(scopes);
-        let (events, next_before) = self.audit_events(&filter, &scopes, PAGE_SIZE).await?;
-        let matched = self.count_audit(&filter, &scopes).await?;
+        let end = self.audit_end().await?;
+        let (events, next_before) = self.audit_events(&filter, &scopes, end, PAGE_SIZE).await?;
+        let matched = self.count_audit(&filter, &scopes, end).await?;
         Ok(AuditList { events, next_before, matched, invalid_field: filter.invalid_field })
     }
 
     /// Returns up to `limit` events, newest first, and the `before` cursor of the next batch. Doesn't count the matches.
     pub async fn audit_batch(&self, query: &AuditQuery, scopes: &[Scope], limit: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
-        self.audit_events(&filter::parse(query), &ScopeColumns::new(scopes), limit).await
+        self.audit_events(&filter::parse(query), &ScopeColumns::new(scopes), self.audit_end().await?, limit).await
     }
 
-    async fn audit_events(&self, filter: &Filter, scopes: &ScopeColumns, limit: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
-        let end = self.audit_end().await?.min(filter.before.unwrap_or(i64::MAX));
+    async fn audit_events(&self, filter: &Filter, scopes: &ScopeColumns, end: i64, limit: usize) -> Result<(Vec<AuditEvent>, Option<i64>)> {
+        let end = end.min(filter.before.unwrap_or(i64::MAX));
         let mut rows = Vec::new();
         for numbers in ranges_below(end, 4 * (limit as i64 + 1)) {
             rows.extend(self.audit_rows(filter, scopes, numbers, limit + 1 - rows.len()).await?);
@@ -128,9 +129,9 @@ impl Store {
         run_query("read the audit log", rows.fetch_all(&self.pool)).await
     }
 
-    async fn count_audit(&self, filter: &Filter, scopes: &ScopeColumns) -> Result<u32> {
+    async fn count_audit(&self, filter: &Filter, scopes: &ScopeColumns, end: i64) -> Result<u32> {
         let mut count = 0;
-        for numbers in ranges_below(self.audit_end().await?, MAX_RANGE) {
+        for numbers in ranges_below(end, MAX_RANGE) {
             count += self.count_audit_within(filter, scopes, numbers).await?;
             if count >= MAX_COUNT {
                 break;
