@@ -51,9 +51,8 @@ pub enum Content<'a> {
     Test,
     /// Most urgent first.
     Alerts(&'a [Alert]),
-    Event(&'a Event),
-    /// Several events in one message, oldest first. Only for a [paced](is_paced) receiver.
-    Digest(&'a [Event]),
+    /// Oldest first. Only a [paced](is_paced) receiver gets more than one.
+    Events(&'a [Event]),
 }
 
 /// An alert or an event, as people read it.
@@ -85,10 +84,10 @@ impl Message<'_> {
                 }
             }
             // A repeat may list other events after its first.
-            Content::Event(event) | Content::Digest([event, ..]) => {
+            Content::Events([event, ..]) => {
                 hash.update(format!(" {} {} {}", event.type_name(), event.number(), event.at().ms()));
             }
-            Content::Digest([]) => {}
+            Content::Events([]) => {}
         }
         let hash = hash.finalize();
         Uuid::from_bytes(std::array::from_fn(|index| hash[index])).to_string()
@@ -139,11 +138,7 @@ impl Message<'_> {
     }
 
     fn events(&self) -> &[Event] {
-        match self.content {
-            Content::Event(event) => std::slice::from_ref(event),
-            Content::Digest(events) => events,
-            Content::Test | Content::Alerts(_) => &[],
-        }
+        if let Content::Events(events) = self.content { events } else { &[] }
     }
 
     /// Summarizes each alert or event. Empty for a test.

@@ -177,7 +177,7 @@ async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferr
             return Ok(services.store.release_subscription(&lease, Duration::ZERO).await?);
         }
         for receiver in audience.receivers(services, event).await?.iter() {
-            if !deliver(services, receiver, Content::Event(event), deferrals, &lease).await? {
+            if !deliver(services, receiver, Content::Events(slice::from_ref(event)), deferrals, &lease).await? {
                 lease.failures += 1;
                 return Ok(services.store.release_subscription(&lease, backoff(lease.failures)).await?);
             }
@@ -197,9 +197,9 @@ async fn send_digest(
     deferrals: &Deferrals,
     mut lease: SubscriptionLease,
 ) -> Result<()> {
-    let all = Message { receiver, content: Content::Digest(events), origin: services.config.origin(), now: services.clock.now() };
+    let all = Message { receiver, content: Content::Events(events), origin: services.config.origin(), now: services.clock.now() };
     let events = &events[..if lease.failures == 0 { events_that_fit(&all) } else { 1 }];
-    if deliver(services, receiver, Content::Digest(events), deferrals, &lease).await? {
+    if deliver(services, receiver, Content::Events(events), deferrals, &lease).await? {
         lease.delivered = events.last().map_or(lease.delivered, Event::number);
         lease.failures = 0;
     } else {

@@ -122,7 +122,12 @@ async fn full_mailbox_holds_up_notices_for_ten_minutes_at_most() {
         let to = vec![format!("{other}@example.com"), "full@example.com".into()];
         let receiver = ReceiverConfig { from: "menagerie@example.com".into(), to, ..receiver("mail", ReceiverKind::Email, &url) };
         let now = event.at().plus_ms(minutes * 60_000);
-        let message = Message { receiver: &receiver, content: Content::Event(&event), origin: "https://menagerie.example".into(), now };
+        let message = Message {
+            receiver: &receiver,
+            content: Content::Events(std::slice::from_ref(&event)),
+            origin: "https://menagerie.example".into(),
+            now,
+        };
         assert_eq!(message.send_with(&deferrals).await.error, expected.map(DeliveryError::Refused), "{other} after {minutes} min");
     }
 }
