@@ -30,6 +30,9 @@ pub struct ExactBackup {
     pub contents: Contents,
     /// Whether the next backup was much smaller, so that retention keeps this one.
     pub precedes_drop: bool,
+    /// Whether it failed by exceeding `backup.max_mib` or `backup.max_minutes`.
+    #[serde(skip)]
+    pub is_over_limit: bool,
     /// Set by the service, for the ensemble that has the name now.
     #[serde(default)]
     pub ownership: Ownership,
@@ -76,6 +79,7 @@ impl ExactBackup {
             matches_digest: None,
             contents: Contents::default(),
             precedes_drop: false,
+            is_over_limit: false,
             ownership: Ownership::Own,
             ensemble_uid,
             assigned_uid: None,

@@ -3,7 +3,6 @@
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp,
-    access::Scope,
     alerts::notice::{Notice, NoticeKind},
     audit::AuditAction,
     requests::{Cause, ChangeRequest, Subject},

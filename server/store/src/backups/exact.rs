@@ -18,7 +18,6 @@ impl Store {
     /// Records the start of a backup, and returns whether this replica may make it. Only one runs per ensemble.
     ///
     /// With `unless_since`, there must be no finished one from that time on, and no failure whose retry isn't due yet.
-    /// The error of one that exceeded a limit names that limit's key.
     pub async fn begin_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup, unless_since: Option<Timestamp>) -> Result<bool> {
         let (cause, origin) = split_cause(backup.cause);
         let query = sqlx::query!(
@@ -28,7 +27,7 @@ impl Store {
              where $8::timestamptz is null or not exists (
                  select from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $5 and cause <> 'restore'
                  and (state = 'done' and began_at >= $8 and (cause = 'gap') = ($6 = 'gap')
-                     or state = 'failed' and alive_at > case when error like '%(backup.max%' then $11::timestamptz else $12 end))
+                     or state = 'failed' and alive_at > case when is_over_limit then $11::timestamptz else $12 end))
              on conflict do nothing",
             name.cluster,
             name.namespace,
@@ -51,7 +50,8 @@ impl Store {
         let (applications, schemes) = to_arrays(&backup.contents);
         let query = sqlx::query!(
             "update exact_backup set alive_at = $5, state = $6, error = $7, member = $8, zxid = $9, cut_at = $10, znodes = $11, bytes = $12,
-                 matches_digest = $13, has_ttl = $14, max_buffer = $15, applications = $16, acl_schemes = $17, ttl_znodes = $18
+                 matches_digest = $13, has_ttl = $14, max_buffer = $15, applications = $16, acl_schemes = $17, ttl_znodes = $18,
+                 is_over_limit = $19
              where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4 and state = 'running'",
             name.cluster,
             name.namespace,
@@ -71,6 +71,7 @@ impl Store {
             &applications,
             &schemes,
             backup.contents.ttl_znodes.cast_signed(),
+            backup.is_over_limit,
         );
         Ok(run_query("save an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
     }
@@ -111,7 +112,8 @@ impl Store {
     pub async fn exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
         let query = sqlx::query!(
             r#"select began_at, ensemble_uid, assigned_uid, coalesce(origin, cause) as "cause!", state, error, is_encrypted, member, zxid, cut_at,
-                   znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes, precedes_drop
+                   znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes, precedes_drop,
+                   is_over_limit
                from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc"#,
             name.cluster,
             name.namespace,
@@ -140,6 +142,7 @@ impl Store {
                     schemes: row.acl_schemes.into_iter().collect(),
                 },
                 precedes_drop: row.precedes_drop,
+                is_over_limit: row.is_over_limit,
                 ownership: Ownership::default(),
                 ensemble_uid: row.ensemble_uid.into(),
                 assigned_uid: row.assigned_uid.map(Uid::from),

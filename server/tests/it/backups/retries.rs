@@ -37,15 +37,11 @@ async fn failed_exact_backup_is_tried_again_within_minutes() {
     let database = TestDatabase::new().await;
     let at = |minute: i64| Timestamp::from_ms(1_795_442_537_000 + minute * MINUTE);
     let attempt = |minute| ExactBackup::started(at(minute), BackupCause::Schedule, "uid".into());
-    for (ensemble, reason, failed_at, retried_at) in [
-        ("quick", "zk-0: connection reset", 0, 3),
-        ("slow", "zk-0: connection reset", 40, 43),
-        ("large", "could not store it: it is larger than 1 MiB (backup.max_mib)", 5, 66),
-    ] {
+    for (ensemble, is_over_limit, failed_at, retried_at) in [("quick", false, 0, 3), ("slow", false, 40, 43), ("large", true, 5, 66)] {
         let name = EnsembleName::new("alpha", "orders", ensemble);
         let begin = async |minute| database.store.begin_exact_backup(&name, &attempt(minute), Some(at(0))).await.unwrap();
         assert!(begin(0).await);
-        let failed = ExactBackup { state: BackupState::Failed { reason: reason.into() }, ..attempt(0) };
+        let failed = ExactBackup { state: BackupState::Failed { reason: "a test".into() }, is_over_limit, ..attempt(0) };
         assert!(database.store.update_exact_backup(&name, &failed, at(failed_at)).await.unwrap());
         assert_eq!([begin(retried_at - 2).await, begin(retried_at).await], [false, true], "{ensemble}");
     }

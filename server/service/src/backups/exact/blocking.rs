@@ -154,6 +154,10 @@ impl Size {
         self.bytes.load(Ordering::Relaxed)
     }
 
+    pub fn is_over_limit(&self) -> bool {
+        self.bytes() > u64::from(self.max_mib) << 20
+    }
+
     pub fn reset(&self) {
         self.bytes.store(0, Ordering::Relaxed);
     }
@@ -175,7 +179,7 @@ impl ChannelWriter {
 impl Write for ChannelWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.size.bytes.fetch_add(bytes.len() as u64, Ordering::Relaxed);
-        if self.size.bytes() > u64::from(self.size.max_mib) << 20 {
+        if self.size.is_over_limit() {
             return Err(io::Error::new(
                 io::ErrorKind::FileTooLarge,
                 format!("it is larger than {} MiB (backup.max_mib)", self.size.max_mib),

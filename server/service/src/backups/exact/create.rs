@@ -21,7 +21,7 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, AuditOutcome, LogChain};
 use serde_json::json;
 use tempfile::TempDir;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{info, warn};
 use uuid::Uuid;
 
@@ -206,13 +206,18 @@ impl BackupService {
             copy.try_members(&members.map_err(Failure::other)?).await
         };
         let too_slow = || Failure::other(format!("it took more than {} minutes (backup.max_minutes)", config.max_minutes));
+        let deadline = Instant::now() + config.time_limit();
         let result = tokio::select! {
-            result = timeout(config.time_limit(), copy) => result.unwrap_or_else(|_| Err(too_slow())),
+            result = timeout_at(deadline, copy) => result.unwrap_or_else(|_| Err(too_slow())),
             () = self.report_exact_progress(name, &started, &size) => Err(Failure::other("it was marked as interrupted")),
         };
         let backup = match &result {
             Ok((backup, _)) => backup.clone(),
-            Err(failure) => ExactBackup { state: BackupState::Failed { reason: failure.reason.clone() }, ..started },
+            Err(failure) => ExactBackup {
+                state: BackupState::Failed { reason: failure.reason.clone() },
+                is_over_limit: size.is_over_limit() || Instant::now() >= deadline,
+                ..started
+            },
         };
         if !self.store.update_exact_backup(name, &backup, self.clock.now()).await.map_err(Failure::other)? {
             return Err(Failure::other("it was marked as interrupted"));
