@@ -3,12 +3,16 @@
 //! A tenant is listed as an ensemble of its team's namespace. So roles, policies, backups and the audit apply to it by its name, and its
 //! team needs no role on the shared ensemble.
 
+mod frozen;
 mod isolation;
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use self::isolation::{IsolationFact, allows_changes, is_everyone, is_open_to_writes};
+pub use self::{
+    frozen::{freeze_acl, is_frozen, thaw_acl},
+    isolation::{IsolationFact, allows_changes, is_everyone, is_open_to_writes},
+};
 use crate::{
     EnsembleName, Timestamp, Uid, Verb,
     access::Scope,

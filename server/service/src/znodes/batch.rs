@@ -205,6 +205,6 @@ async fn read_record(session: &Session, znode: WalkEntry, is_hidden: &impl Fn(&A
         acl => acl?,
     };
     // A tenant is saved while its chroot is frozen.
-    let acl = mask_digests(if session.has_chroot() { super::chroot::thaw_acl(acl) } else { acl }, is_hidden);
+    let acl = mask_digests(if session.has_chroot() { menagerie_model::tenants::thaw_acl(acl) } else { acl }, is_hidden);
     Ok(Some(Record { path: znode.path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }))
 }

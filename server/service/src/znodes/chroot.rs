@@ -21,7 +21,6 @@ use menagerie_zookeeper::{
     znodes::{ReadError, StatResult, Walk, Write, WriteError, quota},
 };
 
-pub(super) use self::access::thaw_acl;
 use super::{
     Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes, is_client_znode, join_limited, route::global_rights,
 };

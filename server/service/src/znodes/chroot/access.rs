@@ -1,10 +1,8 @@
 //! Takes the access to a chroot away: from all clients while it is saved, or from a deleted tenant for good.
-//!
-//! A frozen ACL keeps each entry, encoded as a SASL user that can't exist. So a backup gets the real ACLs, and a thaw needs no record.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
-    tenants::Tenant,
+    tenants::{Tenant, freeze_acl, is_frozen, thaw_acl},
     znodes::{Acl, ZnodePath},
 };
 use menagerie_zookeeper::znodes::{Walk, Write, quota};
@@ -12,8 +10,6 @@ use zookeeper_client::Error as Cause;
 
 use super::{ANY_VERSION, SharedTree, ZnodeAcl, join_limited, read_acls};
 
-/// No user's name can have an underscore.
-const FROZEN_PREFIX: &str = "frozen_";
 /// Clients can create znodes during a pass, which the next one finds.
 const MAX_PASSES: usize = 10;
 
@@ -31,7 +27,7 @@ impl SharedTree {
     }
 
     pub async fn is_frozen(&self, chroot: &ZnodePath) -> Result<bool> {
-        Ok(self.acl(chroot).await?.is_some_and(|acl| acl.iter().any(|entry| thaw_entry(entry).is_some())))
+        Ok(self.acl(chroot).await?.is_some_and(|acl| acl.iter().any(is_frozen)))
     }
 
     /// Undoes a whole or partial freeze. The root comes last, so that it still counts as frozen after an interruption.
@@ -88,47 +84,5 @@ impl SharedTree {
             Err(error) if !matches!(error.cause, Cause::NoNode | Cause::BadVersion) => Err(self.to_write_error(error)),
             _ => Ok(()),
         }
-    }
-}
-
-fn freeze_acl(acl: Vec<Acl>) -> Vec<Acl> {
-    let freeze = |entry: Acl| {
-        let id = format!("{FROZEN_PREFIX}{}", hex::encode(format!("{}:{}", entry.scheme, entry.id)));
-        Acl { scheme: "sasl".into(), id, ..entry }
-    };
-    thaw_acl(acl).into_iter().map(freeze).collect()
-}
-
-/// Returns the ACL that a frozen one stands for, and any other as it is.
-pub(in crate::znodes) fn thaw_acl(acl: Vec<Acl>) -> Vec<Acl> {
-    acl.into_iter().map(|entry| thaw_entry(&entry).unwrap_or(entry)).collect()
-}
-
-fn thaw_entry(entry: &Acl) -> Option<Acl> {
-    let digits = entry.id.strip_prefix(FROZEN_PREFIX).filter(|_| entry.scheme == "sasl")?;
-    let Ok(Ok(text)) = hex::decode(digits).map(String::from_utf8) else { return None };
-    // No stored ACL has `auth`. In one that a tenant has forged, it would become the hashes of the super-user's session.
-    let (scheme, id) = text.split_once(':').filter(|(scheme, _)| *scheme != "auth")?;
-    Some(Acl { scheme: scheme.into(), id: id.into(), ..entry.clone() })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn frozen_acl_admits_nobody_and_thaws_to_the_original() {
-        let entries = ["world:anyone:r", "digest:ann:aGFzaA==:cdrwa", "ip:fd00::/8:rw", "sasl:app@EXAMPLE.COM:a"];
-        let acl: Vec<Acl> = entries.iter().map(|entry| entry.parse().unwrap()).collect();
-        let frozen = freeze_acl(acl.clone());
-        assert!(frozen.iter().all(|entry| entry.scheme == "sasl" && entry.id.starts_with("frozen_")), "{frozen:?}");
-        assert_eq!(freeze_acl(frozen.clone()), frozen);
-        assert_eq!(thaw_acl(frozen), acl);
-    }
-
-    #[test]
-    fn forged_entry_never_thaws_to_auth() {
-        let forged: Acl = format!("sasl:frozen_{}:cdrwa", hex::encode("auth:")).parse().unwrap();
-        assert_eq!(thaw_entry(&forged), None);
     }
 }
