@@ -11,7 +11,10 @@ use std::{
 };
 
 use menagerie_datadir::{AclId, FileName, Lifetime, LogFile, SessionId, SnapshotReader, SnapshotWriter, StoredAcl, Znode};
-use menagerie_model::{Timestamp, Zxid};
+use menagerie_model::{
+    Timestamp, Zxid,
+    tenants::{is_frozen, thaw_acl},
+};
 use ring::digest::{Context, SHA256};
 
 use crate::{
@@ -176,7 +179,10 @@ impl<W: Write> Output<W> {
             && let Some(id @ None) = self.acls.get_mut(&AclChecksum::of(acl))
         {
             self.missing -= 1;
-            match self.writer.write_acl(acl) {
+            // Tenants are frozen only for their last backup. Nothing would let their clients back into the restored data.
+            let thawed: Option<StoredAcl> =
+                acl.entries().any(|entry| is_frozen(&entry)).then(|| thaw_acl(acl.entries().collect()).into_iter().collect());
+            match self.writer.write_acl(thawed.as_ref().unwrap_or(acl)) {
                 Ok(written) => *id = Some(written),
                 Err(error) => self.failure = Some(error),
             }

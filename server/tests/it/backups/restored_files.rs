@@ -10,7 +10,7 @@ use std::{
 
 use menagerie_backup::{Files, Folder, Keys, Manifest, Point, RemoteFile, Until, Volume, write_backup};
 use menagerie_datadir::parent_of;
-use menagerie_model::{Timestamp, Zxid};
+use menagerie_model::{Timestamp, Zxid, tenants::freeze_acl};
 use serde_json::{Value, json};
 
 use crate::support::{
@@ -139,6 +139,21 @@ async fn files_of_releases_before_3_6_are_restored_exactly() {
         restored.insert("/zookeeper".into(), expected["/zookeeper"].clone());
         assert_same_tree(&restored, &expected, version);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn tenant_that_was_frozen_for_its_last_backup_is_restored_with_its_own_acls() {
+    let folder = tempfile::tempdir().unwrap();
+    let sasl = "-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
+    let source = Standalone::start("3.9.7", folder.path(), &[sasl]).await;
+    let frozen = freeze_acl(vec!["world:anyone:rw".parse().unwrap()]).remove(0).id;
+    let freeze = format!("zk.set_acls(root, [make_acl('sasl', '{frozen}', read=True, write=True)])");
+    kazoo(&source.address, "/cart", &["zk.create(root, b'precious')", &freeze]).await;
+    let staged = tempfile::tempdir().unwrap();
+    stage(&back_up(&source.files, 0, None), true, staged.path());
+    let target = Standalone::start("3.9.7", staged.path(), &[]).await;
+    let read = ["result = [zk.get(root)[0].decode(), [[entry.id.id, entry.perms] for entry in zk.get_acls(root)[0]]]"];
+    assert_eq!(kazoo(&target.address, "/cart", &read).await, json!(["precious", [["anyone", 3]]]));
 }
 
 #[tokio::test(flavor = "multi_thread")]
