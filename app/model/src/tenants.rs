@@ -249,6 +249,8 @@ pub enum TenantBlocker {
     ReservedZnodes,
     /// The chroot was that of a deleted tenant whose login is still valid.
     EarlierLogin,
+    /// The znodes that would be kept include open ones, which the tenant's login would still reach.
+    KeepsOpenZnodes,
     /// On the members' release, a client can get around ACLs.
     AclsDontHold {
         version: String,

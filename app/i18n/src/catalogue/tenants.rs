@@ -343,6 +343,16 @@ pub fn blocker(blocker: &TenantBlocker) -> (String, String) {
             message!("The chroot has a znode /zookeeper, which no backup can hold.", "该 chroot 路径中有 /zookeeper，而备份无法包含它。"),
             message!("Move or delete it with one of the tenant's clients first.", "请先用该租户的客户端移动或删除它。"),
         ),
+        TenantBlocker::KeepsOpenZnodes => (
+            message!(
+                "Some of the znodes are open to everyone, so the tenant's login would still reach them.",
+                "部分 znode 对所有人开放，该租户的账号仍能访问它们。"
+            ),
+            message!(
+                "Name the clients that stay in those ACLs, and close the open znodes first.",
+                "请先在这些 ACL 中加入需要保留的客户端，再关闭这些 znode 的开放权限。"
+            ),
+        ),
         TenantBlocker::EarlierLogin => (
             message!("A deleted tenant that had this chroot can still sign in.", "曾使用该 chroot 路径的已删除租户仍可登录。"),
             message!("Refill the shared ensemble's logins first, which removes that one.", "请先补充共享集群的账号，该操作会移除此账号。"),

@@ -130,8 +130,13 @@ impl TenantService {
                 self.check_resize(&plan, quota).await?;
                 plan.quota = quota;
             }
-            TenantChange::Delete { left_to: None } if tenant.stage == TenantStage::Ready && self.host_of(name).is_some() => {
-                self.ensure_savable(&Box::pin(self.znodes().open_shared_tree(&plan.host)).await?, &tenant).await?;
+            TenantChange::Delete { ref left_to } if tenant.stage == TenantStage::Ready && !plan.is_orphan => {
+                let tree = Box::pin(self.znodes().open_shared_tree(&plan.host)).await?;
+                if left_to.is_none() {
+                    self.ensure_savable(&tree, &tenant).await?;
+                } else if Box::pin(tree.is_open_to_any_login(&tenant.chroot)).await? {
+                    return Err(blocked(TenantBlocker::KeepsOpenZnodes));
+                }
             }
             TenantChange::Delete { .. } | TenantChange::Create { .. } => {}
         }

@@ -5,11 +5,18 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
+use menagerie_model::EnsembleName;
 use serde_json::json;
 use zookeeper_client::{Acls, CreateMode, Error};
 
 use super::{Fixture, assert_has_writes, chroot, put, read, write_until_refused};
 use crate::support::{operations::wait_until, users::api_client};
+
+async fn close_open_znodes(fixture: &Fixture, tenant: &EnsembleName) {
+    let editor = api_client(&fixture.server, "editor", &tenant.to_string()).await;
+    let (status, closed) = editor.post(&format!("/ensembles/{tenant}/tenant/close"), &json!({"reason": "a test"})).await;
+    assert_eq!(status, 200, "{closed}");
+}
 
 #[tokio::test(flavor = "multi_thread")]
 async fn both_passwords_work_until_the_older_one_is_retired() {
@@ -58,6 +65,7 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
     let dry_run = [&deletion[..], &["--dry-run"]].concat();
     wait_until("the plan names the client", 30, async || fixture.succeed(&dry_run).await.contains("connected: 10.")).await;
     assert!(fixture.succeed(&["plan", "delete", &fixture.host()]).await.contains("tenant_cart"));
+    client.create("/open", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     let (url, reason) = (format!("/ensembles/{cart}/tenant/delete"), json!({"reason": "a test"}));
     let (written, _) = tokio::join!(write_until_refused(&client), fixture.admin.post(&url, &reason));
     wait_until("the tenant is gone", 60, async || fixture.get(&cart).await["kind"] == "no_ensemble").await;
@@ -77,9 +85,15 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
 
     // Znodes that stay are closed to their earlier login, and nobody gets them while it can sign in.
     let heirs_credentials = fixture.credentials(&kafka).await.unwrap();
-    fixture.shell.run(&["tenants", "delete", &kafka.to_string(), "--keep-znodes", "--reason", "a test"]).await;
+    let keeping = ["tenants", "delete", &kafka.to_string(), "--keep-znodes", "--reason", "a test"];
+    let (code, output) = fixture.shell.run(&keeping).await;
+    assert!(code != 0 && output.contains("open to everyone"), "{output}");
+    close_open_znodes(&fixture, &kafka).await;
+    fixture.shell.run(&keeping).await;
     wait_until("the heir is gone", 60, async || fixture.get(&kafka).await["kind"] == "no_ensemble").await;
-    assert_eq!(heir.get_data("/订单 a").await, Err(Error::NoAuth));
+    for path in ["/订单 a", "/open"] {
+        assert_eq!(heir.get_data(path).await, Err(Error::NoAuth), "{path}");
+    }
     let path = ["--path", chroot(&heirs_credentials)];
     let (code, output) =
         fixture.shell.run(&[&["tenants", "create", &name, "--on", &fixture.host(), "--dry-run"], &path[..]].concat()).await;
@@ -139,6 +153,7 @@ async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
 
     std::fs::write(&file, fixture.succeed(&["get", "tenants", "-o", "yaml"]).await).unwrap();
     assert!(!fixture.succeed(&["apply", "-f", file.to_str().unwrap()]).await.contains(": applied"));
+    close_open_znodes(&fixture, &cart).await;
     fixture.succeed(&["tenants", "delete", &cart.to_string(), "--keep-znodes", "--reason", "a test"]).await;
     assert_eq!(read(&earlier, "/apps/cart/own").await, "precious");
 }
