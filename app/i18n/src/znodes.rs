@@ -40,8 +40,6 @@ pub struct ZnodeMessages {
     pub holder: &'static str,
     pub holder_note: &'static str,
     pub session: &'static str,
-    /// Takes the ID of the server that created the session, which is the session ID's top byte.
-    pub session_origin: fn(u8) -> String,
     /// The title of a lock or election, and the label of the first client in its queue.
     pub queue: fn(QueueKind) -> [&'static str; 2],
     pub waiting: &'static str,

@@ -157,7 +157,7 @@ pub struct Restart {
     pub by: RestartMethod,
     /// Restart only the member with this `myid`.
     #[arg(long)]
-    pub member: Option<u8>,
+    pub member: Option<u16>,
     #[command(flatten)]
     pub confirm: Confirm,
 }
@@ -222,7 +222,7 @@ pub struct Replace {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// The member's `myid`.
-    pub member: u8,
+    pub member: u16,
     #[command(flatten)]
     pub confirm: Confirm,
 }
@@ -267,7 +267,7 @@ pub struct Recover {
     pub ensemble: String,
     /// The `myid` of each member whose pod can't run, such as `2,3`. Their volumes are deleted.
     #[arg(long, value_name = "IDS", value_delimiter = ',')]
-    pub lost: Vec<u8>,
+    pub lost: Vec<u16>,
     #[command(flatten)]
     pub confirm: Confirm,
 }

@@ -173,7 +173,7 @@ fn voting_view_check(config: &EnsembleConfig, run: &Run<'_>) -> Check {
 pub(super) fn server_line(config: &EnsembleConfig, ensemble: &str, myid: MyId) -> Option<String> {
     config.servers.iter().find_map(|server| {
         let (ordinal, rest) = server.address.strip_prefix(ensemble)?.strip_prefix('-')?.split_once('.')?;
-        let ordinal = (u16::from(ordinal.parse::<u8>().ok()?) + u16::from(myid)).checked_sub(server.myid.into())?;
+        let ordinal = ordinal.parse::<u16>().ok()?.checked_add(myid)?.checked_sub(server.myid)?;
         Some(format!("server.{myid}={ensemble}-{ordinal}.{}", rest.replacen(":observer", ":participant", 1)))
     })
 }

@@ -153,7 +153,7 @@ fn convert(live: &LiveSet, maps: &ConfigMaps, running: &Running, image: &str, as
 fn check_server_list(live: &LiveSet, running: &Running, source: &Source) -> Result<MyId, AdoptionFact> {
     let members = usize::from(live.replicas());
     let first_id = running.servers.first().map_or(1, |(myid, _)| *myid);
-    if running.servers.len().max(1) != members || members > MAX_MEMBERS.into() || first_id > MyId::MAX - MAX_MEMBERS {
+    if running.servers.len().max(1) != members || members > MAX_MEMBERS.into() || first_id > MyId::from(u8::MAX) - MAX_MEMBERS {
         return Err(Refusal::ServerList.of("/zookeeper/config"));
     }
     if members == 1 {

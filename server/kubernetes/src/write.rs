@@ -146,7 +146,7 @@ impl Cluster {
         if self.ensemble_uid(set.metadata.uid.as_deref().unwrap_or_default()) != *uid {
             return Err(WriteError::NotFound { object });
         }
-        let value = mark::format_observers(observers.iter().copied().map(u16::from));
+        let value = mark::format_observers(observers.iter().copied());
         let target = (usize::from(target) != observers.len()).then(|| target.to_string());
         let patch = json!({"metadata": {"uid": set.metadata.uid, "annotations": {mark::OBSERVERS: value, mark::OBSERVER_TARGET: target}}});
         with_timeout(object, sets.patch_metadata(name, &patch_params(false), &Patch::Merge(&patch))).await.map(drop)

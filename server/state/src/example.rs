@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Maintenance, Member, MemberState, Quorum, QuorumBar, Timestamp, VoterState, Zxid,
+    EnsembleName, EnsembleStatus, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, Timestamp, VoterState, Zxid,
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         member::{Observation, PeerType, PodFacts, Source, Srvr},
@@ -50,7 +50,7 @@ pub fn status(name: &str) -> StatusBuilder {
     })
 }
 
-fn member(name: &str, myid: u8, at: Timestamp) -> Member {
+fn member(name: &str, myid: MyId, at: Timestamp) -> Member {
     let srvr = Srvr {
         version: "3.9.4".into(),
         zxid: Zxid(0x1_0000_0001),

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use crate::support::{
     kazoo::kazoo,
+    loopback::ServerConfig,
     machines::{Machines, allow, save_address},
     postgres::TestDatabase,
     test_server::{TestServer, config},
@@ -105,6 +106,21 @@ async fn follow_release(version: &str) {
     assert!(!ensemble["findings"].to_string().contains("kubectl"), "{ensemble:#}");
     machines.kill(followers[1]);
     fixture.wait_for_health("no_quorum").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn members_with_ids_above_255_are_found_from_one_host() {
+    let ids = [256, 1001, 40_000];
+    let machines =
+        Machines::spawn_with_ids(&ids, |_| ServerConfig { version: "3.9.7".into(), files: Default::default(), jvm_flags: Vec::new() });
+    let (fixture, ()) = tokio::join!(Fixture::new(), machines.wait_until_serving());
+    allow(&fixture.admin, &machines.subnet()).await;
+    fixture.add(json!({"connectString": machines.address(1).to_string()})).await;
+
+    let ensemble = fixture.wait_for_health(HEALTHY).await;
+    let members: Vec<Value> = ensemble["members"].as_array().unwrap().iter().map(|member| json!([member["myid"], member["pod"]])).collect();
+    let expected: Vec<Value> = (0..).zip(ids).map(|(ordinal, id)| json!([id, machines.address(ordinal).to_string()])).collect();
+    assert_eq!(members, expected);
 }
 
 macro_rules! releases {

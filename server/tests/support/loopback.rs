@@ -90,7 +90,7 @@ impl LoopbackEnsemble {
     fn write_files(&self, folder: &Path, ordinal: u8, config: &ServerConfig) {
         fs::create_dir_all(folder.join("conf")).unwrap();
         fs::create_dir_all(folder.join("data/log")).unwrap();
-        fs::write(folder.join("data/myid"), (ordinal + 1).to_string()).unwrap();
+        fs::write(folder.join("data/myid"), config.files.get("myid").cloned().unwrap_or_else(|| (ordinal + 1).to_string())).unwrap();
         fs::write(folder.join("hosts"), self.hosts()).unwrap();
         for (name, text) in &config.files {
             fs::write(folder.join("conf").join(name), text).unwrap();

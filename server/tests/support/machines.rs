@@ -41,18 +41,29 @@ impl Machines {
 
     /// Starts servers whose `zoo.cfg` gets the addresses in addition to what `configure` gives it.
     pub fn spawn(count: u8, configure: impl Fn(SocketAddr) -> ServerConfig) -> Self {
+        Self::spawn_with_ids(&Vec::from_iter(1..=count.into()), configure)
+    }
+
+    pub fn spawn_with_ids(ids: &[u16], configure: impl Fn(SocketAddr) -> ServerConfig) -> Self {
         let name = format!("machines-{}", uuid::Uuid::now_v7());
         let addresses = LoopbackEnsemble::new(&name);
-        let list: String =
-            (0..count).filter(|_| count > 1).map(|i| format!("server.{}={}:2888:3888\n", i + 1, addresses.address(i))).collect();
-        let start = |ordinal| {
+        let line = |(ordinal, id)| {
+            format!(
+                "server.{id}={}:2888:3888
+",
+                addresses.address(ordinal)
+            )
+        };
+        let list: String = if ids.len() > 1 { (0..).zip(ids).map(line).collect() } else { String::new() };
+        let start = |(ordinal, id): (u8, &u16)| {
             let ip = addresses.address(ordinal);
             let mut config = configure((ip, 2181).into());
             let own = format!("tickTime=2000\ninitLimit=20\nsyncLimit=10\ndataDir=/data\nclientPort=2181\nclientPortAddress={ip}\n{list}");
             config.files.entry("zoo.cfg".into()).or_default().push_str(&own);
+            config.files.insert("myid".into(), id.to_string());
             Some(addresses.start(ordinal, &config))
         };
-        Self { servers: (0..count).map(start).collect(), name, addresses }
+        Self { servers: (0..).zip(ids).map(start).collect(), name, addresses }
     }
 
     pub fn address(&self, ordinal: u8) -> SocketAddr {

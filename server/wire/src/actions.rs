@@ -53,7 +53,7 @@ pub struct ScaleTo {
 pub struct ReplaceMember {
     /// The member's `myid`.
     #[schema(example = 2)]
-    pub member: u8,
+    pub member: u16,
     #[serde(default)]
     #[schema(example = "INC-207: node-7 is gone", nullable = false)]
     pub reason: String,
@@ -89,7 +89,7 @@ pub struct Restart {
     /// The `myid` of the only member to restart. Requires the method `panel`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 2)]
-    pub member: Option<u8>,
+    pub member: Option<u16>,
     #[serde(default)]
     #[schema(example = "CHG-1042: new certificates", nullable = false)]
     pub reason: String,

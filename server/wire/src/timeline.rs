@@ -62,7 +62,7 @@ pub struct PathLines {
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"myid": 1, "metric": "latency", "values": [0.4, null, 12.5]}))]
 pub struct SeriesLine {
-    pub myid: u8,
+    pub myid: u16,
     /// `latency`, `fsync` and `canary` in milliseconds, `bytes` and `heap` in bytes, `outstanding`, `lag`, `connections`, `znodes`,
     /// `watches`, `ephemerals`, and per second `reads`, `writes`, `written_bytes` and `new_sessions`.
     pub metric: String,

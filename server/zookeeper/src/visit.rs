@@ -7,7 +7,6 @@ use menagerie_core::{
     error::LogError,
     observed::{Mode, ProbeOutcome},
 };
-use menagerie_model::MyId;
 use tokio::{net::TcpStream, time::timeout};
 use zookeeper_client::{Client, Connector, Error, SessionInfo};
 
@@ -26,8 +25,8 @@ pub struct Visit {
 }
 
 impl Visit {
-    /// Returns the ID of the server that opened the session, which is the first byte of the session's. A standalone server has 0 or 1.
-    pub const fn myid(&self) -> MyId {
+    /// Returns the last byte of the ID of the server that opened the session. A standalone server has 0 or 1.
+    pub const fn id_byte(&self) -> u8 {
         self.session.to_be_bytes()[0]
     }
 }

@@ -71,7 +71,6 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     holder: text!("Who holds it", "持有者"),
     holder_note: text!("deleted when the session ends", "会话结束时消失"),
     session: text!("Session", "会话"),
-    session_origin: |server| message!("created through member {server}", "由成员 {server} 建立"),
     queue: |kind| match kind {
         QueueKind::Lock => [text!("Lock", "锁"), text!("Holder", "持有者")],
         QueueKind::Election => [text!("Leader election", "Leader 选举"), text!("Leader", "Leader")],

@@ -13,8 +13,8 @@ use crate::{
     },
 };
 
-/// A server's id within its ensemble (`myid`, 1 to 255).
-pub type MyId = u8;
+/// A server's ID within its ensemble (`myid`). ZooKeeper advises 1 to 255, but accepts others.
+pub type MyId = u16;
 
 /// A value with the time and source of its observation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -3,6 +3,7 @@
 use leptos::{prelude::*, web_sys::Event};
 use menagerie_i18n::{time::Span, timeline::quantity};
 use menagerie_model::{
+    MyId,
     timeline::series::{Line, Metric},
     znodes::escape_invisible,
 };
@@ -31,12 +32,14 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
     let by_path: Vec<AnyView> = by_path.filter_map(|(metric, name)| path_chart(&timeline, metric, name)).collect();
     let has_metric = |metric| page.series.lines_for(metric).next().is_some();
     let mntr_hint = (has_metric(Metric::Znodes) && !has_metric(Metric::Latency)).then_some(text.needs_mntr);
-    let members = (0..=u8::MAX).filter(|myid| page.series.lines.iter().any(|line| line.myid == *myid));
+    let mut members: Vec<MyId> = page.series.lines.iter().map(|line| line.myid).collect();
+    members.sort_unstable();
+    members.dedup();
     let markers = MARKERS.into_iter().filter(|(marker, _)| page.marked.iter().any(|(_, event)| event.marker() == Some(*marker)));
     view! {
         <div class="charts">{charts}</div>
         <p class="more">
-            {members.map(|myid| view! { <MemberName myid/> }).collect_view()}
+            {members.into_iter().map(|myid| view! { <MemberName myid/> }).collect_view()}
             {(!page.yesterday.is_empty()).then(|| legend_item(YESTERDAY, text.yesterday))}
             {(!page.operations.is_empty()).then(|| legend_item(BAND, text.operation))}
             {markers.map(|(marker, class)| legend_item(class, text.markers[marker as usize])).collect_view()}
@@ -60,7 +63,7 @@ fn chart(timeline: &PageState, metric: Metric) -> Option<AnyView> {
 
 /// Renders a line for each of the busiest top-level znodes, and below it their peaks.
 fn path_chart(timeline: &PageState, metric: Metric, name: &'static str) -> Option<AnyView> {
-    let line = |(hue, path): (u8, &PathSeries)| ChartLine {
+    let line = |(hue, path): (MyId, &PathSeries)| ChartLine {
         class: member_class(hue),
         label: escape_invisible(&path.path),
         values: path.series.peaks(metric),

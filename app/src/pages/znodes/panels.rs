@@ -5,7 +5,6 @@ use menagerie_i18n::number::thousands;
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::znode_change::ZnodeChangeRecord,
-    ensemble::client::parse_session_id,
     znodes::{
         Acl, Stat, ZnodePath,
         change::{Quota, QuotaLimit},
@@ -126,16 +125,13 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
     let text = &messages().znodes;
     let client_text = &messages().clients;
     let session = page.stat.ephemeral_owner?;
-    // The top byte of a session ID is the ID of the server that created it.
-    let server = parse_session_id(&session).map(|id| id.to_be_bytes()[0]).filter(|id| *id > 0);
-    let created_by = server.map(text.session_origin);
     let row = |label: &'static str, value: String, note: Option<String>| {
         view! { <li><span class="dim">{label}</span><b class="mono">{value}</b><span class="soft">{note}</span></li> }
     };
     let (rows, footer) = match page.ephemeral_owner {
-        SessionOwner::Unknown => (vec![row(text.session, session, created_by)], None),
+        SessionOwner::Unknown => (vec![row(text.session, session, None)], None),
         SessionOwner::Unlisted { is_disconnected, last_seen } => {
-            let mut rows = vec![row(text.session, session.clone(), created_by)];
+            let mut rows = vec![row(text.session, session.clone(), None)];
             let seen = last_seen.map(|client| (client_text.known_client)(&session, Some(&client)));
             rows.extend(seen.map(|client| row(client_text.client, client, Some(client_text.last_seen.to_owned()))));
             (rows, is_disconnected.then(|| client_text.disconnected.to_owned()))

@@ -109,7 +109,7 @@ impl ScaleForm {
 pub fn parse_member(input: &str) -> Result<MyId, InvalidField> {
     let input = input.trim();
     if !input.is_empty() && input.bytes().all(|byte| byte.is_ascii_digit()) {
-        let error = FieldError::OutOfBounds { min: 0, max: MyId::MAX.into() };
+        let error = FieldError::OutOfBounds { min: 0, max: MyId::MAX };
         return input.parse().map_err(|_| InvalidField { field: Field::Member, error });
     }
     Err(InvalidField { field: Field::Member, error: FieldError::NotANumber { value: input.to_owned() } })
@@ -126,7 +126,7 @@ mod tests {
         assert_eq!([member(""), member(" 2 "), member("0")], [Ok(None), Ok(Some(2)), Ok(Some(0))]);
         assert_eq!(member("two"), Err(FieldError::NotANumber { value: "two".into() }));
         assert_eq!(member(" "), Err(FieldError::NotANumber { value: String::new() }));
-        assert_eq!(member("256"), Err(FieldError::OutOfBounds { min: 0, max: 255 }));
+        assert_eq!(member("65536"), Err(FieldError::OutOfBounds { min: 0, max: 65_535 }));
         assert_eq!(RecoverQuery { lost: "1, 3,".into() }.members(), Ok(vec![1, 3]));
         assert!(RecoverQuery { lost: "1,x".into() }.members().is_err());
     }

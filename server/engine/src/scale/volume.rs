@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn znode_count_at_stop_is_found_by_claim() {
-        let record = |myid: u8, watermark| StepRecord {
+        let record = |myid, watermark| StepRecord {
             step: Step::StopMember { myid, pod: format!("zk-{}", myid - 1) },
             state: StepState::Done,
             started_at: None,

@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Service};
 use menagerie_core::observed::{HostNames, ObservedEnsemble, ObservedMember};
 use menagerie_model::{
-    EnsembleName, MyId, Timestamp,
+    EnsembleName, Timestamp,
     ensemble::{
         driver::{DriverKind, Layer},
         member::PeerType,
@@ -122,7 +122,7 @@ fn workload_layer(workload: &Workload, pod: &Pod) -> Layer {
 fn members(workload: &Workload, container: Option<&Container>) -> Vec<ObservedMember> {
     let sorted: BTreeMap<&str, &Arc<Pod>> = workload.pods.iter().filter_map(|pod| Some((pod.metadata.name.as_deref()?, pod))).collect();
     let member = |(ordinal, (name, pod)): (u16, (&str, &Arc<Pod>))| ObservedMember {
-        myid: MyId::try_from(ordinal.saturating_add(1)).unwrap_or(MyId::MAX),
+        myid: ordinal.saturating_add(1),
         ordinal,
         pod: name.to_owned(),
         is_desired: true,

@@ -114,7 +114,7 @@ mod tests {
 
     fn member(ordinal: u16, node: &str, ready: bool) -> ObservedMember {
         ObservedMember {
-            myid: ordinal as u8 + 1,
+            myid: ordinal + 1,
             ordinal,
             pod: format!("zk-{ordinal}"),
             is_desired: true,

@@ -1,12 +1,12 @@
 use super::*;
 use crate::example::{Example, ensemble, step_labels};
 
-fn original(voters: u8) -> Example {
+fn original(voters: u16) -> Example {
     ensemble(voters).third_party().with_revision("old").with_newest_revision("old")
 }
 
 /// Returns three members, of which `converted` have the newest template.
-fn halfway(stage: AdoptionStage, converted: &[u8]) -> Example {
+fn halfway(stage: AdoptionStage, converted: &[u16]) -> Example {
     let convert = |member: &mut Member| member.facts_mut().unwrap().revision = Some("new".into());
     let example = original(3).on_delete().with_newest_revision("new").adopting(stage, "old");
     example.update_members(|member| converted.contains(&member.myid), convert)

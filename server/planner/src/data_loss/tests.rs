@@ -22,7 +22,7 @@ fn locations() -> [StorageLocation; 6] {
 }
 
 /// Builds an ensemble whose members have all responded and store their data in `location`.
-fn stored_in(voters: u8, location: &StorageLocation) -> Example {
+fn stored_in(voters: u16, location: &StorageLocation) -> Example {
     let srvr =
         Srvr { version: String::new(), zxid: Zxid(1), latency_avg_ms: 0.0, latency_max_ms: 0.0, connections: 0, outstanding: 0, znodes: 5 };
     let mut example = (1..=voters).fold(ensemble(voters), |example, myid| example.with_storage(myid, location));

@@ -142,7 +142,7 @@ impl Example {
 
     /// Scales the StatefulSet down outside Menagerie. The excess pods are gone, but their votes and volumes remain.
     pub fn scaled_externally(self, replicas: u16) -> Self {
-        let is_removed = |myid: MyId| u16::from(myid) > replicas;
+        let is_removed = |myid: MyId| myid > replicas;
         let mut this = self.update_members(
             |m| is_removed(m.myid),
             |m| (m.state, m.voter_state, m.facts, m.volume) = (MemberState::Down, VoterState::Down, None, None),

@@ -20,7 +20,7 @@ pub fn observe(world: &World) -> Example {
     let members = world.stopped.unwrap_or_else(|| membership.iter().rposition(|present| *present).map_or(1, |last| last + 1));
     let leader =
         if world.has_quorum(true) { world.servers.iter().position(|server| server.votes && server.pod == Pod::Running) } else { None };
-    let mut example = ensemble(members as u8).with_observers(&world.observers);
+    let mut example = ensemble(members as u16).with_observers(&world.observers);
     for (ordinal, server) in world.servers.iter().enumerate().take(members) {
         example = apply_server(example, world, ordinal, *server);
     }

@@ -41,14 +41,15 @@ pub(super) fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &
 }
 
 fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &OwnerSize, from: u16, to: u16) {
-    let joiners: Vec<MyId> = (from + 1..=to).filter_map(|id| MyId::try_from(id).ok()).collect();
+    let joiners: Vec<MyId> = (from + 1..=to).collect();
     let Some(last) = joiners.last() else { return };
     sim.join(Step::GrowByOwner { object: size.object.clone(), myid: *last, members: to }, &joiners, GROW_S);
     record_size_write(sim, cx, size, from, to);
 }
 
 fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, size: &OwnerSize, from: u16) {
-    let Ok(myid) = MyId::try_from(from) else { return };
+    // The last member's ID is the size.
+    let myid = from;
     let pod = find_member(cx, myid).map_or_else(|| format!("{}-{}", cx.stateful_set, myid.saturating_sub(1)), |member| member.pod.clone());
     let step = Step::ShrinkByOwner { object: size.object.clone(), myid, pod, members: from - 1 };
     sim.leave(step, myid, SHRINK_S);

@@ -147,7 +147,7 @@ fn only_valid_scale_down_needs_typed_name() {
 
 #[test]
 fn scaling_follows_ids_that_start_elsewhere() {
-    let renumbered = |voters, first: u8| {
+    let renumbered = |voters, first: MyId| {
         let mut example = ensemble(voters);
         example.status.members.iter_mut().for_each(|member| member.myid = member.myid - 1 + first);
         example

@@ -25,7 +25,7 @@ fn plan_from(example: &Example, state: &SecurityState, change: &SecurityChange) 
     plan(&PlanContext { security: Some(state), ..example.context() }, change, &SecurityInputs::default())
 }
 
-fn restarts(plan: &Plan) -> Vec<u8> {
+fn restarts(plan: &Plan) -> Vec<u16> {
     plan.steps.iter().filter_map(|planned| if let Step::RestartMember { myid, .. } = planned.step { Some(myid) } else { None }).collect()
 }
 

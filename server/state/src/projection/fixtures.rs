@@ -117,7 +117,7 @@ impl EnsembleFixture {
     /// Adds `count` members to the StatefulSet, all of them followers.
     pub fn voters(mut self, count: u16) -> Self {
         self.observed.replicas = count;
-        for myid in 1..=count as u8 {
+        for myid in 1..=count as MyId {
             self = self.member(myid, true);
         }
         self
@@ -137,7 +137,7 @@ impl EnsembleFixture {
             started_at: Some(self.now.plus_ms(-3_600_000)),
             ..PodFacts::default()
         };
-        let ordinal = u16::from(myid) - 1;
+        let ordinal = myid - 1;
         self.observed.members.push(ObservedMember {
             myid,
             ordinal,

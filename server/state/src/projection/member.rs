@@ -53,7 +53,7 @@ pub fn project(observed: &ObservedMember, probe: Option<&ProbeState>, heap_mb: O
 pub fn absent(myid: MyId, ensemble: &str) -> Member {
     Member {
         myid,
-        pod: format!("{ensemble}-{}", u16::from(myid).saturating_sub(1)),
+        pod: format!("{ensemble}-{}", myid.saturating_sub(1)),
         peer_type: PeerType::Participant,
         state: MemberState::Down,
         since: None,

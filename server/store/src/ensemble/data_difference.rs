@@ -60,9 +60,9 @@ impl Store {
 }
 
 fn to_column(members: &BTreeSet<MyId>) -> Vec<i16> {
-    members.iter().copied().map(i16::from).collect()
+    members.iter().copied().map(MyId::cast_signed).collect()
 }
 
 fn from_column(members: Vec<i16>) -> BTreeSet<MyId> {
-    members.into_iter().flat_map(MyId::try_from).collect()
+    members.into_iter().map(i16::cast_unsigned).collect()
 }

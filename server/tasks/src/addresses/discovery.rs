@@ -249,7 +249,7 @@ impl Discovery {
         };
         for _ in 0..samples {
             let Some(visit) = self.visit(entry).await else { break };
-            let seen = Identity::Server(visit.myid());
+            let seen = Identity::Server(visit.id_byte());
             if *identity.get_or_insert(seen) != seen {
                 return Some(Identity::Several);
             }

@@ -25,10 +25,13 @@ use menagerie_model::{
 use menagerie_store::StoredAddress;
 use menagerie_zookeeper::config::{ConfigServer, EnsembleConfig};
 
+const MAX_ENTRY_POINTS: usize = 255;
+
 /// Which server has opened the sessions at an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Identity {
-    Server(MyId),
+    /// The last byte of its ID, which is all that a session has.
+    Server(u8),
     Several,
 }
 
@@ -69,7 +72,7 @@ impl Survey<'_> {
             for endpoint in found {
                 let is_alias =
                     |other: &Endpoint| other.label == endpoint.label || (other.ip.is_ok() && other.address() == endpoint.address());
-                if !endpoints.iter().any(is_alias) && endpoints.len() < MyId::MAX.into() {
+                if !endpoints.iter().any(is_alias) && endpoints.len() < MAX_ENTRY_POINTS {
                     endpoints.push(endpoint);
                 }
             }
@@ -104,8 +107,7 @@ impl Survey<'_> {
             return entry.clone();
         }
         let own = self.own_endpoint(server);
-        let leads_there =
-            |entry: &&Endpoint| self.identities.get(&entry.label) == Some(&Identity::Server(server.myid)) && !self.is_listed(entry);
+        let leads_there = |entry: &&Endpoint| self.has_answered_at(server, entry) && !self.is_listed(entry);
         match entries.iter().find(leads_there) {
             // A single address may be a load balancer that keeps a client on one server.
             Some(entry) if entries.len() > 1 || own.ip.is_err() => entry.clone(),
@@ -146,8 +148,7 @@ impl Survey<'_> {
         let candidates = self.candidates(server);
         let is_confirmed = |candidate: &&Endpoint| {
             // Only entry points and proven guesses have an identity.
-            let has_answered = self.identities.get(&candidate.label) == Some(&Identity::Server(server.myid));
-            has_answered || (self.is_certain(server) && self.is_proven(candidate))
+            self.has_answered_at(server, candidate) || (self.is_certain(server) && self.is_proven(candidate))
         };
         if let Some(confirmed) = candidates.iter().find(is_confirmed) {
             return confirmed.clone();
@@ -158,6 +159,12 @@ impl Survey<'_> {
             Some(endpoint) if self.is_certain(server) => Endpoint { ip: Err(problem.unwrap_or(unconfirmed)), ..endpoint },
             _ => self.unusable(server, problem.unwrap_or(unconfirmed)),
         }
+    }
+
+    /// Returns whether the sessions at an endpoint can only be this server's.
+    fn has_answered_at(&self, server: &ConfigServer, endpoint: &Endpoint) -> bool {
+        let Some(Identity::Server(byte)) = self.identities.get(&endpoint.label) else { return false };
+        self.servers().iter().map(|other| other.myid).filter(|myid| myid % 256 == MyId::from(*byte)).eq([server.myid])
     }
 
     /// Returns whether the configuration gives a whole address. One on loopback may be on another machine than this one.
@@ -203,7 +210,7 @@ impl Survey<'_> {
         let mut ids: Vec<Option<MyId>> = Vec::new();
         for entry in &entries {
             ids.push(match self.identities.get(&entry.label) {
-                Some(Identity::Server(myid @ 1..)) if !ids.contains(&Some(*myid)) => Some(*myid),
+                Some(&Identity::Server(byte @ 1..)) if !ids.contains(&Some(byte.into())) => Some(byte.into()),
                 _ => None,
             });
         }

@@ -169,7 +169,7 @@ mod tests {
 
     use super::*;
 
-    fn ids_to_inspect(status: &EnsembleStatus, now: Timestamp) -> Vec<u8> {
+    fn ids_to_inspect(status: &EnsembleStatus, now: Timestamp) -> Vec<u16> {
         members_to_inspect(status, now).map(|(member, _)| member.myid).collect()
     }
 

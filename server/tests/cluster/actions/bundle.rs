@@ -79,7 +79,7 @@ async fn members_gain_and_lose_votes_only_by_reconfig() {
         let line = format!("server.{members}=zk-grow-{ordinal}.zk-grow-headless.{}.svc:2888:3888:participant;2181", env.namespace);
         user.add_voters(&[line], before.version).await.unwrap();
         env.wait_until_serving("zk-grow", usize::from(members)).await;
-        assert_eq!(env.super_user("zk-grow").await.config().await.unwrap().voters(), (1..=members as u8).collect::<Vec<_>>());
+        assert_eq!(env.super_user("zk-grow").await.config().await.unwrap().voters(), (1..=members).collect::<Vec<_>>());
     }
 
     let user = env.super_user("zk-grow").await;

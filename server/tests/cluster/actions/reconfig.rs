@@ -16,7 +16,7 @@ use crate::support::{
     operations::wait_until,
 };
 
-fn server_line(members: &Members, myid: u8) -> String {
+fn server_line(members: &Members, myid: u16) -> String {
     format!("server.{myid}=zk-{}.zk-headless.{}.svc.cluster.local:2888:3888:participant;2181", myid - 1, members.namespace)
 }
 
@@ -29,7 +29,7 @@ async fn reconfig_requires_current_version_and_super_user() {
 
     // Remove a follower: removing the leader causes a handover, which breaks the session.
     let is_follower = |response: &ProbeOutcome| matches!(response, ProbeOutcome::Serving { mode: Mode::Follower, .. });
-    let follower = members.srvr_all().await.iter().position(is_follower).unwrap() as u8 + 1;
+    let follower = members.srvr_all().await.iter().position(is_follower).unwrap() as u16 + 1;
     let reduced = user.remove_voters(&[follower], before.version).await.unwrap();
     assert_eq!(reduced.voters().len(), 2);
     assert_ne!(reduced.version, before.version);
@@ -64,12 +64,12 @@ async fn read_config(members: &Members) -> EnsembleConfig {
 }
 
 /// Waits for a single leader, and returns its ID and those of the other members.
-async fn wait_for_leader(members: &Members) -> (u8, Vec<u8>) {
+async fn wait_for_leader(members: &Members) -> (u16, Vec<u16>) {
     let is_leader = |response: &ProbeOutcome| matches!(response, ProbeOutcome::Serving { mode: Mode::Leader, .. });
     wait_until("there is one leader", 30, async || members.srvr_all().await.iter().filter(|response| is_leader(response)).count() == 1)
         .await;
-    let leader = members.srvr_all().await.iter().position(is_leader).unwrap() as u8 + 1;
-    (leader, (1..=members.addresses.len() as u8).filter(|myid| *myid != leader).collect())
+    let leader = members.srvr_all().await.iter().position(is_leader).unwrap() as u16 + 1;
+    (leader, (1..=members.addresses.len() as u16).filter(|myid| *myid != leader).collect())
 }
 
 #[tokio::test]

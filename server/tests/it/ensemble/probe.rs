@@ -129,7 +129,7 @@ fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
         let ip = Some(proxy.address.ip().to_string());
         let facts = PodFacts { uid: format!("uid-{ordinal}").into(), phase: "Running".into(), ready: true, ip, ..PodFacts::default() };
         ObservedMember {
-            myid: ordinal as u8 + 1,
+            myid: ordinal as u16 + 1,
             ordinal: ordinal as u16,
             pod: format!("zk-{ordinal}"),
             is_desired: true,

@@ -291,7 +291,7 @@ pub struct Recover {
     /// The `myid` of each member whose pod can't run. Their volumes are deleted.
     #[serde(default)]
     #[schema(value_type = Vec<u16>)]
-    pub lost: Vec<u8>,
+    pub lost: Vec<u16>,
     #[serde(default)]
     #[schema(example = "INC-231: the rack is gone", nullable = false)]
     pub reason: String,

@@ -49,7 +49,7 @@ impl Diagnosis {
 #[schema(example = json!({"member": 3, "source": "log", "at": "2026-11-25T14:02:17Z", "text": "java.io.IOException: No space left on device"}))]
 pub struct Clue {
     /// The member's `myid`.
-    pub member: u8,
+    pub member: u16,
     /// `log`, `event`, `pod`, `file`, `poll`, `comparison`, `znode` or `client`.
     pub source: String,
     #[schema(format = DateTime)]
@@ -73,7 +73,7 @@ pub struct Remedy {
     /// As in the ensemble's `actions`.
     pub action: Option<String>,
     /// The `myid` of the member, if the action is for one.
-    pub member: Option<u8>,
+    pub member: Option<u16>,
     /// Lines for a POSIX shell.
     pub command: Option<String>,
 }

@@ -11,8 +11,8 @@ use utoipa::ToSchema;
     "latencyAvgMs": 0.4, "connections": 4, "outstanding": 0, "version": "3.9.4", "askedAt": "2026-11-25T14:02:17Z", "askedBy": "srvr",
     "node": "worker-1", "ready": true, "restarts": 0, "volume": "data-zk-orders-0", "dataOutlivesPod": true}))]
 pub struct Member {
-    /// `myid`, 1 to 255.
-    pub myid: u8,
+    /// The server's ID, from its file `myid`.
+    pub myid: u16,
     #[schema(example = "zk-orders-0")]
     pub pod: String,
     /// Whether it votes; observers do not.

@@ -27,18 +27,18 @@ impl EnsembleStatus {
 
     /// Returns the member's ordinal plus one, which is the smallest size that includes it.
     pub fn position(&self, myid: MyId) -> u16 {
-        (u16::from(myid) + 1).saturating_sub(self.first_id())
+        myid.saturating_add(1).saturating_sub(self.first_id())
     }
 
     /// The inverse of [`Self::position`].
     pub fn id_at(&self, position: u16) -> Option<MyId> {
-        MyId::try_from(position.checked_sub(1)?.checked_add(self.first_id())?).ok()
+        position.checked_sub(1)?.checked_add(self.first_id())
     }
 
     /// Returns the server ID of ordinal 0. An adopted ensemble keeps the IDs that it had.
-    fn first_id(&self) -> u16 {
+    fn first_id(&self) -> MyId {
         let first = self.members.iter().find(|member| self.scaling == ScalingMethod::Menagerie && member.pod.ends_with("-0"));
-        first.map_or(1, |member| member.myid.into())
+        first.map_or(1, |member| member.myid)
     }
 
     pub fn voter_ids(&self) -> Vec<MyId> {

@@ -19,7 +19,7 @@ fn equal_voters_are_a_plain_majority() {
         for serving in 0..=usize::from(voters) {
             let votes = Votes::equal(all.clone());
             assert_eq!(votes.has_quorum(&all[..serving]), serving > usize::from(voters) / 2, "{serving} of {voters}");
-            let majority = crate::Quorum { voters: voters.into(), serving: serving as u16 };
+            let majority = crate::Quorum { voters, serving: serving as u16 };
             assert_eq!(votes.fault_tolerance(&all[..serving]), majority.fault_tolerance(), "{serving} of {voters}");
         }
     }

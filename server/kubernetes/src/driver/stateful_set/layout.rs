@@ -29,10 +29,10 @@ pub(super) fn variable<'a>(container: &'a Container, name: &str) -> Option<&'a s
     container.env.iter().flatten().find(|variable| variable.name == name).and_then(|variable| variable.value.as_deref())
 }
 
-/// Returns the ordinal plus `MYID_OFFSET`, which defaults to one as in every supported chart and operator. Returns `None` above 255.
+/// Returns the ordinal plus `MYID_OFFSET`, which defaults to one as in every supported chart and operator. Returns `None` if that is too large.
 pub(super) fn myid(container: Option<&Container>, ordinal: u16) -> Option<MyId> {
     let offset = container.and_then(|c| variable(c, "MYID_OFFSET")).and_then(|text| text.trim().parse::<u16>().ok()).unwrap_or(1);
-    MyId::try_from(ordinal.checked_add(offset)?).ok()
+    ordinal.checked_add(offset)
 }
 
 /// Looks for `server.N=…:observer` in the variables and the command, if the member list is visible there.

@@ -46,7 +46,7 @@ pub struct Fixture {
 
 impl Fixture {
     pub async fn start(size: MyId, zoo_cfg: &'static str) -> Self {
-        let ensemble = TestEnsemble::with_options(&test_cluster(), size.into(), &EnsembleOptions { zoo_cfg, ..Default::default() }).await;
+        let ensemble = TestEnsemble::with_options(&test_cluster(), size, &EnsembleOptions { zoo_cfg, ..Default::default() }).await;
         let database = TestDatabase::new().await;
         let backups = tempfile::tempdir().unwrap();
         let server = TestServer::start(server_config(&database, &ensemble, &backups)).await;
@@ -157,7 +157,7 @@ impl Fixture {
     }
 
     fn folder(&self, myid: MyId) -> PathBuf {
-        server_folder(&self.ensemble.namespace, myid - 1)
+        server_folder(&self.ensemble.namespace, myid as u8 - 1)
     }
 }
 

@@ -17,7 +17,7 @@ const INTERVAL: Duration = Duration::from_secs(2);
 /// Builds an ensemble of running pods with these UIDs.
 fn ensemble(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
     let member = |(ordinal, uid): (usize, &&str)| ObservedMember {
-        myid: ordinal as u8 + 1,
+        myid: ordinal as u16 + 1,
         ordinal: ordinal as u16,
         pod: format!("{name}-{ordinal}"),
         is_desired: true,
