@@ -5,7 +5,7 @@ use kube::Api;
 use kube::api::{Patch, PatchParams};
 use menagerie_core::{
     clock::Clock,
-    config::{BackupConfig, ClusterConfig, Config, Route},
+    config::{BackupConfig, ClusterConfig, Config, MailConfig, Route},
 };
 use menagerie_model::actions::intent::Intent;
 use menagerie_view::actions::pod_template::form::PodForm;
@@ -140,4 +140,35 @@ async fn policy_keeps_an_edit_from_meanwhile() {
     PageForm::read(&review, "contact").save(&server, &[("step", "save")]).await;
     let policy = admin.get("/policy?scope=test/shop").await.1["policy"].take();
     assert_eq!(json!([policy["contact"], policy["ceilings"]["memory"], policy["rules"]["delete"]]), json!(["#shop", "7Gi", "forbidden"]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_mode_and_rehearsal_schedule_keep_an_edit_from_meanwhile() {
+    let fixture = Fixture::start().await;
+    let mode = fixture.open("backups", "mode").await;
+    mode.save(&fixture.server, &[("mode", "scheduled")]).await;
+    mode.save(&fixture.server, &[]).await;
+    assert_eq!(fixture.open("backups", "mode").await.value("mode"), "scheduled");
+
+    let rehearsal = fixture.open("backups", "every_days").await;
+    rehearsal.save(&fixture.server, &[("every_days", "9")]).await;
+    rehearsal.save(&fixture.server, &[]).await;
+    assert_eq!(fixture.open("backups", "every_days").await.value("every_days"), "9");
+    fixture.env.remove().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn email_settings_keep_an_edit_from_meanwhile() {
+    let database = TestDatabase::new().await;
+    let mail = json!({"url": "smtp://127.0.0.1:1", "from": "menagerie@example.com", "allowed_domains": ["example.com"]});
+    let mail: MailConfig = serde_json::from_value(mail).unwrap();
+    let server = TestServer::start(Config { mail: Some(mail), ..config(&database.url(), Vec::new()) }).await;
+    server.sign_in().await;
+    let open = async || PageForm::open(&server, "/access/sessions", "address").await;
+    open().await.save(&server, &[("address", "first@example.com"), ("wanted", "yes")]).await;
+    let form = open().await;
+    form.save(&server, &[("wanted", "")]).await;
+    form.save(&server, &[("address", "second@example.com")]).await;
+    let saved = open().await;
+    assert_eq!([saved.value("address"), saved.value("wanted")], ["second@example.com", ""]);
 }
