@@ -1,5 +1,6 @@
 //! What happens to tenants when their shared ensemble is restored or deleted.
 
+use menagerie_core::clock::Clock;
 use menagerie_model::{
     access::Scope,
     self_service::policy::{Policy, PolicyAction, Rule},
@@ -76,4 +77,45 @@ async fn restore_and_deletion_meet_the_policies_of_tenants_and_save_them() {
     assert!(saved.contains("world:anyone:cdrwa") && has_audited("delete").await, "{saved}");
     let orphan = fixture.succeed(&["tenants", "delete", &cart.to_string(), "--dry-run"]).await;
     assert!(orphan.contains("nothing is left to save"), "{orphan}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn emergency_against_tenants_needs_an_administrator_of_the_cluster_and_is_in_their_audits() {
+    let fixture = Fixture::new(1).await;
+    let (server, host, cart, kafka) = (&fixture.server, fixture.host(), fixture.cart(), fixture.kafka());
+    for tenant in [&cart, &kafka] {
+        fixture.create(tenant, &[]).await;
+        put(&fixture.connect(tenant).await, "/own", "precious").await;
+    }
+    let date = |days: i64| Clock.now().plus_ms(days * 86_400_000).rfc3339()[..10].to_owned();
+    let freezes = vec![format!("{}..{}", date(-2), date(2)).parse().unwrap()];
+    let frozen = Policy { freezes, ..Policy::new(Scope::Namespace("test".into(), kafka.namespace.clone())) };
+    server.app.services.self_service().save_policy(&admin(), frozen, None, "").await.unwrap();
+    let platform = api_client(server, "admin", &format!("test/{}", fixture.host.namespace)).await;
+    let (url, deletion) = (format!("/ensembles/{host}/delete"), json!({"volumes": true, "reason": "a test"}));
+
+    let (status, request) = platform.post(&format!("{url}?request=true"), &deletion).await;
+    assert_eq!(status, 202, "{request}");
+    let (status, problem) =
+        platform.post(&format!("/requests/{}/override", request["id"].as_str().unwrap()), &json!({"reason": "INC-1"})).await;
+    assert_eq!(status, 403, "{problem}");
+
+    // No backup holds this znode.
+    put(&fixture.connect(&cart).await, "/zookeeper", "").await;
+    let dry_run = format!("{url}?dryRun=true");
+    assert_eq!(platform.post(&dry_run, &deletion).await.1["verdict"], "blocked");
+    let plan = fixture.admin.post(&dry_run, &deletion).await.1;
+    let confirmed = json!({"volumes": true, "reason": "a test", "plan": plan["fingerprint"]});
+    let (status, problem) = fixture.admin.post(&format!("{url}?request=true"), &confirmed).await;
+    assert!(status >= 400 && problem.to_string().contains(&cart.name), "{problem}");
+    let (status, started) = fixture.admin.post(&format!("{url}?emergency=INC-2"), &confirmed).await;
+    assert!(status < 300, "{started}");
+    wait_until("the ensemble is gone", 120, async || platform.get(&format!("/ensembles/{host}")).await.0 == 404).await;
+
+    assert!(fixture.read_backup(&kafka).contains("precious"));
+    let audit = fixture.admin.get("/audit?action=emergency_override").await.1;
+    for tenant in [&cart, &kafka] {
+        let is_theirs = |row: &&serde_json::Value| row["reason"] == "INC-2" && row.to_string().contains(&tenant.name);
+        assert_eq!(audit["items"].as_array().unwrap().iter().filter(is_theirs).count(), 1, "{tenant}: {audit}");
+    }
 }
