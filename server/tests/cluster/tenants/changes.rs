@@ -10,7 +10,7 @@ use serde_json::json;
 use zookeeper_client::{Acls, CreateMode, Error};
 
 use super::{Fixture, assert_has_writes, chroot, put, read, write_until_refused};
-use crate::support::{operations::wait_until, users::api_client};
+use crate::support::{form::PageForm, operations::wait_until, users::api_client};
 
 async fn close_open_znodes(fixture: &Fixture, tenant: &EnsembleName) {
     let editor = api_client(&fixture.server, "editor", &tenant.to_string()).await;
@@ -156,4 +156,16 @@ async fn applied_tenant_takes_over_a_chroot_whose_clients_keep_their_access() {
     close_open_znodes(&fixture, &cart).await;
     fixture.succeed(&["tenants", "delete", &cart.to_string(), "--keep-znodes", "--reason", "a test"]).await;
     assert_eq!(read(&earlier, "/apps/cart/own").await, "precious");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn quota_form_keeps_a_limit_that_was_changed_meanwhile() {
+    let fixture = Fixture::new(1).await;
+    let (server, cart) = (&fixture.server, fixture.cart());
+    fixture.create(&cart, &[]).await;
+    let form = PageForm::open(server, &format!("/ensembles/{cart}/tenant"), "znodes").await;
+    fixture.succeed(&["tenants", "resize", &cart.to_string(), "--znodes", "60", "--reason", "a test"]).await;
+    let review = form.submit(server, &[("bytes", "2Mi")]).await.text().await.unwrap();
+    PageForm::read(&review, "reason").save(server, &[("reason", "a test")]).await;
+    assert_eq!(fixture.get(&cart).await["quota"], json!({"znodes": 60, "bytes": "2Mi"}));
 }

@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 use serde_json::json;
 
-use super::{Fixture, assert_has_writes, put, write_until_refused};
+use super::{Fixture, assert_has_writes, put, read, write_until_refused};
 use crate::support::{
     operations::{admin, wait_until},
     shell::Shell,
@@ -118,4 +118,32 @@ async fn emergency_against_tenants_needs_an_administrator_of_the_cluster_and_is_
         let is_theirs = |row: &&serde_json::Value| row["reason"] == "INC-2" && row.to_string().contains(&tenant.name);
         assert_eq!(audit["items"].as_array().unwrap().iter().filter(is_theirs).count(), 1, "{tenant}: {audit}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_tenant_holds_up_a_recovery_and_each_is_told() {
+    let fixture = Fixture::new(3).await;
+    let (host, cart) = (fixture.host(), fixture.cart());
+    fixture.create(&cart, &[]).await;
+    put(&fixture.connect(&cart).await, "/own", "precious").await;
+    let scope = Scope::Namespace("test".into(), cart.namespace.clone());
+    let freezes = vec!["2000-01-01..2999-01-01".parse().unwrap()];
+    let policy = Policy { rules: [(PolicyAction::Restore, Rule::Forbidden)].into(), freezes, ..Policy::new(scope.clone()) };
+    fixture.server.app.services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
+    for pod in ["zk-1", "zk-2"] {
+        fixture.host.claims().delete(&format!("data-{pod}"), &Default::default()).await.unwrap();
+    }
+    for pod in ["zk-1", "zk-2"] {
+        fixture.host.pods().delete(pod, &Default::default()).await.unwrap();
+    }
+
+    let platform = api_client(&fixture.server, "admin", &format!("test/{}", fixture.host.namespace)).await;
+    let shell = Shell::new(&fixture.server.url, &platform.secret);
+    wait_until("a recovery is possible", 180, async || shell.run(&["plan", "recover", &host]).await.0 == 0).await;
+    let (code, output) = shell.run(&["recover", &host, "--reason", "a test", "--wait"]).await;
+    assert_eq!(code, 0, "{output}");
+    fixture.wait_for_health(&cart).await;
+    assert_eq!(read(&fixture.connect(&cart).await, "/own").await, "precious");
+    let audit = api_client(&fixture.server, "admin", &scope.to_string()).await.get("/audit?action=recover").await.1;
+    assert_eq!(audit["items"].as_array().unwrap().len(), 1, "{audit}");
 }
