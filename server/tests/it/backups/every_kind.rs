@@ -7,7 +7,15 @@ use kube::{
     Api,
     api::{Patch, PatchParams, PostParams},
 };
-use menagerie_model::EnsembleName;
+use menagerie_model::{
+    EnsembleName,
+    access::Scope,
+    backups::{
+        BackupState,
+        exact::{BackupCause, ExactBackup},
+    },
+    timestamp::HOUR,
+};
 use serde_json::json;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt, copy_bidirectional},
@@ -168,4 +176,36 @@ async fn incomplete_backup_does_not_stand_in_for_an_overdue_complete_one() {
 
     fixture.execute("update backup set began_at = began_at - interval '27 hours' where denied = 0").await;
     wait_until("the complete backup is overdue", 60, async || backups.overdue_backups() == [EnsembleName::by_address("vm", "zk")]).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn exact_backup_is_overdue_until_a_recent_one_exists() {
+    let host = TestEnsemble::with_options(&test_cluster(), 1, &EnsembleOptions::default()).await;
+    let name = host.name();
+    let fixture = Fixture::start(|config| {
+        config.clusters = vec![host.cluster()];
+        config.backup.ensembles = Vec::new();
+        config.backup.exact.ensembles = vec![Scope::Ensemble(name.clone())];
+    })
+    .await;
+    let services = &fixture.server.app.services;
+    wait_until_healthy(services, &name).await;
+    // These pods have no `exec`, so each real attempt fails.
+    let is_overdue = async || {
+        services.backups().refresh_backups().await.unwrap();
+        services.backups().overdue_backups().contains(&name)
+    };
+    wait_until("an ensemble without a backup is overdue", 60, is_overdue).await;
+
+    let at = services.clock.now().floor_to_second().plus_ms(-HOUR);
+    let started = ExactBackup::started(at, BackupCause::Schedule, services.state.observed(&name).unwrap().uid.clone());
+    assert!(services.store.add_exact_backup(&name, &ExactBackup { state: BackupState::Done, ..started }).await.unwrap());
+    wait_until("the recent backup counts", 60, async || !is_overdue().await).await;
+
+    fixture
+        .execute(
+            "update exact_backup set began_at = began_at - interval '26 hours', cut_at = cut_at - interval '26 hours' where state = 'done'",
+        )
+        .await;
+    wait_until("the old backup is overdue", 60, is_overdue).await;
 }
