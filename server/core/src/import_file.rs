@@ -14,6 +14,7 @@ use menagerie_model::znodes::{
 };
 use serde_json::Value;
 
+pub use self::json::Marks;
 use self::text::{Line, Lines};
 
 type Result<T> = std::result::Result<T, ZnodeInputError>;

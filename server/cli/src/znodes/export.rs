@@ -2,6 +2,8 @@
 
 use std::io::{self, IsTerminal};
 
+use menagerie_core::import_file::Marks;
+use menagerie_model::znodes::change::ZnodeInputError;
 use menagerie_wire::ZnodeRecord;
 use serde::{Deserialize, de::DeserializeOwned};
 
@@ -21,8 +23,7 @@ pub struct Export<'a> {
     /// The last path in the current response. A response that fails before its first znode isn't retried.
     last_path: Option<String>,
     count: u64,
-    /// Whether the first znode has come with its mark, and the last hasn't yet.
-    awaits_last: bool,
+    marks: Marks,
     /// Off in a transfer, where the import shows the progress.
     pub shows_progress: bool,
 }
@@ -31,7 +32,7 @@ impl<'a> Export<'a> {
     pub async fn start(client: &'a ApiClient, ensemble: &'a str, root: &'a str) -> Result<Self, Failure> {
         let endpoint = ensemble_path(ensemble, &["znode", "export"])?;
         let lines = client.get_lines(&endpoint, &[("path", root)]).await?;
-        Ok(Self { client, endpoint, root, lines, last_path: None, count: 0, awaits_last: false, shows_progress: true })
+        Ok(Self { client, endpoint, root, lines, last_path: None, count: 0, marks: Marks::default(), shows_progress: true })
     }
 
     /// Returns the next znode, or `None` at the end. Fails on an unknown field, which would otherwise be lost.
@@ -42,12 +43,11 @@ impl<'a> Export<'a> {
     async fn next_line(&mut self) -> Result<Option<String>, Failure> {
         loop {
             match self.lines.next().await {
-                Ok(None) if self.awaits_last => return Err(Failure::Failed("the export ended early: run it again".into())),
-                Ok(None) => return Ok(None),
+                Ok(None) => return self.marks.check_end().map(|()| None).map_err(ended_early),
                 Ok(Some(line)) => {
                     let Position { path, first, last } = parse_line(&line)?;
                     self.last_path = Some(path);
-                    self.awaits_last = (self.awaits_last || first) && !last;
+                    self.marks.follow(first, last).map_err(ended_early)?;
                     self.count += 1;
                     if self.shows_progress {
                         progress::set(format!("Exported {} znodes", self.count));
@@ -84,6 +84,10 @@ struct Position {
     first: bool,
     #[serde(default)]
     last: bool,
+}
+
+fn ended_early(_: ZnodeInputError) -> Failure {
+    Failure::Failed("the export ended early: run it again".into())
 }
 
 fn parse_line<T: DeserializeOwned>(line: &str) -> Result<T, Failure> {

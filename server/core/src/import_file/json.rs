@@ -42,23 +42,30 @@ pub fn is_export_line(text: &str) -> bool {
 
 /// Follows the marks on the first and the last znode of each export in a file. Exports of earlier releases have none.
 #[derive(Default)]
-struct Marks {
+pub struct Marks {
     awaits_last: bool,
 }
 
 impl Marks {
-    /// Returns the znode without its marks. Fails if it begins an export before the previous one has ended.
-    fn remove_from(&mut self, mut znode: Value) -> Result<Value> {
-        let [is_first, is_last] =
-            ["first", "last"].map(|key| znode.as_object_mut().and_then(|fields| fields.remove(key)) == Some(Value::Bool(true)));
+    /// Takes the marks of the next znode. Fails if it begins an export before the previous one has ended.
+    pub fn follow(&mut self, is_first: bool, is_last: bool) -> Result<()> {
         if is_first {
             self.check_end()?;
         }
         self.awaits_last = (self.awaits_last || is_first) && !is_last;
+        Ok(())
+    }
+
+    /// Follows the znode's marks, and returns it without them.
+    fn remove_from(&mut self, mut znode: Value) -> Result<Value> {
+        let [is_first, is_last] =
+            ["first", "last"].map(|key| znode.as_object_mut().and_then(|fields| fields.remove(key)) == Some(Value::Bool(true)));
+        self.follow(is_first, is_last)?;
         Ok(znode)
     }
 
-    fn check_end(&self) -> Result<()> {
+    /// Fails if an export has begun, and its last znode hasn't come.
+    pub fn check_end(&self) -> Result<()> {
         if self.awaits_last { Err(ZnodeInputError::File(ImportFileError::EndsEarly)) } else { Ok(()) }
     }
 }

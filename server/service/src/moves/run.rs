@@ -16,8 +16,12 @@ use menagerie_model::{
     actions::intent::Intent,
     backups::BackupBlocker,
     error::AppError,
-    moves::{ComparedZnodes, ListedPaths, MoveBlocker, MoveFact, MoveMethod, MoveStage, OwnWrites, SourceMark, TimedCopy, check_counters},
+    moves::{
+        ComparedZnodes, ListedPaths, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage, OwnWrites, SourceMark, TimedCopy,
+        check_counters,
+    },
     operations::OperationState,
+    plan::GuardOutcome,
     requests::Cause,
     znodes::ZnodePath,
 };
@@ -215,8 +219,8 @@ impl Run<'_> {
     fn check_room(&self, log_bytes: u64) -> Result<()> {
         let state = &self.stored.state;
         let (source, target) = (self.moves.status_of(&state.source)?, self.moves.status_of(&state.target)?);
-        match check_counters(&source, &target, Some(log_bytes)).fact {
-            MoveFact::Counters { log_mb: Some(log_mb), free_mb: Some(free_mb) } if log_mb > free_mb => {
+        match check_counters(&source, &target, Some(log_bytes)) {
+            MoveCheck { outcome: GuardOutcome::Blocks, fact: MoveFact::Counters { log_mb: Some(log_mb), free_mb: Some(free_mb) } } => {
                 Err(blocked(MoveBlocker::CountersTooHigh { log_mb, free_mb }))
             }
             _ => Ok(()),

@@ -34,7 +34,7 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     znodes::{
         Acl, ZnodePath,
-        change::{MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode},
+        change::{MAX_COUNTER_STEPS, MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode},
     },
 };
 use menagerie_store::{AuditIntent, AuditOutcome, Store};
@@ -248,7 +248,7 @@ impl ZnodeService {
             if let Some(undone) = undoes {
                 recorded = recorded.and(services.update_undo(&actor, undone, UndoUpdate::UndoneBy(number)).await);
             }
-            let mut budget = counters::MAX_STEPS;
+            let mut budget = MAX_COUNTER_STEPS;
             let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
             let cleared = clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
             // The change is done, and is audited as such, even if its undo is yet to be stored.

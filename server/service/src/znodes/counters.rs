@@ -14,7 +14,6 @@ use menagerie_zookeeper::{
 
 use super::{ZnodeAccessError, ZnodeService};
 
-pub const MAX_STEPS: u32 = MAX_COUNTER_STEPS;
 /// The size of a transaction that advances a counter.
 const TRANSACTION_BYTES: usize = 100_000;
 
@@ -29,7 +28,7 @@ fn spend(budget: &mut u32, steps: u32) -> bool {
 
 /// Returns the parents whose steps don't fit in the budget of one request.
 pub fn over_budget<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
-    let mut budget = MAX_STEPS;
+    let mut budget = MAX_COUNTER_STEPS;
     steps.into_iter().filter(|(_, steps)| !spend(&mut budget, *steps)).map(|(parent, _)| parent.clone()).collect()
 }
 

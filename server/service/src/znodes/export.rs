@@ -93,7 +93,7 @@ impl Export {
     /// Checks the read permission on every call. Digests are masked unless the user could change them.
     pub async fn next(&mut self, services: &Services, cx: &RequestContext) -> Result<Option<Vec<Record>>> {
         cx.authorize_at(Verb::ZnodeRead, &self.name, &self.root)?;
-        let Some(batch) = self.read_with_retry(services, &cx.rights()).await? else { return Ok(None) };
+        let Some(batch) = self.next_batch(services, &cx.rights()).await? else { return Ok(None) };
         match batch.denied.into_iter().next() {
             Some(path) => Err(ZnodeAccessError::Denied(path).into_error(&self.name, &self.root)),
             None => Ok(Some(batch.records)),
@@ -114,7 +114,7 @@ impl Export {
     /// Returns the next batch of a backup, using all available credentials. A tenant's editors can read its backups, so those use only theirs.
     pub(crate) async fn next_backup_batch(&mut self, services: &Services) -> Result<Option<Batch>> {
         let roles = if self.name.is_tenant() { &[Role::Editor] } else { BACKUP_ROLES };
-        self.read_with_retry(services, &global_rights(roles)).await
+        self.next_batch(services, &global_rights(roles)).await
     }
 
     /// Reads the quotas for a backup. A tenant has only its own, which is no part of its data.
@@ -122,13 +122,7 @@ impl Export {
         if self.name.is_tenant() {
             return Ok(Quotas::default());
         }
-        for _ in 1..MAX_ATTEMPTS {
-            match self.walk_quotas(services).await {
-                Ok(quotas) => return Ok(quotas),
-                Err(_) => sleep(RETRY_DELAY).await,
-            }
-        }
-        self.walk_quotas(services).await.map_err(|error| error.into_error(&self.name, &self.root))
+        self.read_with_retry(|| self.walk_quotas(services)).await
     }
 
     async fn walk_quotas(&self, services: &Services) -> Result<Quotas, ZnodeAccessError> {
@@ -155,26 +149,35 @@ impl Export {
         Ok(quotas)
     }
 
-    async fn read_with_retry(&mut self, services: &Services, rights: &Rights) -> Result<Option<Batch>> {
+    async fn next_batch(&mut self, services: &Services, rights: &Rights) -> Result<Option<Batch>> {
         if self.has_ended {
             return Ok(None);
         }
+        let mut walk = self.walk.take();
+        let (batch, walk) = self.read_with_retry(|| self.read(services, rights, walk.take())).await?;
+        self.walk = (!batch.is_truncated).then_some(walk);
+        self.has_ended = batch.next.is_none();
+        self.last.clone_from(&batch.next);
+        Ok(Some(batch))
+    }
+
+    async fn read_with_retry<T, F: Future<Output = Result<T, ZnodeAccessError>>>(&self, mut read: impl FnMut() -> F) -> Result<T> {
         for _ in 1..MAX_ATTEMPTS {
-            match self.read(services, rights).await {
-                Ok(batch) => return Ok(Some(batch)),
+            match read().await {
+                Ok(value) => return Ok(value),
                 Err(_) => sleep(RETRY_DELAY).await,
             }
         }
-        self.read(services, rights).await.map(Some).map_err(|error| error.into_error(&self.name, &self.root))
+        read().await.map_err(|error| error.into_error(&self.name, &self.root))
     }
 
-    /// Reads one batch. After a failure the walk resumes after the last znode returned, so a partial batch is read again.
-    async fn read(&mut self, services: &Services, rights: &Rights) -> Result<Batch, ZnodeAccessError> {
+    /// Reads one batch. Without a walk it resumes after the last znode returned, so a batch that has failed is read again.
+    async fn read(&self, services: &Services, rights: &Rights, walk: Option<Walk>) -> Result<(Batch, Walk), ZnodeAccessError> {
         let session = match &self.member {
             Some(session) => session.clone(),
             None => services.znodes().session_for(rights, &self.name, &self.root).await?,
         };
-        let mut walk = match self.walk.take() {
+        let mut walk = match walk {
             Some(walk) => walk,
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,
         };
@@ -182,9 +185,6 @@ impl Export {
         let shared_users = services.znodes().users_of_wider_credentials(rights, &self.name);
         let is_hidden = |entry: &Acl| is_digest_hidden(entry, may_write, &shared_users);
         let batch = read_batch(&session, &mut walk, &is_hidden).await?;
-        self.walk = (!batch.is_truncated).then_some(walk);
-        self.has_ended = batch.next.is_none();
-        self.last.clone_from(&batch.next);
-        Ok(batch)
+        Ok((batch, walk))
     }
 }

@@ -16,7 +16,7 @@ use menagerie_model::{
     error::AppError,
     znodes::{
         Acl, ZnodePath,
-        change::{ZnodeBlocker, ZnodeMode},
+        change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
     },
 };
 use menagerie_store::SavedQuota;
@@ -31,7 +31,6 @@ use serde_json::json;
 use super::{
     Record, ZnodeAccessError,
     change::{ChangeRecord, quota_writes},
-    counters::MAX_STEPS,
     join_limited,
     route::{BACKUP_ROLES, Login, global_rights},
     versions,
@@ -40,7 +39,7 @@ use crate::Services;
 
 const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.
-const MAX_RESTORE_STEPS: u32 = 10 * MAX_STEPS;
+const MAX_RESTORE_STEPS: u32 = 10 * MAX_COUNTER_STEPS;
 /// The writes that raise a version are sent in batches of this size, because each carries the data.
 const VERSION_BATCH_SIZE: usize = 16;
 
@@ -148,7 +147,7 @@ impl<'a> RestoreTarget<'a> {
     pub async fn advance_counter(&mut self, record: &Record) -> Result<bool> {
         let Some(counter) = record.counter() else { return Ok(true) };
         // Limit the steps per parent, so that progress is reported often.
-        let granted = self.steps_left.min(MAX_STEPS);
+        let granted = self.steps_left.min(MAX_COUNTER_STEPS);
         let mut left = granted;
         let behind = self.services.znodes().advance_counters(self.name, &self.session().await?, &[counter], &mut left).await;
         self.steps_left -= granted - left;

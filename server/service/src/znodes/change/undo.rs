@@ -10,7 +10,10 @@ use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     audit::AuditAction,
     error::AppError,
-    znodes::{ZnodePath, change::ZnodeBlocker},
+    znodes::{
+        ZnodePath,
+        change::{MAX_COUNTER_STEPS, ZnodeBlocker},
+    },
 };
 use menagerie_store::Undo;
 use menagerie_view::requests::page::Submitted;
@@ -21,10 +24,7 @@ use menagerie_zookeeper::{
 use serde_json::json;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
-use crate::{
-    requests::admission::Admission,
-    znodes::{ZnodeService, counters::MAX_STEPS},
-};
+use crate::{requests::admission::Admission, znodes::ZnodeService};
 
 /// How far the leader's clock may be ahead of Menagerie's.
 const CLOCK_SKEW_MS: i64 = 1_000;
@@ -59,7 +59,7 @@ impl ZnodeService {
         // Each child that is created advances its parent's counter, so the counters follow the last part.
         if !counters.is_empty() {
             let session = self.require_session(cx, name, &applied.path).await?;
-            let mut budget = MAX_STEPS;
+            let mut budget = MAX_COUNTER_STEPS;
             applied.counters_behind = self.advance_counters(name, &session, &counters, &mut budget).await;
         }
         Ok(Submitted::Started(applied))
