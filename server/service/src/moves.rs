@@ -159,7 +159,9 @@ impl MoveService {
         if !self.store.control_move(&stored, &intents).await? {
             return Err(wrong_stage());
         }
-        if let Some(id) = stored.state.operation.as_ref().filter(|_| control == MoveControl::Cancel) {
+        if control == MoveControl::Cancel
+            && let Some(id) = &stored.state.operation
+        {
             self.abort_restore(cx, &stored.state.target, id).await?;
         }
         Ok(self.to_status(cx, stored))

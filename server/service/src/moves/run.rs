@@ -85,7 +85,7 @@ impl MoveService {
                 state.stage = MoveStage::Switching;
             }
             Err(cause) => {
-                // A copy is forgotten as soon as the target is claimed again, so this one is untouched.
+                // `claim_target` clears `copy` before the first write. If it is still set, the target has the earlier copy intact.
                 if state.copy.is_some() {
                     state.stage = MoveStage::Switching;
                 }
@@ -105,7 +105,7 @@ impl MoveService {
         cx.submit.allow_request = false;
         let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
         let result = run.copy().await;
-        // A mark would keep the user from deleting the znodes that are in the way.
+        // The user must now change the target by hand. If its mark were saved, the next copy would refuse that change too.
         let has_foreign_writes =
             result.as_ref().is_err_and(|error| matches!(error.kind, AppError::MoveBlocked { blocker: MoveBlocker::TargetWritten { .. } }));
         if run.is_writing && !has_foreign_writes {
@@ -133,7 +133,7 @@ impl Run<'_> {
         self.wait_for_operation().await;
         let clients = self.moves.ensembles().list_connected(&self.cx, &self.stored.state.source).await.clients;
         self.stored.state.remember_clients(clients.into_iter().map(|client| client.name));
-        // The first pass leaves the stop little to write, and the second few ACLs to read.
+        // Two untimed passes shorten the stop: the first copies the tree, and the second records which ACLs are equal.
         if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
             let (source, target) = self.open_trees().await?;
             self.catch_up(&source, &target).await?;
@@ -151,7 +151,7 @@ impl Run<'_> {
             (before, true)
         } else {
             let (before, has_written) = self.catch_up(&source, &target).await?;
-            // A rehearsal times the longer case.
+            // A rehearsal always compares, so that its duration is that of a copy which has something to write.
             (before, has_written || is_rehearsal)
         };
         let mut differences = Differences::default();
@@ -190,14 +190,14 @@ impl Run<'_> {
         let own_writes = self.own_writes().clone();
         let progress = self.progress;
         let (sender, receiver) = mpsc::channel(QUEUED_BATCHES);
-        // The writer goes on if the comparison fails, because a write that it drops would later pass for a client's.
+        // If the comparison fails, the writer must still record its batch. Otherwise the next copy takes it for a client's writes.
         let (differences, written) =
             tokio::join!(source.compare(target, &known_acls, &own_writes, Some(sender), progress), self.write_changes(target, receiver));
         let differences = written.and(differences)?;
         if !differences.foreign.is_empty() {
             return Err(blocked(MoveBlocker::TargetWritten { znodes: differences.foreign }));
         }
-        // What others had written before this pass is equal to the source.
+        // The pass met no client's write that differs from the source, so later passes may replace all that is older than it.
         self.own_writes().extend_to(target_before.newest_write.0);
         self.stored.state.compared = present;
         self.stored.state.checksums = checksums.of_all;
@@ -254,14 +254,15 @@ impl Run<'_> {
         let (method, has_copy) = (self.stored.state.method, self.stored.state.copy.is_some());
         let present = to_target_mark(&mark, method);
         let has_changed = self.stored.target_mark.is_some_and(|own| match method {
-            // TTL znodes expire on the target, so a deletion counts only once the clients were told to switch. The restore saves what it replaces.
+            // Before the first successful copy, a missing znode may be a TTL znode that has expired, and is ignored. The restore backs up
+            // the target first.
             MoveMethod::Exact => mark.acl_changes > own_acl_changes || (has_copy && present.digest != own.digest),
             MoveMethod::Counters(_) => present != own,
         });
         if has_changed {
             return Err(blocked(MoveBlocker::TargetChanged));
         }
-        // A copy with counters checks each znode that it would replace.
+        // A restore replaces the whole tree, so any client's write stops it. A copy with counters checks znode by znode instead.
         if self.stored.state.method == MoveMethod::Exact {
             self.check_newest_write(&mark)?;
             self.own_writes().extend_to(mark.newest_write.0);
@@ -315,7 +316,7 @@ impl Run<'_> {
         };
         // The backup may have taken minutes.
         let (source_tree, target) = self.open_trees().await?;
-        // No znode of the backup is newer than this mark. The restored target begins a later epoch.
+        // No restored znode is newer than the source's mark. A client's write after the restore is, because it has a later epoch.
         let (saved, _) = tokio::try_join!(source_tree.mark(), self.claim_target(&target))?;
         self.own_writes().begin_restore(saved.newest_write.0);
         self.stored.state.operation = None;
@@ -374,6 +375,6 @@ impl Run<'_> {
 
 /// Returns a znode that differs after a rehearsal although the source hasn't changed it since `before`, so that the copy would fail too.
 fn find_lasting_difference(differences: Differences, before: &Mark, after: &Mark) -> Option<ZnodePath> {
-    let acl = differences.oldest_acl.filter(|_| after.acl_changes == before.acl_changes);
+    let acl = if after.acl_changes == before.acl_changes { differences.oldest_acl } else { None };
     differences.oldest_data.into_iter().chain(acl).find(|(zxid, _)| *zxid <= before.newest_write.0).map(|(_, path)| path)
 }

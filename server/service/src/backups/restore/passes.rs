@@ -98,7 +98,10 @@ pub(crate) async fn run(
         }
     }
     // The ACL of a chroot names its tenant's user.
-    if let Some(mut root) = root.filter(|_| !name.is_tenant() && !into.is_tenant()) {
+    if !name.is_tenant()
+        && !into.is_tenant()
+        && let Some(mut root) = root
+    {
         let substituted = substitute_hidden_digests(std::slice::from_mut(&mut root), substitute)?;
         if !root.has_hidden_digests() && target.restrict_root(root.acl).await? {
             passes.restore.gaps.substituted += substituted;

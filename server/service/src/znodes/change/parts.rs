@@ -162,7 +162,7 @@ impl Run<'_> {
         }
         let mut details = self.record.details.clone();
         details["part"] = format!("{}-{}", self.done + 1, self.done + part.len).into();
-        let undoes = self.record.undoes.filter(|_| part.len == rest.len());
+        let undoes = if part.len == rest.len() { self.record.undoes } else { None };
         let record = ChangeRecord { path: self.record.path.clone(), details, undoes, counters: Vec::new(), clears, ..self.record };
         let writes = rest[..part.len].to_vec();
         self.in_flight = part.len;
@@ -174,7 +174,8 @@ impl Run<'_> {
             self.record.clears.clone_from(&applied.cleared);
         }
         // It can be undone if any part has deleted something.
-        let no_undo = applied.no_undo.filter(|_| self.applied.as_ref().is_none_or(|earlier| earlier.no_undo.is_some()));
+        let has_earlier_undo = self.applied.as_ref().is_some_and(|earlier| earlier.no_undo.is_none());
+        let no_undo = if has_earlier_undo { None } else { applied.no_undo };
         self.applied = Some(AppliedChange { no_undo, ..applied });
         Ok(())
     }
