@@ -113,11 +113,8 @@ impl Store {
     /// Returns the undo data for one of an ensemble's znode changes.
     pub async fn find_undo(&self, name: &EnsembleName, incarnation: &Incarnation, number: i64) -> Result<Option<Undo>> {
         let row = sqlx::query!(
-            r#"select c.path, c.undo, c.undone_by is not null as "is_undone!",
-                      case when o.result = 'done' or c.is_part then o.at end as "completed_at?",
-                      i.action = 'delete_znode'
-                        and coalesce(c.undone_by < o.number, o.number is null or (c.is_uncertain and c.undone_by is null))
-                        as "is_uncertain_delete!"
+            r#"select c.path, c.undo, c.undone_by, c.is_uncertain, i.action as "action!", o.number as "outcome?",
+                      case when o.result = 'done' or c.is_part then o.at end as "completed_at?"
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
@@ -134,9 +131,9 @@ impl Store {
             Ok(Undo {
                 path: parse_path(&row.path)?,
                 writes: row.undo,
-                is_undone: row.is_undone,
+                is_undone: row.undone_by.is_some(),
                 completed_at: row.completed_at.map(Timestamp::from),
-                is_uncertain_delete: row.is_uncertain_delete,
+                is_uncertain_delete: is_uncertain_delete(&row.action, row.outcome, row.undone_by, row.is_uncertain),
             })
         })
         .transpose()
@@ -153,9 +150,7 @@ impl Store {
         let prefix = if root.as_str() == "/" { "/".to_owned() } else { format!("{root}/") };
         let rows = sqlx::query!(
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!", coalesce(o.result, 'started') as "result!",
-                      c.undo is not null as "has_undo!", c.undone_by is not null as "is_undone!", c.is_part,
-                      i.action = 'delete_znode' and coalesce(c.undone_by < o.number, c.undone_by is null and (o.number is null or c.is_uncertain))
-                        as "is_uncertain_delete!"
+                      c.undo is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain, o.number as "outcome?"
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
@@ -176,6 +171,8 @@ impl Store {
             let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result", &row.result))?;
             let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action", &row.action));
+            let is_uncertain_delete = is_uncertain_delete(&row.action, row.outcome, row.undone_by, row.is_uncertain);
+            let is_undone = row.undone_by.is_some();
             Ok(ZnodeChangeRecord {
                 number: row.number,
                 at: row.at.into(),
@@ -183,8 +180,8 @@ impl Store {
                 action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
                 path: parse_path(&row.path)?,
                 result,
-                undoable: row.has_undo && (row.is_uncertain_delete || (!row.is_undone && (result == AuditResult::Done || row.is_part))),
-                undone: row.is_undone,
+                undoable: row.has_undo && (is_uncertain_delete || (!is_undone && (result == AuditResult::Done || row.is_part))),
+                undone: is_undone,
             })
         });
         self.all_or_error("znode_change", changes)
@@ -198,6 +195,18 @@ impl Store {
         );
         run_query("remove the undo data of old znode changes", query.execute(&self.pool)).await?;
         Ok(())
+    }
+}
+
+/// Decides [`Undo::is_uncertain_delete`]. `outcome` and `undone_by` are the audit numbers of the change's outcome and of its undo.
+fn is_uncertain_delete(action: &str, outcome: Option<i64>, undone_by: Option<i64>, is_uncertain: bool) -> bool {
+    if action != AuditAction::DeleteZnode.key() {
+        return false;
+    }
+    match undone_by {
+        // The delete was still running, and may have gone on after the undo.
+        Some(undo) => outcome.is_some_and(|outcome| undo < outcome),
+        None => outcome.is_none() || is_uncertain,
     }
 }
 

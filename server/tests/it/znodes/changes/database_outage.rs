@@ -47,6 +47,9 @@ async fn undo_of_delete_without_outcome_creates_what_is_missing() {
     assert_eq!((status, &change["result"], &change["undoable"]), (200, &json!("started"), &json!(true)), "{problem}");
     let data = fixture.kazoo(&["result = [zk.get(f'{root}/t/{name}')[0].decode() for name in 'abc']"]).await;
     assert_eq!(data, json!(["theirs", "precious", "precious"]));
+
+    fixture.kazoo(&["zk.delete(root + '/t/b')"]).await;
+    assert_eq!(fixture.undo(&change).await.0, 409, "a second undo would bring back what a client has deleted since");
 }
 
 #[tokio::test(flavor = "multi_thread")]
