@@ -44,7 +44,10 @@ use crate::{
 const CLAIM_MS: i64 = 30_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-const CLIENTS_TIMEOUT: Duration = Duration::from_secs(6);
+/// How long a session on the target may be another replica's canary.
+const CANARY_TIMEOUT: Duration = Duration::from_secs(6);
+/// How long a copy waits for busy members to list their sessions.
+const LISTING_TIMEOUT: Duration = Duration::from_secs(90);
 /// The batches that wait between the comparison and the writer.
 const QUEUED_BATCHES: usize = 2;
 
@@ -248,8 +251,8 @@ impl Run<'_> {
 
     /// Checks that the target has no clients and hasn't changed, and records that the move's writes will follow.
     async fn claim_target(&mut self, target: &Tree) -> Result<Mark> {
-        let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
-        let mark = mark?;
+        let is_in_use = self.is_target_in_use(LISTING_TIMEOUT).await;
+        let mark = target.mark().await?;
         let own_acl_changes = self.own_writes().acl_changes;
         let (method, has_copy) = (self.stored.state.method, self.stored.state.copy.is_some());
         let present = to_target_mark(&mark, method);
@@ -279,7 +282,7 @@ impl Run<'_> {
     /// Records the target as it is now, unless a client has connected or written.
     async fn note_own_writes(&mut self) -> Result<()> {
         let target = self.moves.znodes().open_tree(&self.stored.state.target).await?;
-        let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use());
+        let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use(CANARY_TIMEOUT));
         let mark = mark?;
         self.is_writing = false;
         if is_in_use == Some(true) {
@@ -291,13 +294,19 @@ impl Run<'_> {
         self.save().await
     }
 
-    /// Returns `None` if that is unknown. Asks again for a while, because a session may be another replica's canary.
-    async fn is_target_in_use(&self) -> Option<bool> {
+    /// Returns `None` if that is still unknown after `timeout`. A session counts once it has outlasted a canary.
+    async fn is_target_in_use(&self, timeout: Duration) -> Option<bool> {
         let target = &self.stored.state.target;
-        let deadline = Instant::now() + CLIENTS_TIMEOUT;
+        let started_at = Instant::now();
+        let mut in_use_since = None;
         loop {
             let is_in_use = Box::pin(self.moves.ensembles().has_other_clients(target)).await;
-            if is_in_use == Some(false) || Instant::now() >= deadline {
+            let is_settled = match is_in_use {
+                Some(false) => true,
+                Some(true) => in_use_since.get_or_insert_with(Instant::now).elapsed() >= CANARY_TIMEOUT,
+                None => started_at.elapsed() >= timeout,
+            };
+            if is_settled {
                 return is_in_use;
             }
             sleep(POLL_INTERVAL).await;
