@@ -30,6 +30,10 @@ pub enum MoveBlocker {
     TargetWritten {
         znodes: ListedPaths,
     },
+    /// A copy would create these znodes again, which the target had and has lost.
+    TargetDeleted {
+        znodes: ListedPaths,
+    },
     /// These znodes of the source have changed since the copy, and the target has them otherwise.
     SourceAhead {
         znodes: ListedPaths,

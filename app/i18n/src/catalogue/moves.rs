@@ -305,6 +305,17 @@ pub fn blocker(blocker: &MoveBlocker) -> (String, String) {
                 "请导出需要的内容，在目标集群上删除这些 znode 后重试。你也可以取消，改为迁移到一个空集群。"
             ),
         ),
+        MoveBlocker::TargetDeleted { znodes } => (
+            message!(
+                "Someone else has deleted znodes on the target, or a restore has brought them back on the source. A copy would create: {}.",
+                "其他人删除了目标集群上的 znode，或者一次恢复使它们重新出现在源集群上。复制会创建：{}。",
+                list_paths(znodes)
+            ),
+            message!(
+                "Delete them on the source too, or transfer them to the target, and try again. You can also cancel, and move into an empty ensemble.",
+                "请在源集群上也删除它们，或将它们传输到目标集群，然后重试。你也可以取消，改为迁移到一个空集群。"
+            ),
+        ),
         MoveBlocker::SourceAhead { znodes } => (
             message!(
                 "The target lacks changes that the source got after the copy: {}.",

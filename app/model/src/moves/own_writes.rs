@@ -4,7 +4,11 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::Zxid;
+use super::{Creations, ListedPaths};
+use crate::{
+    Zxid,
+    znodes::{Stat, ZnodePath},
+};
 
 /// The transactions of the target whose znodes a copy may replace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,11 +19,17 @@ pub struct OwnWrites {
     later: BTreeSet<Zxid>,
     /// The sum of the versions of the target's ACLs, when the move last noted its writes. A new ACL leaves no zxid in its znode.
     pub acl_changes: u64,
+    /// The source's znodes before the last whole pass. That pass has left each of them on the target.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    copied: Option<Creations>,
+    /// The znodes that the user was told to delete on the target since then.
+    #[serde(default, skip_serializing_if = "ListedPaths::is_empty")]
+    in_the_way: ListedPaths,
 }
 
 impl OwnWrites {
-    pub const fn new(until: Zxid, acl_changes: u64) -> Self {
-        Self { until, later: BTreeSet::new(), acl_changes }
+    pub fn new(until: Zxid, acl_changes: u64) -> Self {
+        Self { until, later: BTreeSet::new(), acl_changes, copied: None, in_the_way: ListedPaths::default() }
     }
 
     pub fn includes(&self, zxid: Zxid) -> bool {
@@ -34,6 +44,29 @@ impl OwnWrites {
     pub fn extend_to(&mut self, zxid: Zxid) {
         self.until = self.until.max(zxid);
         self.later.retain(|later| *later > zxid);
+    }
+
+    /// Records that a pass has brought these znodes of the source to the target.
+    pub fn end_pass(&mut self, copied: Option<Creations>) {
+        self.copied = copied;
+        self.in_the_way = ListedPaths::default();
+    }
+
+    /// Lets the next pass create these znodes and their descendants again, once the user has deleted them.
+    pub fn allow_deletion(&mut self, znodes: &ListedPaths) {
+        for path in &znodes.first {
+            if !self.in_the_way.first.contains(path) {
+                self.in_the_way.push(path.clone());
+            }
+        }
+        self.in_the_way.count += znodes.count - znodes.first.len() as u64;
+    }
+
+    /// Returns whether a znode of the source must be on the target, unless a client has deleted it there.
+    pub fn expects(&self, path: &ZnodePath, source: &Stat) -> bool {
+        let ListedPaths { first, count } = &self.in_the_way;
+        let may_be_in_the_way = *count > first.len() as u64 || first.iter().any(|listed| listed.contains(path));
+        !may_be_in_the_way && self.copied.is_some_and(|copied| copied.includes(source))
     }
 
     /// Expects a restore, after which this is the target's newest write. Until that has succeeded, lower zxids may be those of clients.

@@ -108,10 +108,16 @@ impl MoveService {
         cx.submit.allow_request = false;
         let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
         let result = run.copy().await;
-        // The user must now change the target by hand. If its mark were saved, the next copy would refuse that change too.
-        let has_foreign_writes =
-            result.as_ref().is_err_and(|error| matches!(error.kind, AppError::MoveBlocked { blocker: MoveBlocker::TargetWritten { .. } }));
-        if run.is_writing && !has_foreign_writes {
+        let has_conflict = match result.as_ref().map_err(|error| &error.kind) {
+            Err(AppError::MoveBlocked { blocker: MoveBlocker::TargetWritten { znodes } }) => {
+                run.own_writes().allow_deletion(znodes);
+                true
+            }
+            Err(AppError::MoveBlocked { blocker: MoveBlocker::TargetDeleted { .. } }) => true,
+            _ => false,
+        };
+        // The user resolves a conflict by changing the target. If its mark were saved, the next copy would refuse that change too.
+        if run.is_writing && !has_conflict {
             run.note_own_writes().await.ok_or_warn("could not read what a failed copy has written");
         }
         result
@@ -162,6 +168,7 @@ impl Run<'_> {
             let known_acls = KnownAcls::after_pass(self.stored.state.compared);
             let own_writes = self.own_writes().clone();
             differences = source.compare(&target, &known_acls, &own_writes, None, self.progress).await?;
+            check_deletions(&differences)?;
         }
         let (after, ()) = tokio::try_join!(source.mark(), self.note_own_writes())?;
         if is_rehearsal {
@@ -197,11 +204,13 @@ impl Run<'_> {
         let (differences, written) =
             tokio::join!(source.compare(target, &known_acls, &own_writes, Some(sender), progress), self.write_changes(target, receiver));
         let differences = written.and(differences)?;
+        check_deletions(&differences)?;
         if !differences.foreign.is_empty() {
             return Err(blocked(MoveBlocker::TargetWritten { znodes: differences.foreign }));
         }
         // The pass met no client's write that differs from the source, so later passes may replace all that is older than it.
         self.own_writes().extend_to(target_before.newest_write.0);
+        self.own_writes().end_pass(before.creations);
         self.stored.state.compared = present;
         self.stored.state.checksums = checksums.of_all;
         Ok((before, differences.first.is_some()))
@@ -380,6 +389,10 @@ impl Run<'_> {
     async fn save(&self) -> Result<()> {
         if self.moves.store.save_move(self.stored).await? { Ok(()) } else { Err(blocked(MoveBlocker::WrongStage)) }
     }
+}
+
+fn check_deletions(differences: &Differences) -> Result<()> {
+    if differences.deleted.is_empty() { Ok(()) } else { Err(blocked(MoveBlocker::TargetDeleted { znodes: differences.deleted.clone() })) }
 }
 
 /// Returns a znode that differs after a rehearsal although the source hasn't changed it since `before`, so that the copy would fail too.

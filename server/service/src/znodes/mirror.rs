@@ -4,7 +4,7 @@
 //!
 //! # Invariants
 //!
-//! - Only the target is written, and there only znodes that are missing or that the move wrote itself.
+//! - Only the target is written, and there only znodes that it never had or that the move wrote itself.
 //! - Memory is that of two walks and a few batches.
 
 mod diff;

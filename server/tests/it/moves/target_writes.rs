@@ -78,3 +78,22 @@ async fn interrupted_copy_replaces_only_its_own_writes() {
     let read = "result = {name: zk.get('/orders/' + name)[0].decode() for name in zk.get_children('/orders')}";
     assert_eq!(fixture.on_target(&[read]).await, json!({"acl": "first", "data": "first", "new": "second", "own": "third"}));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn copy_does_not_bring_back_what_a_client_deleted() {
+    let fixture = Fixture::new(&[ORDERS]).await;
+    fixture.succeed("begin").await;
+    fixture.interrupt().await;
+    fixture.on_target(&["zk.delete('/orders/data'); zk.delete('/orders/gone')"]).await;
+    fixture.on_source(&["zk.create('/orders/new')"]).await;
+    let children = ["result = sorted(zk.get_children('/orders'))"];
+    for _ in 0..2 {
+        fixture.assert_fails("copy", "would create: /orders/data, /orders/gone").await;
+    }
+    assert_eq!(fixture.on_target(&children).await, json!(["acl", "own"]));
+
+    fixture.on_source(&["zk.delete('/orders/gone')"]).await;
+    fixture.on_target(&["zk.create('/orders/data', b'first')"]).await;
+    fixture.succeed("copy").await;
+    assert_eq!(fixture.on_target(&children).await, json!(["acl", "data", "new", "own"]));
+}

@@ -1,6 +1,6 @@
 //! Turns the znodes of two trees, in walk order, into the changes that make the target equal to the source.
 //!
-//! No change replaces a client's write to the target. Each carries the version that was read, and none follows the first such write.
+//! No change replaces a client's write to the target, or reverts its deletion. Each carries the version that was read, and none follows the first such write.
 
 use std::{mem, ops::Range};
 
@@ -29,6 +29,14 @@ pub struct Differences {
     pub oldest_acl: Option<(Zxid, ZnodePath)>,
     /// The znodes of the target that differ, and that a client may have written.
     pub foreign: ListedPaths,
+    /// The znodes that an earlier pass has left on the target, and that are missing there.
+    pub deleted: ListedPaths,
+}
+
+impl Differences {
+    const fn has_conflict(&self) -> bool {
+        !self.foreign.is_empty() || !self.deleted.is_empty()
+    }
 }
 
 /// Writes in order, and the counters to advance after them.
@@ -85,6 +93,9 @@ impl<'a> Diff<'a> {
         match (source, target) {
             (Some(source), Some(target)) => self.update(source, &target),
             (Some(source), None) => {
+                if self.own_writes.expects(&source.path, &source.stat) {
+                    self.differences.deleted.push(path);
+                }
                 if let Some(missing_steps) = kept_parent {
                     *missing_steps = missing_steps.saturating_sub(1);
                 }
@@ -185,7 +196,7 @@ impl<'a> Diff<'a> {
             Some(Ancestor::Surplus(delete)) => self.push(delete),
             Some(Ancestor::Kept { counter, missing_steps: 1.. }) => {
                 self.differences.first.get_or_insert_with(|| counter.parent.clone());
-                if self.differences.foreign.is_empty() {
+                if !self.differences.has_conflict() {
                     self.bytes += counter.parent.as_str().len();
                     self.changes.counters.push(counter);
                 }
@@ -196,7 +207,7 @@ impl<'a> Diff<'a> {
 
     fn push(&mut self, write: Write) {
         self.differences.first.get_or_insert_with(|| write.path().clone());
-        if self.differences.foreign.is_empty() {
+        if !self.differences.has_conflict() {
             self.bytes += write.bytes();
             self.changes.writes.push(write);
         }
