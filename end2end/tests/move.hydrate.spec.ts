@@ -45,6 +45,7 @@ test('an ensemble is added by its address, moved and removed', { tag: '@long' },
   await page.getByLabel('Target', { exact: true }).selectOption('alpha/moved/zk');
   await click('Check the target');
   await expect(main).toContainText('The copy keeps counters');
+  await page.getByLabel('I accept that times').check();
   await page.locator('[name=reason]').fill('leaving the machines');
   await click('Begin with a rehearsal');
   await expect(main).toContainText('In the rehearsal, step 3 took', { timeout: 60_000 });

@@ -10,6 +10,7 @@ pub struct MoveMessages {
     pub target_hint: &'static str,
     pub no_target: &'static str,
     pub with_counters: &'static str,
+    pub accept_loss: &'static str,
     pub check: &'static str,
     pub begin: &'static str,
     /// The titles of the four steps.

@@ -16,6 +16,8 @@ pub enum MoveBlocker {
     TargetNotEmpty,
     /// The source's tree would fill more than half of the target's heap, or wouldn't fit on its volumes.
     TargetTooSmall,
+    /// The move would copy with counters, and the user hasn't accepted what that loses.
+    NotExact,
     /// One of the two ensembles is part of a move that hasn't ended.
     AlreadyMoving,
     /// There is no move at a stage where this is possible.

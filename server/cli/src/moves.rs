@@ -58,7 +58,7 @@ pub struct Ends {
     /// An empty ensemble that Menagerie created or adopted.
     #[arg(long)]
     into: String,
-    /// Copy as a client, even if the source's files can be read.
+    /// Copy as a client, which resets times and most versions, and makes containers and TTL znodes persistent. A move that can't be exact needs it.
     #[arg(long)]
     with_counters: bool,
 }

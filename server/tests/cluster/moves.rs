@@ -77,8 +77,12 @@ impl Fixture {
     }
 
     async fn begin(&self, source: &str) -> String {
-        let (code, output) =
-            self.shell.run(&["move", "begin", source, "--into", &self.target.name().to_string(), "--reason", "a test"]).await;
+        let target = self.target.name().to_string();
+        let mut arguments = vec!["move", "begin", source, "--into", &target, "--reason", "a test"];
+        if source == MACHINES {
+            arguments.push("--with-counters");
+        }
+        let (code, output) = self.shell.run(&arguments).await;
         assert_eq!(code, 0, "{output}");
         output
     }
@@ -278,7 +282,7 @@ async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     let address = fixture.target.client_address().await;
     kazoo(&machines.connect_string(), "/app", &["zk.create(root, b'precious')"]).await;
     let moves = format!("/ensembles/{MACHINES}/moves");
-    let body = json!({"into": target.to_string(), "reason": "a test"});
+    let body = json!({"into": target.to_string(), "withCounters": true, "reason": "a test"});
     for scope in [MACHINES.to_owned(), target.to_string()] {
         assert_eq!(api_client(&fixture.server, "admin", &scope).await.post(&moves, &body).await.0, 404, "{scope}");
     }
@@ -291,7 +295,7 @@ async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     policies.save_policy(&admin(), policy(Rule::NeedsApproval), None, "").await.unwrap();
     assert_eq!(fixture.admin.post(&moves, &body).await.1["kind"], "approval_required");
     let file = fixture.folder.path().join("move.yaml");
-    std::fs::write(&file, format!("moves:\n  - ensemble: {MACHINES}\n    into: {target}\n")).unwrap();
+    std::fs::write(&file, format!("moves:\n  - ensemble: {MACHINES}\n    into: {target}\n    withCounters: true\n")).unwrap();
     let apply = ["apply", "-f", file.to_str().unwrap(), "--reason", "a test"];
     let (_, output) = fixture.shell.run(&apply).await;
     assert!(output.contains("wait as requests"), "{output}");
@@ -315,7 +319,7 @@ async fn move_needs_room_passes_a_freeze_as_an_emergency_and_ends_with_its_sourc
     let (fixture, machines) = Fixture::with_machines("3.9.7", |_| {}).await;
     let (source, target) = (machines.connect_string(), fixture.target.name());
     let moves = format!("/ensembles/{MACHINES}/moves");
-    let body = json!({"into": target.to_string(), "reason": "a test"});
+    let body = json!({"into": target.to_string(), "withCounters": true, "reason": "a test"});
     let has_size = async |is_large: bool| {
         let checks = fixture.admin.post(&format!("{moves}/check"), &body).await.1["checks"].take();
         checks.as_array().is_some_and(|checks| checks.iter().any(|check| check["outcome"] == "blocks") == is_large)
@@ -353,7 +357,8 @@ async fn another_replica_resumes_the_move_of_200_000_znodes() {
     ];
     kazoo(&machines.connect_string(), "/", &lines).await;
     let moves = format!("/ensembles/{MACHINES}/moves");
-    let (status, begun) = fixture.admin.post(&moves, &json!({"into": fixture.target.name().to_string(), "reason": "a test"})).await;
+    let (status, begun) =
+        fixture.admin.post(&moves, &json!({"into": fixture.target.name().to_string(), "withCounters": true, "reason": "a test"})).await;
     assert_eq!(status, 201, "{begun}");
     wait_until("the copy is under way", 120, async || fixture.admin.get(&moves).await.1["items"][0]["progress"].as_u64() > Some(5_000))
         .await;

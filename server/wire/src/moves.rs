@@ -15,7 +15,8 @@ use crate::{RequestCause, language::messages};
 pub struct NewMove {
     /// An empty ensemble that Menagerie created or adopted, as `cluster/namespace/name`.
     pub into: String,
-    /// Whether to copy as a client even if the source's files can be read.
+    /// Copy as a client, which resets times and most versions, and makes containers and TTL znodes persistent. Without it, a move that
+    /// can't be exact is refused.
     #[serde(default)]
     pub with_counters: bool,
     /// For the audit log. A check needs none.

@@ -25,6 +25,10 @@ pub const MOVES: MoveMessages = MoveMessages {
         "你没有可管理的 Menagerie 自有空集群。请先创建一个，再回到此页。"
     ),
     with_counters: text!("Copy as a client, even if the files can be read", "即使可以读取文件，也以客户端方式复制"),
+    accept_loss: text!(
+        "I accept that times and most versions are reset, and that containers and TTL znodes never expire.",
+        "我接受时间和大多数版本重新开始，且容器和 TTL znode 永不过期。"
+    ),
     check: text!("Check the target", "检查目标集群"),
     begin: text!("Begin with a rehearsal", "开始演练"),
     steps: [
@@ -264,6 +268,16 @@ pub fn blocker(blocker: &MoveBlocker) -> (String, String) {
         MoveBlocker::TargetNotEmpty => (
             message!("The target already has znodes.", "目标集群已有 znode。"),
             message!("Delete them, or choose another target.", "请删除它们，或选择其他目标。"),
+        ),
+        MoveBlocker::NotExact => (
+            message!(
+                "The copy can't be exact. Times and most versions would be reset, and containers and TTL znodes would never expire.",
+                "无法精确复制。时间和大多数版本会重新开始，容器和 TTL znode 将永不过期。"
+            ),
+            message!(
+                "Check the target to see why. Accept the loss in the form, or with --with-counters (REST and files: withCounters).",
+                "检查目标集群可了解原因。请在表单中，或用 --with-counters（REST 和文件：withCounters）表示接受。"
+            ),
         ),
         MoveBlocker::TargetTooSmall => (
             message!("The target is too small for the source's tree.", "目标集群容纳不下源集群的树。"),

@@ -44,10 +44,14 @@ fn render_plan(page: &MovePage, plan: &MovePlan, form: &MoveForm) -> AnyView {
     let method = check_row(if plan.method == MoveMethod::Exact { Shape::Ok } else { Shape::Warn }, (text.method)(plan.method), None);
     let checks: Vec<_> = plan.checks.iter().map(|check| check_row(outcome_shape(check.outcome), (text.fact)(&check.fact), None)).collect();
     let decision = plan.policy.clone();
-    let action = routes::moves::page(&page.source, form).to_string();
+    let counters = plan.method != MoveMethod::Exact;
+    let action = routes::moves::page(&page.source, &MoveForm { counters, ..form.clone() }).to_string();
+    let accept_loss =
+        counters.then(|| view! { <label class="check"><input type="checkbox" required=true/><span>{text.accept_loss}</span></label> });
     let begin = (!plan.is_blocked()).then(|| {
         view! {
             <form class="body stack tight" method="post" action=action>
+                {accept_loss}
                 <ReasonField/>
                 <SubmitFields decision/>
                 <div class="row"><button class="btn primary">{text.begin}</button></div>

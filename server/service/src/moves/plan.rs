@@ -47,7 +47,13 @@ impl MoveService {
         with_counters: bool,
     ) -> Result<CheckedMove> {
         let checked = self.inspect_move(cx, source, target, with_counters).await?;
-        if checked.plan.is_blocked() { Err(blocked(MoveBlocker::TargetTooSmall)) } else { Ok(checked) }
+        if checked.plan.is_blocked() {
+            return Err(blocked(MoveBlocker::TargetTooSmall));
+        }
+        if checked.plan.method != MoveMethod::Exact && !with_counters {
+            return Err(blocked(MoveBlocker::NotExact));
+        }
+        Ok(checked)
     }
 
     async fn inspect_move(

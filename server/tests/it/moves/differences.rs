@@ -1,4 +1,4 @@
-//! A rehearsal fails on a difference that would fail the copy, and on no other.
+//! A rehearsal fails on a difference that would fail the copy, and on no other. The user accepts those that a copy leaves.
 
 use super::*;
 
@@ -36,4 +36,16 @@ async fn rehearsal_of_a_busy_source_names_a_version_that_is_too_high_to_carry_ov
     fixture.assert_fails("begin", "/table/metadata").await;
     fixture.on_source(&["zk.delete('/table', recursive=True)"]).await;
     fixture.succeed("rehearse").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn move_that_cannot_be_exact_begins_only_once_its_loss_is_accepted() {
+    let fixture = Fixture::new(&["zk.create('/app')"]).await;
+    let target = fixture.target.name().to_string();
+    let (code, output) = fixture.shell.run(&["move", "begin", SOURCE, "--into", &target, "--reason", "a test"]).await;
+    assert!(code != 0 && output.contains("TTL znodes would never expire") && output.contains("--with-counters"), "{code} {output}");
+    assert_eq!(fixture.admin.get(&format!("/ensembles/{SOURCE}/moves")).await.1["items"], json!([]));
+
+    let page = fixture.server.get(&format!("/ensembles/{SOURCE}/move?into={target}")).await.text().await.unwrap();
+    assert!(page.contains("I accept that times") && page.contains("counters=true"), "{page}");
 }
