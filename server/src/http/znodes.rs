@@ -94,7 +94,8 @@ pub(crate) async fn change_znode(
             typed_name: &form.confirmation,
             expected: form.observed().map_err(invalid)?,
             needs_undo: form.undoable,
-            refuses_lockout: !form.lockout,
+            without_undo: !form.undoable,
+            allows_lockout: form.lockout,
         };
         let submit =
             routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };

@@ -48,6 +48,10 @@ pub struct Problem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub skipped: Option<u64>,
+    /// Whether a change to znodes was refused only for its loss: it would have no undo, or may lock Menagerie out. `detail` says how to
+    /// accept that.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    pub confirmable: bool,
 }
 
 impl Problem {
@@ -78,6 +82,7 @@ impl Problem {
             operation,
             request_id,
             skipped,
+            confirmable: matches!(kind, AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(_) | ZnodeBlocker::LocksOut, .. }),
         }
     }
 }

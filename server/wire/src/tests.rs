@@ -71,18 +71,24 @@ fn requests_send_only_released_fields_by_default() {
     check::<CopyZnode>();
     check::<CreateZnode>();
     check::<Delete>();
-    check::<DeleteZnode>();
     check::<ImportZnodes>();
     check::<NewEnsemble>();
     check::<NewOperator>();
     check::<ReplaceMember>();
     check::<Restart>();
     check::<ScaleTo>();
-    check::<SetZnodeAcl>();
     check::<SetZnodeQuota>();
     check::<UpgradeTo>();
     check::<WriteZnode>();
     check::<ZnodeRecord>();
+}
+
+/// A released server would delete without an undo, or lock itself out, if it accepted these.
+#[test]
+fn requests_that_rely_on_a_refusal_always_send_its_field() {
+    assert_eq!(json!(DeleteZnode::default())["withoutUndo"], false);
+    assert_eq!(json!(ClearZnode::default())["withoutUndo"], false);
+    assert_eq!(json!(SetZnodeAcl::default())["allowLockout"], false);
 }
 
 #[test]

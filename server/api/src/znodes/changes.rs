@@ -92,7 +92,8 @@ pub(crate) async fn create(
     ApiJson(body): ApiJson<CreateZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    apply(&services, &cx, &name, convert::parse_create(&body)?, parse_confirmation(&body.reason, "", "")?).await
+    let confirmation = Confirmation { reason: &body.reason, allows_lockout: body.allow_lockout, ..Confirmation::default() };
+    apply(&services, &cx, &name, convert::parse_create(&body)?, confirmation).await
 }
 
 /// Replaces a znode's data.

@@ -44,7 +44,12 @@ pub fn parse_write(body: &WriteZnode) -> Result<ZnodeChange> {
 pub fn parse_acl_confirmation(body: &SetZnodeAcl) -> Result<Confirmation<'_>> {
     let expected =
         ZnodeForm { czxid: body.czxid.clone(), newest: body.newest.clone(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
-    Ok(Confirmation { expected, needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, "")? })
+    Ok(Confirmation {
+        expected,
+        allows_lockout: body.allow_lockout,
+        needs_undo: body.needs_undo,
+        ..parse_confirmation(&body.reason, &body.confirm, "")?
+    })
 }
 
 pub fn parse_acl(body: &SetZnodeAcl) -> Result<ZnodeChange> {
@@ -74,7 +79,12 @@ pub fn parse_copy(body: &CopyZnode, action: ZnodeAction) -> Result<ZnodeChange> 
 pub fn parse_delete_confirmation(body: &DeleteZnode) -> Result<Confirmation<'_>> {
     let expected =
         ZnodeForm { czxid: body.czxid.clone(), newest: body.newest.clone(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
-    Ok(Confirmation { expected, needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, "")? })
+    Ok(Confirmation {
+        expected,
+        needs_undo: body.needs_undo,
+        without_undo: body.without_undo,
+        ..parse_confirmation(&body.reason, &body.confirm, "")?
+    })
 }
 
 pub fn parse_delete(body: &DeleteZnode) -> Result<ZnodeChange> {
@@ -116,6 +126,7 @@ pub fn parse_clear(body: &ClearZnode) -> Result<(ZnodeChange, Confirmation<'_>)>
         typed_name: &body.confirm,
         expected: form.observed().map_err(invalid)?,
         needs_undo: body.needs_undo,
+        without_undo: body.without_undo,
         ..Confirmation::default()
     };
     Ok((parse_form(&form, ZnodeAction::Clear, None)?, confirmation))

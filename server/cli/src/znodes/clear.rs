@@ -1,7 +1,7 @@
 //! Deletes the children of a znode, one batch after another.
 
 use clap::Args;
-use menagerie_model::requests::direct_change::MAX_WRITES;
+use menagerie_model::{requests::direct_change::MAX_WRITES, znodes::change::NoUndo};
 use menagerie_wire::{ChildrenCleared, ClearZnode, ZnodeChangeResult};
 use serde_json::json;
 
@@ -14,7 +14,7 @@ use super::{
         table::{self, or_dash},
     },
     TargetArgs,
-    run::{confirm_undo, fetch_stat},
+    run::{confirm, fetch_stat},
     submit::{interrupted, too_many_batches},
 };
 
@@ -81,6 +81,7 @@ impl ClearArgs {
             no_data: self.no_data,
             name_pattern: self.name.clone(),
             keep_newest: self.keep_newest,
+            without_undo: self.without_undo,
             confirm: target.confirm.clone(),
             reason: target.reason.clone(),
             ..ClearZnode::default()
@@ -101,10 +102,14 @@ pub(crate) async fn clear(client: &ApiClient, output: Output, args: &ClearArgs) 
             return show(output, &plan, |plan| table::deletion_plan(plan) + &limit);
         }
         progress::note(&(table::deletion_summary(&plan.body) + &limit));
-        body.needs_undo = confirm_undo(&plan.body, args.without_undo)?;
+        // The server would refuse only the batch that lacks an undo, after the earlier ones are gone.
+        if !args.without_undo
+            && let Some(reason) = plan.body.no_undo.as_deref().filter(|reason| *reason != NoUndo::Ephemeral.key())
+        {
+            confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "--without-undo")?;
+            body.without_undo = true;
+        }
         expected = plan.body.to_clear.filter(|preview| !preview.partial).map(|preview| preview.children);
-    } else {
-        body.needs_undo = !args.without_undo;
     }
     let Some(totals) = delete_batches(client, output, args, &endpoint, body, expected).await? else { return Ok(()) };
     let ChildrenCleared { deleted, skipped, remaining, .. } = totals;

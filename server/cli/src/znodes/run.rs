@@ -8,7 +8,7 @@ use std::{
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::{kubernetes::quantity::Quantity, znodes::change::NoUndo};
+use menagerie_model::kubernetes::quantity::Quantity;
 use menagerie_wire::{
     CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, Restore, SetZnodeAcl, SetZnodeQuota, Stat, UndoZnodeChange, WriteZnode, Znode,
     ZnodeChangeResult,
@@ -62,8 +62,7 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         ZnodeCommand::Set { target, data, version } => set(client, output, target, data, *version).await,
         ZnodeCommand::Acl { target, entries, version, all, allow_lockout } => {
             let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
-            confirm_lockout(client, target, entries, *allow_lockout).await?;
-            let body = SetZnodeAcl {
+            let body = |allow_lockout| SetZnodeAcl {
                 path: target.path.clone(),
                 czxid: target.czxid.clone().unwrap_or_default(),
                 confirm: target.confirm.clone(),
@@ -71,9 +70,10 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 version,
                 acl: entries.clone(),
                 below: *all,
+                allow_lockout,
                 ..SetZnodeAcl::default()
             };
-            post_change(client, output, &target.ensemble, &target.submit, "acl", &body).await
+            post_or_ask(client, output, target, "acl", "--allow-lockout", *allow_lockout, body).await
         }
         ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
@@ -187,7 +187,7 @@ async fn plan_deletion(client: &ApiClient, target: &TargetArgs) -> Result<Reply<
     client.post(&ensemble_path(&target.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
 }
 
-/// Deletes a znode or subtree. Needs a confirmation if the deletion can't be undone; otherwise requires the server to keep an undo.
+/// Deletes a znode or subtree, unless a znode is created in it meanwhile.
 async fn delete(
     client: &ApiClient,
     output: Output,
@@ -199,47 +199,41 @@ async fn delete(
     let plan = plan_deletion(client, target).await?;
     let subtree = plan.body.below.as_ref();
     let newest = newest.or(subtree.and_then(|subtree| subtree.newest.as_deref()));
-    let mut body = DeleteZnode {
+    let body = |without_undo| DeleteZnode {
         path: target.path.clone(),
         czxid: target.czxid.clone().unwrap_or_default(),
         confirm: target.confirm.clone(),
         reason: target.reason.clone(),
         below: all,
         newest: newest.unwrap_or_default().into(),
+        without_undo,
         ..DeleteZnode::default()
     };
-    if subtree.map_or(1, |subtree| subtree.count) == all.unwrap_or(1) {
-        body.needs_undo = confirm_undo(&plan.body, without_undo)?;
+    post_or_ask(client, output, target, "delete", "--without-undo", without_undo, body).await
+}
+
+/// Posts a change. If the server refuses it for a loss that `flag` accepts, asks the user and posts it again.
+///
+/// `body` takes whether the loss is accepted.
+async fn post_or_ask<T: Serialize>(
+    client: &ApiClient,
+    output: Output,
+    target: &TargetArgs,
+    action: &str,
+    flag: &str,
+    has_flag: bool,
+    body: impl Fn(bool) -> T,
+) -> Result<(), Failure> {
+    match post_change(client, output, &target.ensemble, &target.submit, action, &body(has_flag)).await {
+        Err(Failure::Refused(problem)) if problem.confirmable => confirm(&problem.title, flag)?,
+        result => return result,
     }
-    post_change(client, output, &target.ensemble, &target.submit, "delete", &body).await
+    post_change(client, output, &target.ensemble, &target.submit, action, &body(true)).await
 }
 
-/// Returns whether the server must keep an undo. A deletion whose plan has none needs a confirmation.
-pub(super) fn confirm_undo(plan: &ZnodeChangeResult, without_undo: bool) -> Result<bool, Failure> {
-    let Some(reason) = &plan.no_undo else { return Ok(!without_undo) };
-    // Such a znode would end with its session anyway, and its name is a confirmation already.
-    let is_confirmed = without_undo || reason == NoUndo::Ephemeral.key();
-    confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), is_confirmed, "--without-undo")?;
-    Ok(false)
-}
-
-async fn confirm_lockout(client: &ApiClient, target: &TargetArgs, entries: &[String], is_allowed: bool) -> Result<(), Failure> {
-    let endpoint = ensemble_path(&target.ensemble, &["znode", "acl"])?;
-    let body = SetZnodeAcl { path: target.path.clone(), acl: entries.to_vec(), ..SetZnodeAcl::default() };
-    let plan: ZnodeChangeResult = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
-    if !plan.locks_out {
-        return Ok(());
-    }
-    let warning = format!("this ACL may lock Menagerie out of {}: without READ and ADMIN it can't undo the change", target.path);
-    confirm(&warning, is_allowed, "--allow-lockout")
-}
-
-/// Prints a warning, and asks unless `flag` has confirmed it. Without a terminal, nobody can answer.
-fn confirm(warning: &str, is_confirmed: bool, flag: &str) -> Result<(), Failure> {
+/// Prints a warning, and asks whether to go ahead. Without a terminal nobody can answer, so the failure names `flag`.
+pub(super) fn confirm(warning: &str, flag: &str) -> Result<(), Failure> {
     progress::note(&format!("warning: {warning}"));
-    if is_confirmed {
-        return Ok(());
-    }
     let refusal = Failure::Blocked(format!("nothing was changed. To go ahead anyway, add {flag}"));
     if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
         return Err(refusal);

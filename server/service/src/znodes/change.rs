@@ -6,6 +6,7 @@
 //! - A change or an undo never hits a znode that was recreated since it was read.
 //! - A conflict never loses the user's input.
 //! - A subtree is deleted only after its exact count was shown.
+//! - A delete without an undo, and an ACL that may lock Menagerie out, are refused unless the caller confirms them.
 //! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the user types their name.
 //! - A change is never reported as not made while it may still be applied.
 //! - Names, null data and sequence counters are preserved.
@@ -34,7 +35,7 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     znodes::{
         Acl, ZnodePath,
-        change::{MAX_COUNTER_STEPS, MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode},
+        change::{MAX_COUNTER_STEPS, MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeMode, ZnodeOwner},
     },
 };
 use menagerie_store::{AuditIntent, AuditOutcome, Store};
@@ -64,10 +65,12 @@ pub struct Confirmation<'a> {
     /// The znode's name as the user typed it. Required to clear a znode, to change one that a session or operator owns, or to lose a counter.
     pub typed_name: &'a str,
     pub expected: ObservedZxids,
-    /// Whether the change is refused if no undo can be stored.
+    /// Whether the change is refused if no undo can be stored. A delete is refused then anyway, unless `without_undo` is set.
     pub needs_undo: bool,
-    /// Whether an ACL that may lock Menagerie out is refused.
-    pub refuses_lockout: bool,
+    /// Whether the caller accepts that deleted znodes are lost for good.
+    pub without_undo: bool,
+    /// Whether the caller accepts an ACL that may lock Menagerie out.
+    pub allows_lockout: bool,
 }
 
 /// The result of a completed change.
@@ -123,13 +126,16 @@ impl ZnodeService {
         {
             return Err(blocked(path, ZnodeBlocker::HiddenAcl));
         }
-        if confirmation.refuses_lockout
+        if !confirmation.allows_lockout
             && matches!(change, ZnodeChange::Acl { .. } | ZnodeChange::Create { acl: Some(_), .. })
             && let Some(acl) = prepared.writes.first().and_then(Write::acl)
             && self.locks_out(name, &session, acl)
         {
             return Err(blocked(change.path(), ZnodeBlocker::LocksOut));
         }
+        // An ephemeral znode would end with its session anyway, and its name has been typed.
+        let is_ephemeral = prepared.owner == Some(ZnodeOwner::Session) && prepared.writes.len() == 1;
+        let deletes_data = matches!(change, ZnodeChange::Delete { .. } | ZnodeChange::Clear { .. }) && !is_ephemeral;
         let record = ChangeRecord {
             action: change.action().audit_action(),
             reason,
@@ -137,7 +143,7 @@ impl ZnodeService {
             details: prepared.details,
             undoes: None,
             counters: Vec::new(),
-            needs_undo: confirmation.needs_undo,
+            needs_undo: confirmation.needs_undo || (deletes_data && !confirmation.without_undo),
             clears: prepared.cleared,
         };
         self.submit_writes(cx, name, change.path(), session, prepared.writes, record).await

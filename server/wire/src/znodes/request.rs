@@ -32,6 +32,9 @@ pub struct CreateZnode {
     /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to the parent's ACL.
     #[schema(nullable = false)]
     pub acl: Vec<String>,
+    /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the change.
+    #[serde(rename = "allowLockout", skip_serializing_if = "crate::is_default")]
+    pub allow_lockout: bool,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
     #[serde(default)]
     #[schema(example = "CHG-1102", nullable = false)]
@@ -105,6 +108,10 @@ pub struct SetZnodeAcl {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
+    /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the change.
+    // Always sent, so that a server without this check rejects the request.
+    #[serde(rename = "allowLockout")]
+    pub allow_lockout: bool,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
     #[serde(default)]
     #[schema(example = "CHG-1104", nullable = false)]
@@ -163,9 +170,13 @@ pub struct DeleteZnode {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000042", nullable = false)]
     pub newest: String,
-    /// Reject the change if no undo data can be stored.
+    /// Reject the change if no undo data can be stored, even for an ephemeral znode or with `withoutUndo`.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
+    /// Delete even if that can't be undone. Without it, such a delete is refused.
+    // Always sent, so that a server without this check rejects the request.
+    #[serde(rename = "withoutUndo")]
+    pub without_undo: bool,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
     #[serde(default)]
     #[schema(example = "CHG-1106", nullable = false)]
@@ -212,9 +223,12 @@ pub struct ClearZnode {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub keep_newest: Option<u32>,
-    /// Refuse the batch if it could not be undone.
+    /// Refuse the batch if it could not be undone, even with `withoutUndo`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_undo: bool,
+    /// Delete the batch even if that can't be undone. Without it, such a batch is refused.
+    // Always sent, so that a server without this check rejects the request.
+    pub without_undo: bool,
     /// The parent's name, as confirmation.
     pub confirm: String,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.

@@ -395,8 +395,8 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         ZnodeBlocker::LocksOut => advice(
             message!("This ACL may lock Menagerie out of {path}.", "此 ACL 可能使 Menagerie 无法再访问 {path}。"),
             text!(
-                "Without READ and ADMIN it can't undo this. Add an entry for one of its credentials, or confirm below.",
-                "没有 READ 和 ADMIN 权限就无法撤销。请为其凭据添加条目，或在下方确认。"
+                "Without READ and ADMIN it can't undo this. Add an entry for one of its credentials, or confirm it in the form or with --allow-lockout (REST: allowLockout).",
+                "没有 READ 和 ADMIN 权限就无法撤销。请为其凭据添加条目，或在表单中、用 --allow-lockout（REST：allowLockout）确认。"
             ),
         ),
         ZnodeBlocker::TooLargeToRequest => (
@@ -443,8 +443,15 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             ),
         ),
         ZnodeBlocker::NoUndo(reason) => advice(
-            message!("Nothing was changed: no undo can be stored. {}", "未做任何修改：无法保存撤销所需的数据。{}", no_undo(reason)),
-            text!("Confirm again to go on without one.", "如要继续，请再次确认。"),
+            message!(
+                "Nothing was changed. What this deletes or replaces at {path} would be lost: no undo can be stored. {}",
+                "未做任何修改。此操作在 {path} 删除或替换的内容将会丢失：无法保存撤销所需的数据。{}",
+                no_undo(reason)
+            ),
+            text!(
+                "To go on without one, confirm the form again, or delete with --without-undo (REST: withoutUndo).",
+                "如要继续，请再次确认表单，或在删除时加上 --without-undo（REST：withoutUndo）。"
+            ),
         ),
         ZnodeBlocker::NotCompleted => advice(
             message!("This change can't be undone.", "此修改无法撤销。"),

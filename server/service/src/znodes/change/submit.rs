@@ -124,7 +124,7 @@ impl ZnodeService {
             details: requested.details,
             undoes: requested.undoes,
             counters: requested.counters.into_iter().map(|(parent, next)| Counter { parent, next }).collect(),
-            needs_undo: requested.no_undo.is_none() && requested.cleared_children.is_none(),
+            needs_undo: requested.no_undo.is_none(),
             clears,
         };
         self.write_audited(cx, name, session, requested.writes, record).await.map(drop)

@@ -34,14 +34,14 @@ async fn lockout_warning_appears_despite_unreadable_child() {
     grant_editor_role(&fixture.server).await;
     let restricted_acl = "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa";
     fixture.apply("create", json!({ "path": fixture.path("/a") })).await;
-    fixture.apply("create", json!({ "path": fixture.path("/a/closed"), "acl": [restricted_acl] })).await;
+    fixture.apply("create", json!({ "path": fixture.path("/a/closed"), "acl": [restricted_acl], "allowLockout": true })).await;
     let page = fixture.form("acl", "/a").await;
     assert!(page.contains("Save ACL"), "{page}");
     let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
     let path = fixture.path("/a");
-    let arguments = ["znodes", "acl", ensemble, &path, restricted_acl, "--allow-lockout", "--reason", "x", "2>&1"];
+    let arguments = ["znodes", "acl", ensemble, &path, restricted_acl, "--reason", "x", "2>&1"];
     let (code, output) = Shell::new(&fixture.server.url, &fixture.editor.secret).run_piped(&arguments, "cat").await;
-    assert!(code == 0 && output.contains("may lock Menagerie out"), "{code} {output}");
+    assert!(output.contains("may lock Menagerie out"), "{code} {output}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -72,7 +72,7 @@ const CLOSED: &str = "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa";
 async fn form_and_dry_run_say_why_the_subtree_cannot_be_changed() {
     let fixture = Fixture::new("closed-subtree").await;
     grant_editor_role(&fixture.server).await;
-    fixture.apply("create", json!({ "path": fixture.path("/closed"), "acl": [CLOSED] })).await;
+    fixture.apply("create", json!({ "path": fixture.path("/closed"), "acl": [CLOSED], "allowLockout": true })).await;
     let reason = format!("The ACL of {}", fixture.path("/closed"));
     assert!(fixture.form("acl", "").await.contains(&reason));
     let mut body = json!({ "path": fixture.root, "acl": ["world:anyone:cdrwa"] });
@@ -85,7 +85,7 @@ async fn form_and_dry_run_say_why_the_subtree_cannot_be_changed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn import_and_its_dry_run_name_the_parent_that_refuses_children() {
     let fixture = Fixture::new("closed-parent").await;
-    fixture.apply("create", json!({ "path": fixture.path("/old"), "acl": ["world:anyone:r"] })).await;
+    fixture.apply("create", json!({ "path": fixture.path("/old"), "acl": ["world:anyone:r"], "allowLockout": true })).await;
     let new_parent = json!({ "path": fixture.path("/new"), "acl": [CLOSED] });
     let child = |parent: &str| json!({ "path": fixture.path(&format!("{parent}/inner")) });
     for (parent, znodes) in [("/new", json!([new_parent, child("/new")])), ("/old", json!([child("/old")]))] {
@@ -100,7 +100,7 @@ async fn import_and_its_dry_run_name_the_parent_that_refuses_children() {
 #[tokio::test(flavor = "multi_thread")]
 async fn import_names_the_znode_that_it_cannot_read() {
     let fixture = Fixture::new("closed-target").await;
-    fixture.apply("create", json!({ "path": fixture.path("/closed"), "acl": [CLOSED] })).await;
+    fixture.apply("create", json!({ "path": fixture.path("/closed"), "acl": [CLOSED], "allowLockout": true })).await;
     let znodes = json!([{ "path": fixture.path("/open") }, { "path": fixture.path("/closed") }]);
     let error = fixture.expect_refusal("import", json!({ "znodes": znodes })).await;
     assert!(error.contains(&format!("The ACL of {}", fixture.path("/closed"))), "{error}");
@@ -139,7 +139,7 @@ async fn refused_deletion_names_the_missing_permission() {
     fixture.seed("/a/b", b"").await;
     let acl = ["world:anyone:r", "digest:app:xQJmxLMiHGwaqBvst5y6rkB6HQs=:cdrwa"];
     for path in ["/a/b", "/a"] {
-        fixture.apply("acl", json!({ "path": fixture.path(path), "version": 0, "acl": acl })).await;
+        fixture.apply("acl", json!({ "path": fixture.path(path), "version": 0, "acl": acl, "allowLockout": true })).await;
     }
     grant_editor_role(&fixture.server).await;
     let (_, page) = fixture.submit("delete", &fixture.form("delete", "/a").await, &[("below", "yes"), ("undoable", "")]).await;

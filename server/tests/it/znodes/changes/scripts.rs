@@ -1,4 +1,4 @@
-//! Without a terminal, the command can't ask, so it refuses what it would ask about.
+//! Without a terminal, the command can't ask, so it refuses what it would ask about. So does REST.
 
 use super::*;
 
@@ -27,4 +27,29 @@ async fn script_needs_a_flag_to_give_up_the_undo() {
         assert_eq!(fixture.command(verb, &arguments).await.0, 0, "{verb}");
     }
     assert_eq!(state().await, json!([null, null, 1]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rest_refuses_a_loss_until_it_is_accepted() {
+    let fixture = Fixture::new("rest-loss").await;
+    let hidden = "[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)]";
+    let create = format!("[zk.create(root + path, acl={hidden}) for path in ['/a', '/q/b']]");
+    fixture.kazoo(&["zk.create(root + '/q'); zk.create(root + '/open')", &create]).await;
+    let state = ["result = [zk.exists(root + path) and zk.exists(root + path).aversion for path in ['/a', '/q/b', '/open', '/new']]"];
+    let changes = [
+        ("delete", json!({ "path": fixture.path("/a") }), "withoutUndo"),
+        ("clear", json!({ "path": fixture.path("/q"), "confirm": "q" }), "withoutUndo"),
+        ("acl", json!({ "path": fixture.path("/open"), "acl": ["world:anyone:r"] }), "allowLockout"),
+        ("create", json!({ "path": fixture.path("/new"), "acl": ["world:anyone:r"] }), "allowLockout"),
+    ];
+    for (action, body, field) in &changes {
+        let refusal = fixture.expect_refusal(action, body.clone()).await;
+        assert!(refusal.contains(body["path"].as_str().unwrap()) && refusal.contains(field), "{action}: {refusal}");
+    }
+    assert_eq!(fixture.kazoo(&state).await, json!([0, 0, 0, null]));
+    for (action, mut body, field) in changes {
+        body[field] = true.into();
+        fixture.apply(action, body).await;
+    }
+    assert_eq!(fixture.kazoo(&state).await, json!([null, null, 1, 0]));
 }

@@ -244,7 +244,7 @@ async fn comparison_reports_branches_hidden_by_acls() {
     for subpath in ["/one", "/one/a", "/one/a/b", "/two", "/two/a"] {
         fixture.apply("create", json!({ "path": fixture.path(subpath) })).await;
     }
-    fixture.apply("acl", json!({ "path": fixture.path("/two/a"), "version": 0, "acl": ["world:anyone:a"] })).await;
+    fixture.apply("acl", json!({ "path": fixture.path("/two/a"), "version": 0, "acl": ["world:anyone:a"], "allowLockout": true })).await;
     let trees = format!("compare?path={}&other={}", fixture.path("/one"), fixture.path("/two"));
     let page = fixture.server.get(&format!("{}/znodes/{trees}", fixture.ensemble_url)).await.text().await.unwrap();
     assert!(page.contains("ACLs hide 1 branch") && page.contains("0 differences in 1 znode"), "{page}");

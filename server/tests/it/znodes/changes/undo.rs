@@ -171,5 +171,5 @@ async fn delete_is_refused_if_required_undo_is_unavailable() {
     assert!(
         fixture.expect_refusal("delete", json!({ "path": fixture.path("/a"), "needsUndo": true })).await.contains("hides data or digests")
     );
-    assert_eq!(fixture.apply("delete", json!({ "path": fixture.path("/a") })).await["noUndo"], "unreadable");
+    assert_eq!(fixture.apply("delete", json!({ "path": fixture.path("/a"), "withoutUndo": true })).await["noUndo"], "unreadable");
 }

@@ -154,7 +154,7 @@ async fn recursive_acl_change_keeps_digests_masked() {
 async fn partial_change_reports_progress_and_can_be_undone() {
     let fixture = Fixture::new("part").await;
     fixture.apply("create", json!({ "path": fixture.path("/a") })).await;
-    fixture.apply("create", json!({ "path": fixture.path("/a/b"), "acl": ["world:anyone:r"] })).await;
+    fixture.apply("create", json!({ "path": fixture.path("/a/b"), "acl": ["world:anyone:r"], "allowLockout": true })).await;
     let wider = json!({ "path": fixture.root, "version": 0, "acl": ["world:anyone:cdrwa", "ip:127.0.0.1:r"], "below": 3 });
     let refused = fixture.expect_refusal("acl", wider).await;
     assert!(refused.contains("2 of 3"), "{refused}");
