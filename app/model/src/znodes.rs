@@ -10,6 +10,7 @@ pub mod change;
 mod format;
 mod path;
 pub mod usage;
+pub mod versions;
 
 pub use acl::{Acl, AclPermission, ParseAclError};
 pub use cesu8::join_surrogates;

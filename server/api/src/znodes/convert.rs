@@ -140,7 +140,7 @@ pub fn parse_znode(body: ZnodeRecord) -> Result<Record> {
     let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
     // A record that names no data must not empty a znode that exists.
     let keeps_data = body.keep_data || (body.text.is_none() && body.base64.is_none() && body.null.is_none());
-    Ok(Record { sequence: body.sequence, keeps_data, ..Record::new(path, data, body.null, acl) })
+    Ok(Record { sequence: body.sequence, version: body.version, keeps_data, ..Record::new(path, data, body.null, acl) })
 }
 
 pub fn parse_counter(body: ZnodeCounter) -> Result<Counter> {

@@ -6,7 +6,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_datadir::{DataDir, Lifetime, LoadError, Loaded, StoredAcl, Warning, Znode, is_snapshot, load_snapshot};
 use menagerie_model::{
     Timestamp,
-    znodes::{Acl, ZnodePath, change::MAX_DATA_BYTES},
+    znodes::{Acl, ZnodePath, change::MAX_DATA_BYTES, versions::kept_version},
 };
 use menagerie_wire::ZnodeRecord;
 
@@ -112,8 +112,10 @@ fn check(path: &str, znode: &Znode) -> Result<(), Failure> {
 
 fn to_record(path: String, znode: Znode) -> ZnodeRecord {
     let data = znode.data.as_deref().unwrap_or_default();
+    let version = ZnodePath::parse(&path).ok().and_then(|path| kept_version(&path, Some(data), znode.stat.version));
     ZnodeRecord {
         path,
+        version,
         base64: Some(STANDARD.encode(data)),
         null: data.is_empty().then_some(znode.data.is_none()),
         acl: znode.acl.iter().flat_map(StoredAcl::entries).map(|entry| entry.to_string()).collect(),

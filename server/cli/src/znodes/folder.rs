@@ -8,6 +8,7 @@ use std::{
     fs,
     io::{self, ErrorKind},
     path::{Path, PathBuf},
+    str::FromStr,
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
@@ -22,6 +23,8 @@ const ACL: &str = "%acl";
 const NULL: &str = "%null";
 /// The number of the next sequential child.
 const SEQUENCE: &str = "%sequence";
+/// The version, if an application depends on it.
+const VERSION: &str = "%version";
 /// An empty marker file in the export's root, from its start to its end.
 const INCOMPLETE: &str = "%incomplete";
 
@@ -53,6 +56,7 @@ fn write_znode(folder: &Path, znode: &ZnodeRecord) -> io::Result<()> {
     }?;
     write_or_remove(&folder.join(NULL), (znode.null == Some(true)).then(String::new))?;
     write_or_remove(&folder.join(SEQUENCE), (znode.sequence > 0).then(|| format!("{}\n", znode.sequence)))?;
+    write_or_remove(&folder.join(VERSION), znode.version.map(|version| format!("{version}\n")))?;
     fs::write(folder.join(ACL), znode.acl.join("\n") + "\n")
 }
 
@@ -69,7 +73,9 @@ fn remove(folder: &Path) -> io::Result<()> {
         return Ok(());
     }
     subfolders(folder)?.iter().try_for_each(|child| remove(child))?;
-    [DATA, ACL, NULL, SEQUENCE].iter().try_for_each(|name| ignore_error(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
+    [DATA, ACL, NULL, SEQUENCE, VERSION]
+        .iter()
+        .try_for_each(|name| ignore_error(ErrorKind::NotFound, fs::remove_file(folder.join(name))))?;
     ignore_error(ErrorKind::DirectoryNotEmpty, fs::remove_dir(folder))
 }
 
@@ -117,7 +123,7 @@ fn list_znodes(folder: &Path, on_skip: fn(String)) -> io::Result<BTreeMap<String
         let location = entry.path();
         let name = entry.file_name().into_string().map_err(|name| io::Error::other(format!("the name {name:?} isn't UTF-8")))?;
         let name = match name.as_str() {
-            DATA | ACL | NULL | SEQUENCE => continue,
+            DATA | ACL | NULL | SEQUENCE | VERSION => continue,
             hidden if hidden.starts_with('.') => Err("it is hidden"),
             _ if entry.file_type()?.is_dir() && !is_exported && !self::is_exported(&location) => Ok(name),
             _ if entry.file_type()?.is_dir() => Ok(name.replace("%2E", ".").replace("%25", "%")),
@@ -147,10 +153,16 @@ fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<ZnodeRecord> {
     } else if !folder.join(DATA).exists() {
         znode.keep_data = true;
     }
-    if let Some(next) = String::from_utf8_lossy(&read_optional(SEQUENCE)?).split_whitespace().next() {
-        znode.sequence = next.parse::<u32>().map_err(|_| io::Error::other(format!("{SEQUENCE} doesn't contain a number")))?;
-    }
+    znode.sequence = read_number(folder, SEQUENCE)?.unwrap_or(0);
+    znode.version = read_number(folder, VERSION)?;
     Ok(znode)
+}
+
+/// Returns `None` if the file is missing or empty.
+fn read_number<T: FromStr>(folder: &Path, name: &str) -> io::Result<Option<T>> {
+    let bytes = ignore_error(ErrorKind::NotFound, read_data(&folder.join(name)))?;
+    let number = String::from_utf8_lossy(&bytes).split_whitespace().next().map(str::parse);
+    number.transpose().map_err(|_| io::Error::other(format!("{name} doesn't contain a number")))
 }
 
 fn new_record(path: &ZnodePath, data: &[u8]) -> ZnodeRecord {

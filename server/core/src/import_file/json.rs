@@ -96,6 +96,7 @@ pub fn validate(znode: &Value) -> Result<ZnodePath> {
             ("text", Value::String(_)) => znode["base64"].is_null(),
             ("base64", Value::String(text)) => STANDARD.decode(text.split_ascii_whitespace().collect::<String>()).is_ok(),
             ("sequence", number) => number.as_u64().is_some_and(|number| u32::try_from(number).is_ok()),
+            ("version", number) => number.as_u64().is_some_and(|number| i32::try_from(number).is_ok()),
             ("acl", Value::Array(entries)) => {
                 for entry in entries {
                     let entry = entry.as_str().ok_or_else(|| invalid_value(key))?;

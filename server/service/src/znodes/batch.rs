@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znodes::{Acl, ZnodePath, cmp_walk_order};
+use menagerie_model::znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions::kept_version};
 use menagerie_view::znodes::change::action::ZnodeAction;
 use menagerie_zookeeper::{
     decode::as_text,
@@ -32,6 +32,8 @@ pub struct Record {
     pub acl: Vec<Acl>,
     /// The number of the next sequential child, or 0 if unknown.
     pub sequence: u32,
+    /// Known only if an application depends on it.
+    pub version: Option<i32>,
 }
 
 impl Record {
@@ -39,7 +41,7 @@ impl Record {
     pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
         let may_be_null = bytes.is_empty() && null.is_none();
         let is_null = bytes.is_empty() && null == Some(true);
-        Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0 }
+        Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0, version: None }
     }
 
     /// Returns the data, treating null as empty.
@@ -62,6 +64,11 @@ impl Record {
         self.keeps_data || self.data.as_deref() == data || (self.may_be_null && data.is_none())
     }
 
+    /// Returns whether an existing znode lacks the record's version.
+    pub fn is_ahead_of(&self, stat: &Stat) -> bool {
+        !self.keeps_data && self.version.is_some_and(|version| version > stat.version)
+    }
+
     /// Serialises the record as a JSON line. Readable data is written as text, other data as base64.
     pub fn to_line(&self) -> String {
         self.to_marked_line(false, false)
@@ -77,6 +84,7 @@ impl Record {
             base64,
             null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
             sequence: (self.sequence > 0).then_some(self.sequence),
+            version: self.version,
             acl: self.acl.iter().map(ToString::to_string).collect(),
             first: first.then_some(true),
             last: last.then_some(true),
@@ -86,10 +94,10 @@ impl Record {
 
     /// Parses a line written by `to_line`. Returns `None` if it is corrupt.
     pub fn from_line(line: &[u8]) -> Option<Self> {
-        let Line { path, text, base64, null, acl, sequence, .. } = serde_json::from_slice(line).ok()?;
+        let Line { path, text, base64, null, acl, sequence, version, .. } = serde_json::from_slice(line).ok()?;
         let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
         let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
-        Some(Self { sequence: sequence.unwrap_or(0), ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
+        Some(Self { sequence: sequence.unwrap_or(0), version, ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
     }
 }
 
@@ -105,6 +113,8 @@ struct Line<'a> {
     acl: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     sequence: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    version: Option<i32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     first: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -206,5 +216,14 @@ async fn read_record(session: &Session, znode: WalkEntry, is_hidden: &impl Fn(&A
     };
     // A tenant is saved while its chroot is frozen.
     let acl = mask_digests(if session.has_chroot() { menagerie_model::tenants::thaw_acl(acl) } else { acl }, is_hidden);
-    Ok(Some(Record { path: znode.path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() }))
+    let version = kept_version(&znode.path, znode.data.as_deref(), znode.stat.version);
+    Ok(Some(Record {
+        path: znode.path,
+        data: znode.data,
+        may_be_null: false,
+        keeps_data: false,
+        acl,
+        sequence: stat.next_sequence(),
+        version,
+    }))
 }

@@ -9,7 +9,7 @@
 //! - A delete without an undo, and an ACL that may lock Menagerie out, are refused unless the caller confirms them.
 //! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the user types their name.
 //! - A change is never reported as not made while it may still be applied.
-//! - Names, null data and sequence counters are preserved.
+//! - Names, null data, sequence counters and the versions that applications depend on are preserved.
 
 mod apply;
 mod clear;
@@ -50,7 +50,7 @@ use menagerie_zookeeper::{
 use serde_json::Value;
 
 use self::{inverse::Inverse, parts::Part};
-use super::{ZnodeAccessError, ZnodeService, counters};
+use super::{ZnodeAccessError, ZnodeService, counters, versions};
 
 pub(super) use prepare::quota_writes;
 pub use prepare::{is_client_znode, is_forbidden};
@@ -226,6 +226,7 @@ impl ZnodeService {
             if undo.is_some() {
                 services.fill_czxids(&actor, &name, &mut created).await;
             }
+            let raised = if result.is_ok() { raise_versions(&session, &writes, undo.as_mut()).await } else { Ok(()) };
             let undo_json = |done: usize| undo.as_ref().and_then(|undo| undo.to_json(done, &created));
             let update = match result.as_ref().err().map(|error| &error.kind) {
                 Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Partial { done, .. }, .. }) => {
@@ -246,7 +247,7 @@ impl ZnodeService {
                 no_undo = Some(NoUndo::NothingDeleted);
             }
             let mut recorded = Ok(());
-            if !created.is_empty() || !skipped.is_empty() {
+            if !created.is_empty() || !skipped.is_empty() || writes.iter().any(|write| write.final_version().is_some()) {
                 let final_undo = undo_json(writes.len());
                 no_undo = no_undo.or(final_undo.is_none().then_some(NoUndo::Unreadable));
                 recorded = services.update_undo(&actor, number, UndoUpdate::Final(path.clone(), final_undo)).await;
@@ -258,7 +259,7 @@ impl ZnodeService {
             let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
             let cleared = clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
             // The change is done, and is audited as such, even if its undo is yet to be stored.
-            Ok(recorded.map(|()| AppliedChange {
+            Ok(recorded.and(raised).map(|()| AppliedChange {
                 number,
                 next_path: path_to_show(&writes, &path),
                 path,
@@ -335,6 +336,25 @@ impl UndoUpdate {
             Self::UndoneBy(undo) => store.mark_znode_change_undone(number, undo).await,
         }
     }
+}
+
+/// Raises the versions of the written znodes, and tells the undo about them. Goes on after a failure, and returns the first.
+async fn raise_versions(session: &Session, writes: &[Write], mut undo: Option<&mut Inverse>) -> Result<()> {
+    let mut result = Ok(());
+    for versions::Wanted { index, path, version, is_reachable } in versions::wanted_by(writes) {
+        let raised = if is_reachable {
+            versions::raise(session, path, version).await
+        } else {
+            Err(blocked(path, ZnodeBlocker::VersionBehind { version }))
+        };
+        if raised.is_ok()
+            && let Some(undo) = &mut undo
+        {
+            undo.expect_version(index, version);
+        }
+        result = result.and(raised);
+    }
+    result
 }
 
 /// Returns the znode to show next: `path` or, if the writes deleted it, its new location or else its parent.

@@ -158,7 +158,15 @@ impl SharedTree {
         for path in chroot.ancestry() {
             if self.acl(&path).await?.is_none() {
                 let acl = if path == *chroot { vec![tenant.acl_entry()] } else { closed_acl() };
-                writes.push(Write::Create { path, data: None, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
+                writes.push(Write::Create {
+                    path,
+                    data: None,
+                    acl,
+                    mode: ZnodeMode::Persistent,
+                    ttl_s: None,
+                    sequence: None,
+                    final_version: None,
+                });
             }
         }
         // The tenant can read its quota, and nobody can change or list any.

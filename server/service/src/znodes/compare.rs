@@ -10,7 +10,7 @@ use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
     error::AppError,
-    znodes::{ZnodePath, change::ZnodeBlocker, cmp_walk_order},
+    znodes::{ZnodePath, change::ZnodeBlocker, cmp_walk_order, versions::kept_version},
 };
 use menagerie_view::{
     requests::page::Submitted,
@@ -118,7 +118,8 @@ impl ZnodeService {
             if bytes > MAX_COPIED_BYTES {
                 return Err(blocked(&path, ZnodeBlocker::TooManyBytes { max: MAX_COPIED_BYTES as u64 }));
             }
-            records.push(Record { path: to, data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence() });
+            let version = kept_version(&from, data.as_deref(), stat.version);
+            records.push(Record { path: to, data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence(), version });
         }
         self.import_znodes(cx, &target_name, records, ImportOptions { replace: true, reason, dry_run: false }).await
     }

@@ -1,6 +1,6 @@
 //! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use menagerie_core::{
     context::RequestContext,
@@ -15,6 +15,7 @@ use menagerie_model::{
     znodes::{
         Acl, AclPermission, ZnodePath,
         change::{ZnodeBlocker, ZnodeInputError, ZnodeMode},
+        versions::expected_version,
     },
 };
 use menagerie_view::{
@@ -35,7 +36,7 @@ use super::{
     ZnodeAccessError, ZnodeService, acl_bytes,
     batch::Record,
     change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
-    counters, join_limited,
+    counters, join_limited, versions,
 };
 
 /// The maximum size of a file imported through the web UI.
@@ -58,6 +59,15 @@ pub struct ImportSummary {
     pub first_conflicts: Vec<ZnodePath>,
     /// Parents whose sequence counters were not carried over, or would not be.
     pub counters_behind: Vec<ZnodePath>,
+}
+
+impl ImportSummary {
+    fn add_conflict(&mut self, path: ZnodePath) {
+        self.conflicts += 1;
+        if self.first_conflicts.len() < MAX_LISTED_CONFLICTS {
+            self.first_conflicts.push(path);
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -127,6 +137,7 @@ impl ZnodeService {
         let session = self.require_session(cx, name, &first).await?;
         let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
         let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
+        let tables = find_unwritten_tables(&records, &existing, replace);
         let mut summary = ImportSummary::default();
         let mut writes = Vec::new();
         let mut counters = Vec::new();
@@ -143,20 +154,37 @@ impl ZnodeService {
                 }
                 TargetState::Missing => {
                     summary.created += 1;
-                    let Record { path, data, acl, .. } = record;
-                    writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
+                    let Record { path, data, acl, version: final_version, .. } = record;
+                    writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None, final_version });
                 }
                 TargetState::Different { version, czxid } if replace => {
                     summary.replaced += 1;
-                    writes.push(Write::Set { path: record.path, data: record.data, version, czxid: Some(czxid) });
+                    writes.push(Write::Set {
+                        path: record.path,
+                        data: record.data,
+                        version,
+                        czxid: Some(czxid),
+                        final_version: record.version,
+                    });
                 }
-                TargetState::Different { .. } | TargetState::Protected => {
-                    summary.conflicts += 1;
-                    if summary.first_conflicts.len() < MAX_LISTED_CONFLICTS {
-                        summary.first_conflicts.push(record.path);
-                    }
-                }
+                TargetState::Different { .. } | TargetState::Protected => summary.add_conflict(record.path),
             }
+        }
+        for (path, version) in tables {
+            let (data, stat) = match session.data_and_stat(&path).await {
+                Err(ReadError::NoNode) => continue,
+                read => read.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?,
+            };
+            if stat.version >= version {
+                continue;
+            }
+            // An import leaves version 0. A table with another one may be in use.
+            if stat.version > 0 && !replace {
+                summary.add_conflict(path);
+                continue;
+            }
+            cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
+            writes.push(Write::Set { path, data, version: stat.version, czxid: Some(stat.czxid), final_version: Some(version) });
         }
         // The import itself leaves the decision to the servers.
         if dry_run
@@ -169,6 +197,8 @@ impl ZnodeService {
         let missing = counters::missing_after(&session, &counters, &writes).await.map_err(map_error)?;
         if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
             self.check_sizes(name, &session, &writes).await.map_err(map_error)?;
+            versions::complete(&mut writes);
+            versions::check(&writes)?;
             let counters_behind = counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing));
             return Ok(Submitted::Started(ImportSummary { counters_behind, ..summary }));
         }
@@ -246,13 +276,33 @@ enum TargetState {
 async fn read_target_states(session: &Session, records: &[Record]) -> Result<Vec<TargetState>, ReadError> {
     let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
     let classify = |index: usize, response| match response {
-        ReadOutcome::Data(data, _) if records[index].has_data(data.as_deref()) => Ok(TargetState::Same),
+        ReadOutcome::Data(data, stat) if records[index].has_data(data.as_deref()) && !records[index].is_ahead_of(&stat) => {
+            Ok(TargetState::Same)
+        }
         ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&paths[index]) => Ok(TargetState::Protected),
         ReadOutcome::Data(_, stat) => Ok(TargetState::Different { version: stat.version, czxid: stat.czxid }),
         ReadOutcome::Denied => Ok(TargetState::Unreadable),
         ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(TargetState::Missing),
     };
     session.read_each(&paths, classify).await
+}
+
+/// Returns the versions that imported replicas expect of ClickHouse tables whose metadata came with an earlier batch or attempt.
+fn find_unwritten_tables(records: &[Record], existing: &[TargetState], replace: bool) -> BTreeMap<ZnodePath, i32> {
+    let mut tables: BTreeMap<ZnodePath, i32> = BTreeMap::new();
+    for (record, state) in records.iter().zip(existing) {
+        let is_imported = replace || matches!(state, TargetState::Missing | TargetState::Same);
+        if is_imported && let Some((metadata, version @ 1..)) = expected_version(&record.path, record.data.as_deref()) {
+            let highest = tables.entry(metadata).or_default();
+            *highest = version.max(*highest);
+        }
+    }
+    for (record, state) in records.iter().zip(existing) {
+        if !matches!(state, TargetState::Same) {
+            tables.remove(&record.path);
+        }
+    }
+    tables
 }
 
 /// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session create its children.

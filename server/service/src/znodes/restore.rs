@@ -17,6 +17,7 @@ use menagerie_model::{
     znodes::{
         Acl, ZnodePath,
         change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
+        versions::{expected_version, replicas_beside},
     },
 };
 use menagerie_store::SavedQuota;
@@ -40,8 +41,6 @@ use crate::Services;
 const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.
 const MAX_RESTORE_STEPS: u32 = 10 * MAX_COUNTER_STEPS;
-/// The writes that raise a version are sent in batches of this size, because each carries the data.
-const VERSION_BATCH_SIZE: usize = 16;
 
 pub struct RestoreTarget<'a> {
     services: &'a Services,
@@ -76,7 +75,7 @@ impl<'a> RestoreTarget<'a> {
     pub fn needs_login(&self, record: &Record, has_counters: bool) -> bool {
         let is_granted = |permission: fn(&Acl) -> bool| self.identity.is_granted(&record.acl, permission);
         let is_parent = record.sequence > 0 || !has_counters;
-        let may_need_version = versions::replicas_beside(&record.path).is_some();
+        let may_need_version = record.version.is_some() || replicas_beside(&record.path).is_some();
         !is_granted(|entry| entry.read)
             || (is_parent && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
             || (may_need_version && !is_granted(|entry| entry.write))
@@ -154,26 +153,11 @@ impl<'a> RestoreTarget<'a> {
         Ok(behind.is_empty())
     }
 
-    /// Raises the version of a ClickHouse table's metadata, if this record is that of a replica which expects a higher one.
-    pub async fn raise_table_version(&self, record: &Record) -> Result<()> {
-        let Some((path, expected @ 1..)) = versions::expected_version(record) else { return Ok(()) };
-        let session = self.session().await?;
-        let (data, stat) = match session.data_and_stat(&path).await {
-            Err(ReadError::NoNode) => return Ok(()),
-            read => read.map_err(|error| self.map_error(error))?,
-        };
-        let failed =
-            || Error::internal(format!("could not give {path} the version {expected}, without which ClickHouse can't alter its table"));
-        if expected > versions::MAX_VERSION {
-            return Err(failed());
-        }
-        let steps: Vec<i32> = (stat.version..expected).collect();
-        for steps in steps.chunks(VERSION_BATCH_SIZE) {
-            let to_write = |version: &i32| Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: None };
-            let writes: Vec<Write> = steps.iter().map(to_write).collect();
-            session.write(&writes, &mut Vec::new()).await.map_err(|error| failed().with_source(error))?;
-        }
-        Ok(())
+    /// Raises the record's own version, or that of its ClickHouse table if it is a replica's. Older backups have only the latter.
+    pub async fn raise_version(&self, record: &Record) -> Result<()> {
+        let own = record.version.map(|version| (record.path.clone(), version));
+        let Some((path, version @ 1..)) = own.or_else(|| expected_version(&record.path, record.data.as_deref())) else { return Ok(()) };
+        versions::raise(&self.session().await?, &path, version).await
     }
 
     /// Returns how many znodes have the same data as their records.
@@ -266,7 +250,7 @@ const fn is_refusal(error: &Error) -> bool {
 }
 
 fn to_create_write(Record { path, data, acl, .. }: Record) -> Write {
-    Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None }
+    Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None, final_version: None }
 }
 
 async fn admits_login(session: &Session, path: &ZnodePath) -> Result<bool, ReadError> {

@@ -1,32 +1,100 @@
-//! Recognizes the znodes whose versions an application stores elsewhere. A new znode starts at version 0, and each write adds one.
-//!
-//! ClickHouse alters a replicated table only if the version of `TABLE/metadata` is the number in `TABLE/replicas/NAME/metadata_version`.
-//! Kafka generates the ID of a new broker from the version of `/brokers/seqid`.
+//! Gives written znodes the versions that ClickHouse and Kafka depend on. A client can only raise a version, by one with each write.
 
-use menagerie_model::znodes::ZnodePath;
+use std::collections::HashMap;
 
-use super::Record;
+use menagerie_core::error::Result;
+use menagerie_model::znodes::{
+    ZnodePath,
+    change::ZnodeBlocker,
+    versions::{MAX_VERSION, expected_version, is_broker_id_counter},
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{ReadError, Write},
+};
 
-/// The highest version that is carried over.
-pub const MAX_VERSION: i32 = 20_000;
-const METADATA: &str = "metadata";
-const REPLICAS: &str = "replicas";
+use super::change::blocked;
 
-pub fn is_broker_id_counter(path: &ZnodePath) -> bool {
-    path.as_str().ends_with("/brokers/seqid")
+/// The most that one request writes to raise versions. Each step repeats the znode's data.
+const MAX_REQUEST_BYTES: usize = 256 << 20;
+/// The size of the steps that are held in memory.
+const BATCH_BYTES: usize = 100_000;
+
+/// A version that a write's znode needs.
+pub struct Wanted<'a> {
+    /// The index of the write.
+    pub index: usize,
+    pub path: &'a ZnodePath,
+    pub version: i32,
+    /// False if it is below the version that the write leaves, or exceeds a limit.
+    pub is_reachable: bool,
 }
 
-/// Returns the znode that must exist for this one to be a table's metadata, or `None` if it has another name.
-pub fn replicas_beside(metadata: &ZnodePath) -> Option<ZnodePath> {
-    if metadata.name() == METADATA { Some(metadata.parent()?.child(REPLICAS)) } else { None }
-}
-
-/// Returns a table's metadata and the version that it must have, if this is the record in which a replica keeps that.
-pub fn expected_version(record: &Record) -> Option<(ZnodePath, i32)> {
-    if record.path.name() != "metadata_version" {
-        return None;
+/// Adds the versions that ClickHouse's replicas among the writes expect, because older files and those of other tools have none.
+pub fn complete(writes: &mut [Write]) {
+    let mut expected: HashMap<ZnodePath, i32> = HashMap::new();
+    for write in writes.iter() {
+        if let Write::Create { path, data, .. } | Write::Set { path, data, .. } = write
+            && let Some((metadata, version)) = expected_version(path, data.as_deref())
+        {
+            let highest = expected.entry(metadata).or_default();
+            *highest = version.max(*highest);
+        }
     }
-    let replicas = record.path.parent()?.parent().filter(|replicas| replicas.name() == REPLICAS)?;
-    let version = std::str::from_utf8(record.bytes()).ok()?.trim().parse().ok()?;
-    Some((replicas.parent()?.child(METADATA), version))
+    for write in writes {
+        if let Write::Create { path, final_version, .. } | Write::Set { path, final_version, .. } = write {
+            *final_version = (*final_version).max(expected.get(&*path).copied());
+        }
+    }
+}
+
+/// Returns the versions that the writes don't reach by themselves.
+pub fn wanted_by(writes: &[Write]) -> Vec<Wanted<'_>> {
+    let mut wanted = Vec::new();
+    let mut budget = MAX_REQUEST_BYTES;
+    for (index, write) in writes.iter().enumerate() {
+        let Some(version) = write.final_version() else { continue };
+        let written = if let Write::Set { version, .. } = write { version.saturating_add(1) } else { 0 };
+        // Kafka only needs an ID that it hasn't used.
+        if version == written || (version < written && is_broker_id_counter(write.path())) {
+            continue;
+        }
+        let bytes = write.bytes().saturating_mul(version.abs_diff(written) as usize);
+        let is_reachable = (written..=MAX_VERSION).contains(&version) && bytes <= budget;
+        if is_reachable {
+            budget -= bytes;
+        }
+        wanted.push(Wanted { index, path: write.path(), version, is_reachable });
+    }
+    wanted
+}
+
+/// Fails if a version is out of reach.
+pub fn check(writes: &[Write]) -> Result<()> {
+    match wanted_by(writes).into_iter().find(|wanted| !wanted.is_reachable) {
+        Some(Wanted { path, version, .. }) => Err(blocked(path, ZnodeBlocker::LosesVersion { version })),
+        None => Ok(()),
+    }
+}
+
+/// Writes a znode's data again until it has at least this version. Does nothing if the znode is missing.
+pub async fn raise(session: &Session, path: &ZnodePath, version: i32) -> Result<()> {
+    let failed = || blocked(path, ZnodeBlocker::VersionBehind { version });
+    let (data, stat) = match session.data_and_stat(path).await {
+        Err(ReadError::NoNode) => return Ok(()),
+        read => read.map_err(|error| failed().with_source(error))?,
+    };
+    if stat.version >= version {
+        return Ok(());
+    }
+    let step = |version: i32| Write::Set { path: path.clone(), data: data.clone(), version, czxid: None, final_version: None };
+    if version > MAX_VERSION || step(0).bytes().saturating_mul(version.abs_diff(stat.version) as usize) > MAX_REQUEST_BYTES {
+        return Err(failed());
+    }
+    let batch_size = (BATCH_BYTES / step(0).bytes()).max(1);
+    for first in (stat.version.max(0)..version).step_by(batch_size) {
+        let writes: Vec<Write> = (first..version).take(batch_size).map(&step).collect();
+        session.write(&writes, &mut Vec::new()).await.map_err(|error| failed().with_source(error))?;
+    }
+    Ok(())
 }

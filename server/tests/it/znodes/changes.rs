@@ -18,6 +18,7 @@ mod scripts;
 mod state_machine;
 mod trees;
 mod undo;
+mod versions;
 mod writes;
 
 use std::time::Duration;

@@ -32,11 +32,12 @@ async fn write_with_lost_response_is_detected_as_applied() {
         mode: ZnodeMode::Persistent,
         ttl_s: None,
         sequence: None,
+        final_version: None,
     };
     proxied.write(&[create(""), create("/there")], &mut Vec::new()).await.unwrap();
 
     proxy.set_mode(Mode::HoldResponses);
-    let set = |version| Write::Set { path: path("/there"), data: Some(b"second".to_vec()), version, czxid: None };
+    let set = |version| Write::Set { path: path("/there"), data: Some(b"second".to_vec()), version, czxid: None, final_version: None };
     let batch = [set(0), create("/new"), Write::Delete { path: path("/new"), version: 0, czxid: None }];
     let error = proxied.write(&batch, &mut Vec::new()).await.expect_err("no response arrives");
     assert_eq!((error.done, error.sent), (0, 3));
@@ -49,7 +50,15 @@ async fn acl_of_another_client_is_not_taken_for_the_lost_write() {
     let session = connect_session(Members::shared().await.addresses[0]).await;
     let path = ZnodePath::parse(&format!("/writes-{:08x}", rand::random::<u32>())).unwrap();
     let acl = vec!["world:anyone:cdrwa".parse().unwrap()];
-    let create = Write::Create { path: path.clone(), data: None, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None };
+    let create = Write::Create {
+        path: path.clone(),
+        data: None,
+        acl,
+        mode: ZnodeMode::Persistent,
+        ttl_s: None,
+        sequence: None,
+        final_version: None,
+    };
     let set_acl = |entry: &str| Write::Acl { path: path.clone(), acl: [entry.parse().unwrap()].into(), version: 0, czxid: None };
     session.write(&[create], &mut Vec::new()).await.unwrap();
     assert_eq!(session.is_applied(&set_acl("world:anyone:r")).await, Some(false));

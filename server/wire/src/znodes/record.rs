@@ -34,6 +34,10 @@ pub struct ZnodeRecord {
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]
     pub sequence: u32,
+    /// The version that the znode is raised to. An export has it where ClickHouse or Kafka depends on it; at most 20,000.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub version: Option<i32>,
     /// Marks the first line of an export. `importZnodes` ignores it.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]

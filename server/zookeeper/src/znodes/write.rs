@@ -44,6 +44,9 @@ pub enum Write {
         /// The sequence counter that the znode should have once its children exist. [`Session::write`] ignores it.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         sequence: Option<u32>,
+        /// The version to raise the znode to afterwards. [`Session::write`] ignores it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        final_version: Option<i32>,
     },
     /// Replaces the data.
     Set {
@@ -53,6 +56,9 @@ pub enum Write {
         version: i32,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         czxid: Option<Zxid>,
+        /// The version to raise the znode to afterwards. [`Session::write`] ignores it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        final_version: Option<i32>,
     },
     /// Replaces the ACL. `version` is the ACL version.
     Acl {
@@ -93,6 +99,14 @@ impl Write {
         match self {
             Write::Create { .. } => None,
             Write::Set { czxid, .. } | Write::Acl { czxid, .. } | Write::Delete { czxid, .. } => *czxid,
+        }
+    }
+
+    /// Returns the version to raise the znode to after this write.
+    pub const fn final_version(&self) -> Option<i32> {
+        match self {
+            Write::Create { final_version, .. } | Write::Set { final_version, .. } => *final_version,
+            Write::Acl { .. } | Write::Delete { .. } => None,
         }
     }
 
@@ -190,6 +204,7 @@ impl Session {
             mode: ZnodeMode::Persistent,
             ttl_s: None,
             sequence: None,
+            final_version: None,
         };
         let writes = [create, Write::Delete { path, version: 0, czxid: None }];
         let result = timeout(WRITE_TIMEOUT, write_transaction(&self.client, &writes)).await.map_err(|_| ReadError::NoResponse(None))?;

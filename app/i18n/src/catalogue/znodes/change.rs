@@ -486,6 +486,26 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
             (message!("The change was made. {message}", "修改已完成。{message}"), advice)
         }
+        ZnodeBlocker::LosesVersion { version } => advice(
+            message!(
+                "Nothing was changed: {path} can't get the version {version}, on which ClickHouse or Kafka depends.",
+                "未做任何修改：{path} 无法获得 ClickHouse 或 Kafka 所依赖的版本 {version}。"
+            ),
+            text!(
+                "A version only grows, so delete that znode first if it exists. One above 20,000 takes an exact backup.",
+                "版本只能增长，因此如果该 znode 已存在，请先删除它。超过 20,000 的版本需要使用精确备份。"
+            ),
+        ),
+        ZnodeBlocker::VersionBehind { version } => advice(
+            message!(
+                "Znodes were written, but {path} didn't get the version {version}, on which ClickHouse or Kafka depends.",
+                "znode 已写入，但 {path} 未能获得 ClickHouse 或 Kafka 所依赖的版本 {version}。"
+            ),
+            text!(
+                "Each write adds one, if its ACL allows that. For a lower version, delete the znode and import it. One above 20,000 takes an exact backup.",
+                "只要其 ACL 允许 Menagerie 写入，每写一次版本就加一。如需更低的版本，请删除该 znode 后重新导入。超过 20,000 的版本需要使用精确备份。"
+            ),
+        ),
         ZnodeBlocker::Unknown => advice(
             message!("The connection broke while {path} was changed.", "修改 {path} 时连接中断。"),
             text!("Reload it after half a minute to see whether the change was made.", "请在半分钟后重新加载以确认修改是否生效。"),

@@ -98,6 +98,14 @@ pub enum ZnodeBlocker {
     CountersBehind {
         more: u64,
     },
+    /// An application depends on this version of the znode, and it is too high to reach, or below the present one.
+    LosesVersion {
+        version: i32,
+    },
+    /// The change was made, but the znode didn't get this version, on which an application depends.
+    VersionBehind {
+        version: i32,
+    },
     /// The change would have to wait as a request, and exceeds the limits of one.
     TooLargeToRequest,
     /// The change would have to wait as a request, but its data is below `znodes.secret` and can't be encrypted.

@@ -19,7 +19,7 @@ use menagerie_model::{
     backups::{BackupBlocker, exact::ExactBackup},
     ensemble::client::format_session_id,
     error::AppError,
-    znodes::{Acl, ZnodePath},
+    znodes::{Acl, ZnodePath, versions::kept_version},
 };
 use menagerie_view::backups::{
     past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
@@ -287,7 +287,8 @@ fn to_record(path: &str, znode: Znode) -> io::Result<Option<Record>> {
         return Err(io::Error::other("a znode has no ACL"));
     }
     let sequence = znode.stat.created_children.try_into().unwrap_or(0);
-    Ok(Some(Record { path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence }))
+    let version = kept_version(&path, znode.data.as_deref(), znode.stat.version);
+    Ok(Some(Record { path, data: znode.data, may_be_null: false, keeps_data: false, acl, sequence, version }))
 }
 
 #[cfg(test)]

@@ -171,7 +171,7 @@ impl Passes<'_> {
         while let Some(records) = self.next(&mut file).await? {
             self.advance_counters(target, &records).await?;
             for record in &records {
-                target.raise_table_version(record).await?;
+                target.raise_version(record).await?;
                 self.report_progress().await?;
             }
             let same = target.count_matching(&records).await?;

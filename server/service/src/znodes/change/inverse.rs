@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use menagerie_model::znodes::{
     Acl, Stat, ZnodePath,
     change::{NoUndo, ZnodeMode},
+    versions::kept_version,
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -32,7 +33,9 @@ pub struct Inverse(Vec<Step>);
 enum Step {
     Write(Write),
     /// Deleting the znode that the write created, whose `czxid` is known only afterwards.
-    DeleteCreated,
+    DeleteCreated {
+        version: i32,
+    },
     /// Keeping a znode that the write created.
     KeepCreated,
     /// Nothing to undo: the znode was ephemeral, or a client deleted it.
@@ -47,6 +50,13 @@ impl Inverse {
         }
     }
 
+    /// Expects this version of the znode that the write with this index has written.
+    pub fn expect_version(&mut self, index: usize, raised: i32) {
+        if let Some(Step::DeleteCreated { version } | Step::Write(Write::Set { version, .. })) = self.0.get_mut(index) {
+            *version = raised;
+        }
+    }
+
     /// Returns the undo of the first `done` writes, as JSON. `None` if it is empty, or a created znode can't be identified.
     pub fn to_json(&self, done: usize, created: &[Created]) -> Option<String> {
         let mut created = created.iter();
@@ -54,9 +64,9 @@ impl Inverse {
         for step in self.0.iter().take(done) {
             match step {
                 Step::Write(write) => undo.push(Cow::Borrowed(write)),
-                Step::DeleteCreated => {
+                Step::DeleteCreated { version } => {
                     let Created { path, czxid } = created.next()?;
-                    undo.push(Cow::Owned(Write::Delete { path: path.clone(), version: 0, czxid: Some((*czxid)?) }));
+                    undo.push(Cow::Owned(Write::Delete { path: path.clone(), version: *version, czxid: Some((*czxid)?) }));
                 }
                 Step::KeepCreated => drop(created.next()),
                 Step::Nothing => {}
@@ -134,10 +144,10 @@ async fn undo_step(session: &Session, write: &Write) -> Result<Step, ReadError> 
     let undo = match write {
         // Keep the parents of a quota record, because other quotas may be under them by now.
         Write::Create { .. } if quota::target_path(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
-        Write::Create { .. } => return Ok(Step::DeleteCreated),
+        Write::Create { .. } => return Ok(Step::DeleteCreated { version: 0 }),
         Write::Set { version, .. } => {
             let (data, stat) = session.data_and_stat(&path).await?;
-            Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid) }
+            Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid), final_version: None }
         }
         Write::Acl { version, czxid, .. } => {
             Write::Acl { acl: read_unmasked_acl(session, &path).await?.into(), path, version: version.wrapping_add(1), czxid: *czxid }
@@ -147,6 +157,7 @@ async fn undo_step(session: &Session, write: &Write) -> Result<Step, ReadError> 
             if stat.is_ephemeral() {
                 return Ok(Step::Nothing);
             }
+            let final_version = kept_version(&path, data.as_deref(), stat.version);
             Write::Create {
                 acl: read_unmasked_acl(session, &path).await?,
                 path,
@@ -154,6 +165,7 @@ async fn undo_step(session: &Session, write: &Write) -> Result<Step, ReadError> 
                 mode: ZnodeMode::Persistent,
                 ttl_s: None,
                 sequence: Some(stat.next_sequence()).filter(|next| *next > 0),
+                final_version,
             }
         }
     };

@@ -80,14 +80,23 @@ pub(crate) async fn writes(
                 },
             };
             let details = json!({ "znode": path, "bytes": data.as_ref().map_or(0, Vec::len), "mode": mode.key() });
-            let create = Write::Create { path: path.clone(), data: data.clone(), acl, mode: *mode, ttl_s: *ttl_s, sequence: None };
+            let create = Write::Create {
+                path: path.clone(),
+                data: data.clone(),
+                acl,
+                mode: *mode,
+                ttl_s: *ttl_s,
+                sequence: None,
+                final_version: None,
+            };
             (vec![create], path.clone(), false, details)
         }
         ZnodeChange::Write { data, version, .. } => {
             let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.version)?;
             let details = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
-            let set = Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: Some(stat.czxid) };
+            let set =
+                Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: Some(stat.czxid), final_version: None };
             (vec![set], path.clone(), stat.is_ephemeral(), details)
         }
         ZnodeChange::Acl { acl, version, subtree_count, .. } => {

@@ -27,7 +27,11 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, clear, undo::raise_counters};
-use crate::{audit::audited::Change, requests::direct_change::Handling, znodes::ZnodeService};
+use crate::{
+    audit::audited::Change,
+    requests::direct_change::Handling,
+    znodes::{ZnodeService, versions},
+};
 
 /// The payload of a request: the writes, and the parts of their [`ChangeRecord`] that the request lacks.
 #[derive(Serialize, Deserialize)]
@@ -51,9 +55,14 @@ impl ZnodeService {
         name: &EnsembleName,
         selected: &ZnodePath,
         session: Session,
-        writes: Vec<Write>,
+        mut writes: Vec<Write>,
         record: ChangeRecord<'_>,
     ) -> Result<Submitted<AppliedChange>> {
+        versions::complete(&mut writes);
+        // An undo may hold the only copy of the data, so it goes ahead and reports the version afterwards.
+        if record.undoes.is_none() {
+            versions::check(&writes)?;
+        }
         let mut verbs: Vec<Verb> = writes.iter().map(|write| required_verb(write).0).collect();
         verbs.dedup();
         let decision = self.requests().znode_decision(name, &verbs).await?;
@@ -238,7 +247,7 @@ mod tests {
     }
 
     fn set(text: &str, bytes: usize) -> Write {
-        Write::Set { path: path(text), data: Some(vec![0; bytes]), version: 0, czxid: None }
+        Write::Set { path: path(text), data: Some(vec![0; bytes]), version: 0, czxid: None, final_version: None }
     }
 
     fn delete(text: &str) -> Write {

@@ -144,12 +144,23 @@ fn take_counter(write: &mut Write) -> Option<Counter> {
     Some(Counter { next: sequence.take()?, parent: path.clone() })
 }
 
-/// Returns the writes whose znodes don't exist.
+/// Returns the writes whose znodes don't exist, and one for each znode that an interrupted undo has left below its version.
 async fn keep_missing(session: &Session, writes: Vec<Write>) -> Result<Vec<Write>, ZnodeAccessError> {
     let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
     session.sync().await?;
     let results = session.stats(&paths).await?;
-    Ok(writes.into_iter().zip(results).filter(|(_, result)| *result == StatResult::NotFound).map(|(write, _)| write).collect())
+    let mut missing = Vec::new();
+    for (write, result) in writes.into_iter().zip(results) {
+        if result == StatResult::NotFound {
+            missing.push(write);
+        } else if let Write::Create { path, data, final_version: final_version @ Some(_), .. } = write {
+            let (present, stat) = session.data_and_stat(&path).await?;
+            if present == data && Some(stat.version) < final_version {
+                missing.push(Write::Set { path, data, version: stat.version, czxid: Some(stat.czxid), final_version });
+            }
+        }
+    }
+    Ok(missing)
 }
 
 /// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway. Returns their counters.

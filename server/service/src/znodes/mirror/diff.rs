@@ -7,12 +7,11 @@ use std::{mem, ops::Range};
 use menagerie_model::{
     Zxid,
     moves::{ListedPaths, OwnWrites},
-    znodes::{ZnodePath, change::ZnodeMode},
+    znodes::{ZnodePath, change::ZnodeMode, versions::MAX_VERSION},
 };
 use menagerie_zookeeper::znodes::{Counter, Write, quota};
 
 use super::{is_quota, is_quota_root, pairs::Znode};
-use crate::znodes::versions::MAX_VERSION;
 
 /// The limits of one batch of changes.
 const MAX_CHANGES: usize = 2_000;
@@ -130,7 +129,15 @@ impl<'a> Diff<'a> {
         self.keep(&source, 0);
         let version = if source.keeps_version && source.stat.version <= MAX_VERSION { source.stat.version } else { 0 };
         let Znode { path, data, acl, .. } = source;
-        self.push(Write::Create { path: path.clone(), data: data.clone(), acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None });
+        self.push(Write::Create {
+            path: path.clone(),
+            data: data.clone(),
+            acl,
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence: None,
+            final_version: None,
+        });
         if version > 0 {
             self.set(path, data, 0..version, None);
         }
@@ -181,9 +188,9 @@ impl<'a> Diff<'a> {
     fn set(&mut self, path: ZnodePath, data: Option<Vec<u8>>, versions: Range<i32>, mut czxid: Option<Zxid>) {
         let last = versions.end - 1;
         for version in versions.start..last {
-            self.push(Write::Set { path: path.clone(), data: Some(Vec::new()), version, czxid: czxid.take() });
+            self.push(Write::Set { path: path.clone(), data: Some(Vec::new()), version, czxid: czxid.take(), final_version: None });
         }
-        self.push(Write::Set { path, data, version: last, czxid });
+        self.push(Write::Set { path, data, version: last, czxid, final_version: None });
     }
 
     fn keep(&mut self, source: &Znode, target_sequence: u32) {

@@ -7,11 +7,11 @@ use futures::{
     stream::{self, BoxStream},
 };
 use menagerie_core::error::Result;
-use menagerie_model::znodes::{Acl, Stat, ZnodePath, cmp_walk_order};
+use menagerie_model::znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions};
 use menagerie_zookeeper::znodes::{ReadError, Walk, WalkEntry};
 
 use super::{Tree, is_quota, to_error};
-use crate::znodes::{MAX_CONCURRENT_READS, ZnodeAccessError, versions};
+use crate::znodes::{MAX_CONCURRENT_READS, ZnodeAccessError};
 
 /// The znode of one path in the source and in the target.
 type Pair<T> = (Option<T>, Option<T>);

@@ -60,6 +60,22 @@ async fn deleted_subtree_comes_back_whole_from_its_row() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn counter_of_broker_ids_comes_back_with_its_version() {
+    let fixture = Fixture::start(Vec::new()).await;
+    grant_editor_role(&fixture.server).await;
+    for path in ["/brokers", "/brokers/seqid"] {
+        fixture.create(path, b"", Acls::anyone_all()).await;
+    }
+    for _ in 0..2 {
+        fixture.owner.set_data("/brokers/seqid", b"", None).await.unwrap();
+    }
+    fixture.back_up().await;
+    fixture.owner.delete("/brokers/seqid", None).await.unwrap();
+    fixture.bring_back(&fixture.choose(&[("one_path", "yes"), ("path", "/brokers")]).await).await;
+    assert_eq!(fixture.owner.get_data("/brokers/seqid").await.unwrap().1.version, 2);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn one_path_comes_back_from_a_portable_backup() {
     let fixture = Fixture::start_with(|config| config.backup.ensembles = vec![Scope::Everything]).await;
     grant_editor_role(&fixture.server).await;

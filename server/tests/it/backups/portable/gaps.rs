@@ -160,13 +160,14 @@ async fn restore_keeps_counters_null_data_and_narrow_acls() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn restore_gives_clickhouse_tables_the_versions_that_their_replicas_expect() {
+async fn restore_keeps_the_versions_that_clickhouse_and_kafka_depend_on() {
     let tree = [
         "for table, versions in [('/ch/altered', [2, 3]), ('/ch/closed', [1]), ('/ch/new', [0])]:",
         "    zk.create(table + '/metadata', b'columns', makepath=True)",
         "    for _ in range(max(versions)): zk.set(table + '/metadata', b'columns')",
         "    for replica, version in enumerate(versions): zk.create(f'{table}/replicas/{replica}/metadata_version', b'%d' % version, makepath=True)",
-        "zk.set_acls('/ch/closed/metadata', [make_acl('world', 'anyone', read=True)])",
+        "zk.create('/brokers/seqid', makepath=True); zk.set('/brokers/seqid', b''); zk.set('/brokers/seqid', b'')",
+        "for path in ['/ch/closed/metadata', '/brokers/seqid']: zk.set_acls(path, [make_acl('world', 'anyone', read=True)])",
     ];
     let source = Source::start(&tree, &EnsembleOptions::default()).await;
     source.back_up().await;
@@ -174,10 +175,10 @@ async fn restore_gives_clickhouse_tables_the_versions_that_their_replicas_expect
     let (code, output) = source.run_cli("restore", &[&into, "--reason", "x"]).await;
     assert_eq!(code, 0, "{output}");
     let read = [
-        "paths = [f'/ch/{table}/metadata' for table in ['altered', 'closed', 'new']]",
+        "paths = [f'/ch/{table}/metadata' for table in ['altered', 'closed', 'new']] + ['/brokers/seqid']",
         "result = [[zk.get(path)[0].decode(), zk.exists(path).version, [entry.perms for entry in zk.get_acls(path)[0]]] for path in paths]",
     ];
-    let expected = json!([["columns", 3, [31]], ["columns", 1, [1]], ["columns", 0, [31]]]);
+    let expected = json!([["columns", 3, [31]], ["columns", 1, [1]], ["columns", 0, [31]], ["", 2, [1]]]);
     assert_eq!(kazoo(&target.client_address().await, "/", &read).await, expected);
 }
 

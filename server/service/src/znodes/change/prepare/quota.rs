@@ -37,7 +37,7 @@ pub(crate) async fn writes(
     }
     let data = quota::encode(limits);
     if limits_version >= 0 {
-        return Ok(vec![Write::Set { path: limits_path, data: Some(data), version: limits_version, czxid: None }]);
+        return Ok(vec![Write::Set { path: limits_path, data: Some(data), version: limits_version, czxid: None, final_version: None }]);
     }
     if let Some(other) = find_overlapping_quota(session, path).await? {
         return Err(ZnodeAccessError::blocked(&other, ZnodeBlocker::HasQuota));
@@ -67,5 +67,13 @@ async fn find_overlapping_quota(session: &Session, path: &ZnodePath) -> Result<O
 
 fn create(path: ZnodePath, data: Vec<u8>) -> Write {
     let anyone = Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true };
-    Write::Create { path, data: Some(data), acl: vec![anyone], mode: ZnodeMode::Persistent, ttl_s: None, sequence: None }
+    Write::Create {
+        path,
+        data: Some(data),
+        acl: vec![anyone],
+        mode: ZnodeMode::Persistent,
+        ttl_s: None,
+        sequence: None,
+        final_version: None,
+    }
 }

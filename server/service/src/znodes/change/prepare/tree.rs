@@ -3,6 +3,7 @@
 use menagerie_model::znodes::{
     Acl, ZnodePath,
     change::{ZnodeBlocker, ZnodeMode},
+    versions::kept_version,
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -90,7 +91,16 @@ pub(crate) async fn copy_writes(
     }
     let create = |(znode, (acl, sequence)): (&mut WalkEntry, (Vec<Acl>, u32))| {
         let path = znode.path.rebase(from, to)?;
-        Some(Write::Create { path, data: znode.data.take(), acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: Some(sequence) })
+        let final_version = kept_version(&znode.path, znode.data.as_deref(), znode.stat.version);
+        Some(Write::Create {
+            path,
+            data: znode.data.take(),
+            acl,
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence: Some(sequence),
+            final_version,
+        })
     };
     Ok(znodes.iter_mut().filter(|znode| !is_ephemeral(znode)).zip(acls).filter_map(create).collect())
 }
