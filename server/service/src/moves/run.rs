@@ -21,7 +21,7 @@ use menagerie_model::{
         check_counters,
     },
     operations::OperationState,
-    plan::GuardOutcome,
+    plan::{GuardFact, GuardOutcome},
     requests::Cause,
     znodes::ZnodePath,
 };
@@ -339,10 +339,7 @@ impl Run<'_> {
         self.own_writes().begin_restore(saved.newest_write.0);
         self.stored.state.operation = None;
         self.save().await?;
-        let state = &self.stored.state;
-        let request =
-            self.moves.operations().request(&self.cx, &state.target, Intent::Restore { source, at, zxid: None }, &state.reason, None);
-        let Submitted::Started(id) = Box::pin(request).await? else {
+        let Submitted::Started(id) = Box::pin(self.request_restore(Intent::Restore { source, at, zxid: None })).await? else {
             return Err(Error::new(AppError::ApprovalRequired, "could not start the restore of a move"));
         };
         self.stored.state.operation = Some(id.clone());
@@ -352,6 +349,19 @@ impl Run<'_> {
             return Err(error);
         }
         if self.wait_for_restore(&id).await { Ok(()) } else { Err(blocked(MoveBlocker::RestoreFailed)) }
+    }
+
+    /// Confirms the plan's doubts about the backup, because the move compares both trees afterwards. Any other loss stops it.
+    async fn request_restore(&self, intent: Intent) -> Result<Submitted<OperationId>> {
+        let (operations, state) = (self.moves.operations(), &self.stored.state);
+        let request = async {
+            let plan = self.moves.actions().plan(&self.cx, &state.target, &intent).await?;
+            let is_accepted = plan.losses().all(|loss| matches!(loss, GuardFact::Restore(_)));
+            let fingerprint = is_accepted.then(|| plan.fingerprint.clone());
+            operations.begin_operation(&self.cx, plan, &state.reason, fingerprint.as_deref()).await
+        };
+        let result = request.await;
+        operations.audit_refused_request(&self.cx, intent.action(), &state.target, &state.reason, result).await
     }
 
     /// Waits for the restore that an interrupted run has started, and for any other operation on the target.

@@ -156,8 +156,11 @@ impl BackupService {
     }
 
     async fn start_operation(&self, cx: &RequestContext, target: &EnsembleName, intent: Intent, reason: &str) -> Result<(), Cause> {
-        self.check_start(cx, &Box::pin(self.actions().plan(cx, target, &intent)).await.map_err(to_cause)?)?;
-        Box::pin(self.operations().request(cx, target, intent, reason, None)).await.map(drop).map_err(to_cause)
+        let plan = Box::pin(self.actions().plan(cx, target, &intent)).await.map_err(to_cause)?;
+        self.check_start(cx, &plan)?;
+        // A restore or a deletion loses only the temporary copy, and nobody could confirm that.
+        let fingerprint = plan.losses().next().map(|_| plan.fingerprint.as_str());
+        Box::pin(self.operations().request(cx, target, intent, reason, fingerprint)).await.map(drop).map_err(to_cause)
     }
 
     /// Keeps a wait from adding a refusal to the audit at every attempt.
