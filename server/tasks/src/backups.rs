@@ -41,6 +41,7 @@ enum Format {
 /// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     if services.backups().is_enabled() {
+        services.backups().remove_abandoned_uploads().await;
         // A task of its own, because planning an operation takes much of a thread's stack.
         let mut rehearsals = JoinSet::new();
         rehearsals.spawn(rehearse(services.clone()));

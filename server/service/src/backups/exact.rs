@@ -22,6 +22,7 @@ mod ship;
 mod stage;
 mod surroundings;
 mod upload;
+mod upload_folder;
 mod writes;
 
 use std::{collections::HashMap, sync::Arc};

@@ -20,7 +20,6 @@ use menagerie_model::{
 };
 use menagerie_store::{AuditIntent, AuditOutcome, LogChain};
 use serde_json::json;
-use tempfile::TempDir;
 use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{info, warn};
 use uuid::Uuid;
@@ -30,6 +29,7 @@ use super::{
     blocking::{self, Runtime, Size, WriteFailure},
     member::MemberFiles,
     point::StoredPoint,
+    upload_folder::UploadFolder,
 };
 use crate::{
     Services,
@@ -51,7 +51,7 @@ const MAX_EPOCH: u32 = 1 << 30;
 #[derive(Clone)]
 pub(super) enum Source {
     Member(MemberFiles),
-    Uploaded(Arc<TempDir>),
+    Uploaded(Arc<UploadFolder>),
 }
 
 impl Source {

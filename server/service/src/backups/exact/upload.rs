@@ -3,9 +3,9 @@
 //! The files arrive in any order, so they wait in a temporary folder. Only snapshots and logs are kept, by their names without folders.
 
 use std::{
-    fs::{File, Permissions},
+    env,
+    fs::File,
     io::{self, BufRead, BufReader, Read},
-    os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
     sync::Arc,
     time::Duration,
@@ -31,7 +31,6 @@ use menagerie_model::{
 };
 use menagerie_store::{AuditIntent, AuditOutcome};
 use serde_json::json;
-use tempfile::TempDir;
 use tokio::{
     sync::OwnedSemaphorePermit,
     time::{Instant, sleep, timeout, timeout_at},
@@ -40,6 +39,7 @@ use tokio::{
 use super::{
     backup_key, blocking,
     create::{Candidate, Source},
+    upload_folder::UploadFolder,
 };
 use crate::{
     backups::{BackupService, blocked},
@@ -112,7 +112,7 @@ fn end_when_idle(content: Content<'_>, limit: Duration) -> Content<'_> {
 
 /// The temporary folder with the files that have arrived.
 struct Spool {
-    folder: TempDir,
+    folder: UploadFolder,
     max_mib: u32,
     bytes: u64,
     files: usize,
@@ -123,8 +123,7 @@ struct Spool {
 
 impl Spool {
     fn new(max_mib: u32) -> io::Result<Self> {
-        // The files aren't encrypted yet, and the machine's other users share the temporary folder.
-        let folder = tempfile::Builder::new().prefix("menagerie-upload-").permissions(Permissions::from_mode(0o700)).tempdir()?;
+        let folder = UploadFolder::create_in(&env::temp_dir())?;
         Ok(Self { folder, max_mib, bytes: 0, files: 0, snapshots_from: None, logs_from: None })
     }
 
@@ -318,11 +317,6 @@ mod tests {
             builder.append_data(&mut header, path, io::repeat(7).take(*bytes as u64)).unwrap();
         }
         builder.into_inner().unwrap()
-    }
-
-    #[test]
-    fn spool_is_closed_to_other_users() {
-        assert_eq!(Spool::new(1).unwrap().folder.path().metadata().unwrap().permissions().mode() & 0o777, 0o700);
     }
 
     fn unpack(archive: Vec<u8>) -> Result<Vec<String>, UploadFault> {
