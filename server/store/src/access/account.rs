@@ -108,7 +108,7 @@ impl Store {
 /// Inserts a global administrator unless an account with a password exists. As the only user, they also get the editor role, because no
 /// other role allows changing data.
 async fn insert_first_admin(tx: &mut PgConnection, name: &str, password_hash: &str, now: Timestamp) -> sqlx::Result<bool> {
-    sqlx::query!("lock table account in share row exclusive mode").execute(&mut *tx).await?;
+    super::change::lock(tx).await?;
     let id = Uuid::now_v7();
     let query = sqlx::query!(
         "insert into account (id, name, kind, password_hash, created_at)

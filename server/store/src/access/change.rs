@@ -60,7 +60,7 @@ pub(crate) async fn apply_change(tx: &mut PgConnection, change: &AccessChange, n
     Ok(ChangeOutcome::Done)
 }
 
-/// Waits for other access changes. To avoid deadlocks, this comes before the transaction's first audit row.
+/// Waits for other access changes. To avoid deadlocks, this comes before any write that raises `access_revision`, and before the audit.
 pub(super) async fn lock(tx: &mut PgConnection) -> sqlx::Result<()> {
     sqlx::query!("lock table access_binding in share row exclusive mode").execute(tx).await.map(drop)
 }
@@ -81,11 +81,11 @@ async fn write(tx: &mut PgConnection, change: &AccessChange, now: Timestamp) -> 
             Ok(done_or_not_found(updated))
         }
         AccessChange::Disable { account } => {
+            // A sign-out locks its session before `access_revision` too.
+            end_sessions(tx, *account).await?;
             let disabled =
                 sqlx::query!("update account set disabled_at = $2 where id = $1 and disabled_at is null", account, now.to_datetime());
-            let disabled = disabled.execute(&mut *tx).await?.rows_affected();
-            end_sessions(tx, *account).await?;
-            Ok(done_or_not_found(disabled))
+            Ok(done_or_not_found(disabled.execute(tx).await?.rows_affected()))
         }
         AccessChange::Enable { account } => {
             let enabled = sqlx::query!("update account set disabled_at = null where id = $1 and disabled_at is not null", account);

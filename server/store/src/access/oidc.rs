@@ -151,7 +151,7 @@ impl Store {
     ) -> Result<()> {
         run_query("save a renewed session", async {
             let mut tx = self.begin().await?;
-            update_identity(&mut tx, identity, now).await?;
+            // A sign-out also locks the session before `access_revision`.
             let query = sqlx::query!(
                 "update company_session set sealed = $2, renew_at = $3 where id_hash = $1",
                 &key[..],
@@ -159,6 +159,7 @@ impl Store {
                 renew_at.to_datetime()
             );
             query.execute(&mut *tx).await?;
+            update_identity(&mut tx, identity, now).await?;
             tx.commit().await
         })
         .await
@@ -180,7 +181,7 @@ async fn find_account(tx: &mut PgConnection, identity: &Identity) -> sqlx::Resul
 /// Creates an account for a new identity. An existing account with the same name belongs to a different user, so the new name gets a
 /// number.
 async fn create_account(tx: &mut PgConnection, identity: &Identity, intent: &AuditIntent) -> sqlx::Result<LinkedAccount> {
-    sqlx::query!("lock table account in share row exclusive mode").execute(&mut *tx).await?;
+    super::change::lock(tx).await?;
     // A concurrent sign-in may have created the account.
     if let Some(linked) = find_account(tx, identity).await? {
         return Ok(linked);

@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use menagerie_core::clock::Clock;
 use menagerie_model::{
     access::Scope,
     audit::{AuditAction, AuditQuery, AuditResult},
@@ -229,6 +230,32 @@ async fn first_admin_is_created_only_in_empty_database() {
     db.pool.execute("update account set name = 'root'").await.unwrap();
     servers[0].accounts.ensure_first_admin(&admin()).await.unwrap();
     assert!(db.store.find_account("admin").await.unwrap().is_none());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn first_admin_waits_for_another_access_change_without_a_deadlock() {
+    let db = TestDatabase::new().await;
+    let mut change = db.pool.begin().await.unwrap();
+    change.execute("lock table access_binding in share row exclusive mode").await.unwrap();
+    let finish_change = async {
+        let is_waiting = "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))";
+        while !sqlx::query_scalar::<_, bool>(is_waiting).fetch_one(&mut *change).await.unwrap() {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+        change.execute("update access_revision set revision = revision + 1").await.unwrap();
+        change.commit().await.unwrap();
+    };
+    let create_admin = async {
+        loop {
+            match db.store.ensure_first_admin("admin", "$argon2id$unused", Clock.now()).await {
+                // On a busy machine, the other change can take longer than the store waits.
+                Err(error) if format!("{error:?}").contains("lock timeout") => {}
+                result => return result,
+            }
+        }
+    };
+    let (is_first, ()) = tokio::join!(create_admin, finish_change);
+    assert!(is_first.unwrap());
 }
 
 #[tokio::test(flavor = "multi_thread")]
