@@ -11,7 +11,7 @@ use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
     frozen::{freeze_acl, is_frozen, thaw_acl},
-    isolation::{IsolationFact, allows_changes, is_everyone, is_open_to_writes},
+    isolation::{IsolationFact, allows_changes, is_everyone, is_open_to_any_login, is_open_to_writes},
 };
 use crate::{
     EnsembleName, Timestamp, Uid, Verb,

@@ -345,8 +345,8 @@ pub fn blocker(blocker: &TenantBlocker) -> (String, String) {
         ),
         TenantBlocker::KeepsOpenZnodes => (
             message!(
-                "Some of the znodes are open to everyone, so the tenant's login would still reach them.",
-                "部分 znode 对所有人开放，该租户的账号仍能访问它们。"
+                "Some of the znodes are open to everyone or to an IP address, so the tenant's clients could still reach them.",
+                "部分 znode 对所有人或某个 IP 地址开放，该租户的客户端仍可能访问它们。"
             ),
             message!(
                 "Name the clients that stay in those ACLs, and close the open znodes first.",

@@ -78,6 +78,11 @@ fn is_anonymous(entry: &Acl) -> bool {
     entry.scheme == "world" || entry.scheme == "ip"
 }
 
+/// Returns whether a client may have a permission whatever its login is.
+pub fn is_open_to_any_login(acl: &[Acl]) -> bool {
+    acl.iter().any(|entry| is_anonymous(entry) && (entry.read || allows_changes(entry)))
+}
+
 /// Returns whether every client may change the znode, its children or its ACL.
 pub fn is_open_to_writes(acl: &[Acl]) -> bool {
     acl.iter().any(|entry| is_everyone(entry) && allows_changes(entry))
@@ -123,6 +128,13 @@ mod tests {
         ] {
             assert_eq!(tenant.close(&parse(open)), parse(closed));
             assert!(tenant.is_open_to_others(&parse(open)) && !tenant.is_open_to_others(&parse(closed)), "{open}");
+        }
+    }
+
+    #[test]
+    fn permission_for_everyone_or_an_address_is_open_to_any_login() {
+        for (text, is_open) in [("world:anyone:r", true), ("ip:10.0.0.0/8:w", true), ("ip:10.0.0.1:", false), ("sasl:app:cdrwa", false)] {
+            assert_eq!(is_open_to_any_login(&[text.parse().unwrap()]), is_open, "{text}");
         }
     }
 

@@ -2,7 +2,7 @@
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
-    tenants::{Tenant, allows_changes, freeze_acl, is_everyone, is_frozen, thaw_acl},
+    tenants::{Tenant, freeze_acl, is_frozen, is_open_to_any_login, thaw_acl},
     znodes::{Acl, ZnodePath},
 };
 use menagerie_zookeeper::znodes::{Walk, Write, quota};
@@ -40,12 +40,11 @@ impl SharedTree {
         self.write(&[Write::Acl { path: chroot.clone(), acl: thaw_acl(acl).into(), version: ANY_VERSION, czxid: None }]).await
     }
 
-    /// Returns whether everyone has a permission on a persistent znode in a chroot. [`Self::revoke`] wouldn't keep a login from that one.
+    /// Returns whether a persistent znode in a chroot admits clients without a login. [`Self::revoke`] wouldn't keep a tenant from it.
     pub async fn is_open_to_any_login(&self, chroot: &ZnodePath) -> Result<bool> {
-        let is_open = |entry: &Acl| is_everyone(entry) && (entry.read || allows_changes(entry));
         let mut walk = Walk::new(chroot);
         while let Some(znodes) = read_acls(&self.session, &mut walk).await.map_err(|error| self.to_error(error, chroot))? {
-            if znodes.iter().any(|znode| !znode.stat.is_ephemeral() && znode.acl.iter().any(is_open)) {
+            if znodes.iter().any(|znode| !znode.stat.is_ephemeral() && is_open_to_any_login(&znode.acl)) {
                 return Ok(true);
             }
         }
