@@ -23,13 +23,13 @@ pub struct OwnWrites {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     copied: Option<Creations>,
     /// The znodes that the user was told to delete on the target since then.
-    #[serde(default, skip_serializing_if = "ListedPaths::is_empty")]
-    in_the_way: ListedPaths,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    in_the_way: BTreeSet<ZnodePath>,
 }
 
 impl OwnWrites {
     pub fn new(until: Zxid, acl_changes: u64) -> Self {
-        Self { until, later: BTreeSet::new(), acl_changes, copied: None, in_the_way: ListedPaths::default() }
+        Self { until, later: BTreeSet::new(), acl_changes, copied: None, in_the_way: BTreeSet::new() }
     }
 
     pub fn includes(&self, zxid: Zxid) -> bool {
@@ -49,24 +49,18 @@ impl OwnWrites {
     /// Records that a pass has brought these znodes of the source to the target.
     pub fn end_pass(&mut self, copied: Option<Creations>) {
         self.copied = copied;
-        self.in_the_way = ListedPaths::default();
+        self.in_the_way.clear();
     }
 
-    /// Lets the next pass create these znodes and their descendants again, once the user has deleted them.
+    /// Lets the next pass create the listed znodes and their descendants again, once the user has deleted them.
     pub fn allow_deletion(&mut self, znodes: &ListedPaths) {
-        for path in &znodes.first {
-            if !self.in_the_way.first.contains(path) {
-                self.in_the_way.push(path.clone());
-            }
-        }
-        self.in_the_way.count += znodes.count - znodes.first.len() as u64;
+        self.in_the_way.extend(znodes.first.iter().cloned());
     }
 
     /// Returns whether a znode of the source must be on the target, unless a client has deleted it there.
     pub fn expects(&self, path: &ZnodePath, source: &Stat) -> bool {
-        let ListedPaths { first, count } = &self.in_the_way;
-        let may_be_in_the_way = *count > first.len() as u64 || first.iter().any(|listed| listed.contains(path));
-        !may_be_in_the_way && self.copied.is_some_and(|copied| copied.includes(source))
+        let was_in_the_way = self.in_the_way.iter().any(|listed| listed.contains(path));
+        !was_in_the_way && self.copied.is_some_and(|copied| copied.includes(source))
     }
 
     /// Expects a restore, after which this is the target's newest write. Until that has succeeded, lower zxids may be those of clients.

@@ -97,3 +97,14 @@ async fn copy_does_not_bring_back_what_a_client_deleted() {
     fixture.succeed("copy").await;
     assert_eq!(fixture.on_target(&children).await, json!(["acl", "data", "new", "own"]));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deletion_is_noticed_after_more_conflicts_than_are_listed() {
+    let fixture = Fixture::new(&[ORDERS]).await;
+    fixture.succeed("begin").await;
+    fixture.interrupt().await;
+    fixture.on_target(&["for number in range(12): zk.create('/theirs-%d' % number, b'theirs')"]).await;
+    fixture.assert_fails("copy", "Someone else has written").await;
+    fixture.on_target(&["for number in range(12): zk.delete('/theirs-%d' % number)", "zk.delete('/orders/gone')"]).await;
+    fixture.assert_fails("copy", "would create: /orders/gone").await;
+}
