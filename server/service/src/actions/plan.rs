@@ -60,7 +60,7 @@ impl ActionService {
         }
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan, inputs).await;
-            Box::pin(self.add_last_run(cx, &mut plan)).await;
+            Box::pin(self.add_last_run(cx, &mut plan)).await?;
             self.dry_run(&mut plan).await?;
         }
         if plan.verdict != PlanVerdict::Blocked {

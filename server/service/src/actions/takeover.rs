@@ -1,6 +1,10 @@
 //! Passes what a new ensemble needs to know about kept volumes from the deletion that leaves them to the creation that takes them over.
 
-use menagerie_core::{context::RequestContext, error::LogError};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, LogError, Result},
+};
+use menagerie_kubernetes::WriteError;
 use menagerie_model::{
     EnsembleName,
     actions::{
@@ -12,6 +16,7 @@ use menagerie_model::{
         upgrade::{UpgradeFact, VersionChange},
     },
     ensemble::driver::DriverKind,
+    error::AppError,
     plan::{Guard, GuardFact, Plan, setting_risk},
 };
 use menagerie_planner::upgrade::current_version;
@@ -19,28 +24,36 @@ use menagerie_planner::upgrade::current_version;
 use super::ActionService;
 
 impl ActionService {
-    /// Adds to a deletion that keeps the volumes how the ensemble runs. What can't be read is left out.
-    pub(super) async fn add_last_run(&self, cx: &RequestContext, plan: &mut Plan) {
+    /// Adds to a deletion that keeps the volumes how the ensemble runs. Fails if the API server doesn't answer, because the values go with the ensemble.
+    pub(super) async fn add_last_run(&self, cx: &RequestContext, plan: &mut Plan) -> Result<()> {
         let name = &plan.ensemble;
-        let (Intent::Delete { volumes: false }, Ok((status, observed))) = (&plan.intent, self.ensemble_state(name)) else { return };
-        let Some(version) = current_version(&status, self.plan_context(&status, &observed, None, &[]).last_good) else { return };
-        let pods = self.read_pod_template(cx, name).await.ok_or_debug("could not read the pod template of an ensemble to delete");
-        let settings = self.get_settings(cx, name).await.ok_or_debug("could not read the settings of an ensemble to delete");
+        let (Intent::Delete { volumes: false }, Ok((status, observed))) = (&plan.intent, self.ensemble_state(name)) else { return Ok(()) };
+        let Some(version) = current_version(&status, self.plan_context(&status, &observed, None, &[]).last_good) else { return Ok(()) };
+        let pods = keep_if_readable(self.read_pod_template(cx, name).await)?;
+        let settings = keep_if_readable(self.get_settings(cx, name).await)?;
         let field = |key| pods.as_ref()?.fields.iter().find(|field| field.key == key)?.value.clone();
         let max_buffer = settings.and_then(|page| page.settings.into_iter().find(|setting| setting.key == SettingKey::MaxBuffer)?.value);
-        let encoding_option = if status.is_native() { self.encoding_option(name, field(PodKey::JvmOptions)).await } else { None };
+        let encoding_option = if status.is_native() { self.encoding_option(name, field(PodKey::JvmOptions)).await? } else { None };
         let (cpu, memory, heap_mb) = (field(PodKey::Cpu), field(PodKey::Memory), field(PodKey::HeapMb));
         let last_run = LastRun { version, cpu, memory, heap_mb, max_buffer, encoding_option };
         plan.add_guard(Guard::passes(DeleteFact::LastRun(Box::new(last_run))));
+        Ok(())
     }
 
     /// Returns the JVM option that gives other members the encoding of these, or `None` if they have that of their image.
-    async fn encoding_option(&self, name: &EnsembleName, options: Option<String>) -> Option<String> {
+    async fn encoding_option(&self, name: &EnsembleName, options: Option<String>) -> Result<Option<String>> {
         if let Some(option) = options.as_deref().and_then(jvm_options::find_encoding) {
-            return Some(option.to_owned());
+            return Ok(Some(option.to_owned()));
         }
-        let is_utf8 = self.clusters.find(&name.cluster)?.defaults_to_utf8(&name.namespace, &self.state.stateful_set(name)).await;
-        is_utf8.ok_or_debug("could not read the encoding of an ensemble to delete")?.then(|| jvm_options::UTF8_OPTION.to_owned())
+        match self.cluster(&name.cluster)?.defaults_to_utf8(&name.namespace, &self.state.stateful_set(name)).await {
+            Ok(is_utf8) => Ok(is_utf8.then(|| jvm_options::UTF8_OPTION.to_owned())),
+            // The deletion has its own check of permissions.
+            Err(WriteError::Refused { .. }) => Ok(None),
+            Err(error) => {
+                let kind = AppError::ClusterUnreachable { cluster: name.cluster.clone() };
+                Err(Error::new(kind, format!("could not read the start script of {name}")).with_source(error))
+            }
+        }
     }
 
     /// Checks that the new servers can read the kept data. Gives `spec` the earlier `jute.maxbuffer` and encoding, unless it has its own.
@@ -63,6 +76,14 @@ impl ActionService {
             keep_encoding(spec, option);
         }
         guards
+    }
+}
+
+/// Returns `None` if an object is missing or forbidden, which must not prevent the deletion.
+fn keep_if_readable<T>(read: Result<T>) -> Result<Option<T>> {
+    match read {
+        Err(error) if matches!(error.kind, AppError::ClusterUnreachable { .. }) => Err(error),
+        read => Ok(read.ok_or_debug("could not read how an ensemble to delete runs")),
     }
 }
 
