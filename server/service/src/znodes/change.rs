@@ -341,7 +341,7 @@ impl UndoUpdate {
 /// Raises the versions of the written znodes, and tells the undo about them. Goes on after a failure, and returns the first.
 async fn raise_versions(session: &Session, writes: &[Write], mut undo: Option<&mut Inverse>) -> Result<()> {
     let mut result = Ok(());
-    for versions::Wanted { index, path, version, is_reachable } in versions::wanted_by(writes) {
+    for versions::NeededVersion { index, path, version, is_reachable } in versions::list_needed(writes) {
         let raised = if is_reachable {
             versions::raise(session, path, version).await
         } else {

@@ -21,7 +21,7 @@ const MAX_REQUEST_BYTES: usize = 256 << 20;
 const BATCH_BYTES: usize = 100_000;
 
 /// A version that a write's znode needs.
-pub struct Wanted<'a> {
+pub struct NeededVersion<'a> {
     /// The index of the write.
     pub index: usize,
     pub path: &'a ZnodePath,
@@ -49,8 +49,8 @@ pub fn complete(writes: &mut [Write]) {
 }
 
 /// Returns the versions that the writes don't reach by themselves.
-pub fn wanted_by(writes: &[Write]) -> Vec<Wanted<'_>> {
-    let mut wanted = Vec::new();
+pub fn list_needed(writes: &[Write]) -> Vec<NeededVersion<'_>> {
+    let mut needed = Vec::new();
     let mut budget = MAX_REQUEST_BYTES;
     for (index, write) in writes.iter().enumerate() {
         let Some(version) = write.final_version() else { continue };
@@ -64,15 +64,15 @@ pub fn wanted_by(writes: &[Write]) -> Vec<Wanted<'_>> {
         if is_reachable {
             budget -= bytes;
         }
-        wanted.push(Wanted { index, path: write.path(), version, is_reachable });
+        needed.push(NeededVersion { index, path: write.path(), version, is_reachable });
     }
-    wanted
+    needed
 }
 
 /// Fails if a version is out of reach.
 pub fn check(writes: &[Write]) -> Result<()> {
-    match wanted_by(writes).into_iter().find(|wanted| !wanted.is_reachable) {
-        Some(Wanted { path, version, .. }) => Err(blocked(path, ZnodeBlocker::LosesVersion { version })),
+    match list_needed(writes).into_iter().find(|needed| !needed.is_reachable) {
+        Some(NeededVersion { path, version, .. }) => Err(blocked(path, ZnodeBlocker::LosesVersion { version })),
         None => Ok(()),
     }
 }

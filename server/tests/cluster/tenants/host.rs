@@ -121,7 +121,7 @@ async fn emergency_against_tenants_needs_an_administrator_of_the_cluster_and_is_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_tenant_holds_up_a_recovery_and_each_is_told() {
+async fn no_tenant_holds_up_a_recovery_and_its_audit_shows_it() {
     let fixture = Fixture::new(3).await;
     let (host, cart) = (fixture.host(), fixture.cart());
     fixture.create(&cart, &[]).await;
