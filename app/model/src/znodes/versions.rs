@@ -7,6 +7,8 @@ use super::ZnodePath;
 
 /// The highest version that is carried over.
 pub const MAX_VERSION: i32 = 20_000;
+/// The znode in which a replica keeps the version that it expects.
+pub const METADATA_VERSION: &str = "metadata_version";
 const METADATA: &str = "metadata";
 const REPLICAS: &str = "replicas";
 /// How ClickHouse begins the metadata of a table, and each replica's copy of it.
@@ -29,7 +31,7 @@ pub fn replicas_beside(metadata: &ZnodePath) -> Option<ZnodePath> {
 
 /// Returns a table's metadata and the version that it must have, if this is the znode in which a replica keeps that.
 pub fn expected_version(path: &ZnodePath, data: Option<&[u8]>) -> Option<(ZnodePath, i32)> {
-    if path.name() != "metadata_version" {
+    if path.name() != METADATA_VERSION {
         return None;
     }
     let version = std::str::from_utf8(data?).ok()?.trim().parse().ok()?;

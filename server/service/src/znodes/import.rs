@@ -15,7 +15,6 @@ use menagerie_model::{
     znodes::{
         Acl, AclPermission, ZnodePath,
         change::{ZnodeBlocker, ZnodeInputError, ZnodeMode},
-        versions::expected_version,
     },
 };
 use menagerie_view::{
@@ -178,8 +177,10 @@ impl ZnodeService {
             if stat.version >= version {
                 continue;
             }
-            // An import leaves version 0. A table with another one may be in use.
-            if stat.version > 0 && !replace {
+            // An import leaves version 0. A table with another one may be in use, as may one whose replicas agree with it.
+            let expected = versions::read_expected(&session, &path).await;
+            let expected = expected.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
+            if (stat.version > 0 || expected == Some(0)) && !replace {
                 summary.add_conflict(path);
                 continue;
             }
@@ -289,14 +290,9 @@ async fn read_target_states(session: &Session, records: &[Record]) -> Result<Vec
 
 /// Returns the versions that imported replicas expect of ClickHouse tables whose metadata came with an earlier batch or attempt.
 fn find_unwritten_tables(records: &[Record], existing: &[TargetState], replace: bool) -> BTreeMap<ZnodePath, i32> {
-    let mut tables: BTreeMap<ZnodePath, i32> = BTreeMap::new();
-    for (record, state) in records.iter().zip(existing) {
-        let is_imported = replace || matches!(state, TargetState::Missing | TargetState::Same);
-        if is_imported && let Some((metadata, version @ 1..)) = expected_version(&record.path, record.data.as_deref()) {
-            let highest = tables.entry(metadata).or_default();
-            *highest = version.max(*highest);
-        }
-    }
+    let imported = records.iter().zip(existing).filter(|(_, state)| replace || matches!(state, TargetState::Missing | TargetState::Same));
+    let mut tables = versions::find_expected(imported.map(|(record, _)| (&record.path, record.data.as_deref())));
+    tables.retain(|_, version| *version > 0);
     for (record, state) in records.iter().zip(existing) {
         if !matches!(state, TargetState::Same) {
             tables.remove(&record.path);

@@ -1,16 +1,17 @@
 //! Gives written znodes the versions that ClickHouse and Kafka depend on. A client can only raise a version, by one with each write.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 
 use menagerie_core::error::Result;
 use menagerie_model::znodes::{
     ZnodePath,
     change::ZnodeBlocker,
-    versions::{MAX_VERSION, expected_version, is_broker_id_counter},
+    versions::{MAX_VERSION, METADATA_VERSION, expected_version, is_broker_id_counter, replicas_beside},
 };
 use menagerie_zookeeper::{
+    name_list::NameRange,
     session::Session,
-    znodes::{ReadError, Write},
+    znodes::{ReadError, ReadOutcome, Write},
 };
 
 use super::change::blocked;
@@ -32,20 +33,41 @@ pub struct NeededVersion<'a> {
 
 /// Adds the versions that ClickHouse's replicas among the writes expect, because older files and those of other tools have none.
 pub fn complete(writes: &mut [Write]) {
-    let mut expected: HashMap<ZnodePath, i32> = HashMap::new();
-    for write in writes.iter() {
-        if let Write::Create { path, data, .. } | Write::Set { path, data, .. } = write
-            && let Some((metadata, version)) = expected_version(path, data.as_deref())
-        {
-            let highest = expected.entry(metadata).or_default();
-            *highest = version.max(*highest);
-        }
-    }
+    let expected = find_expected(writes.iter().filter_map(|write| match write {
+        Write::Create { path, data, .. } | Write::Set { path, data, .. } => Some((path, data.as_deref())),
+        _ => None,
+    }));
     for write in writes {
         if let Write::Create { path, final_version, .. } | Write::Set { path, final_version, .. } = write {
             *final_version = (*final_version).max(expected.get(&*path).copied());
         }
     }
+}
+
+/// Returns the highest version that the replicas among these znodes expect of each table's metadata.
+pub fn find_expected<'a>(znodes: impl Iterator<Item = (&'a ZnodePath, Option<&'a [u8]>)>) -> BTreeMap<ZnodePath, i32> {
+    let mut expected: BTreeMap<ZnodePath, i32> = BTreeMap::new();
+    for (metadata, version) in znodes.filter_map(|(path, data)| expected_version(path, data)) {
+        let highest = expected.entry(metadata).or_default();
+        *highest = version.max(*highest);
+    }
+    expected
+}
+
+/// Returns the highest version that the existing replicas of a table expect, or `None` if it has none.
+pub async fn read_expected(session: &Session, metadata: &ZnodePath) -> Result<Option<i32>, ReadError> {
+    let Some(replicas) = replicas_beside(metadata) else { return Ok(None) };
+    let names = match session.names(&replicas, NameRange::default()).await {
+        Err(ReadError::NoNode) => return Ok(None),
+        names => names?,
+    };
+    let paths: Vec<ZnodePath> = names.iter().map(|name| replicas.child(name).child(METADATA_VERSION)).collect();
+    let parse = |index: usize, outcome| match outcome {
+        ReadOutcome::Data(data, _) => Ok(expected_version(&paths[index], data.as_deref()).map(|(_, version)| version)),
+        ReadOutcome::Denied => Err(ReadError::NoAuth),
+        ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(None),
+    };
+    Ok(session.read_each(&paths, parse).await?.into_iter().flatten().max())
 }
 
 /// Returns the versions that the writes don't reach by themselves.

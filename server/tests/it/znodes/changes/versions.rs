@@ -83,6 +83,17 @@ async fn table_in_a_file_without_versions_gets_that_of_its_replica() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn imported_replica_does_not_raise_the_version_of_a_table_in_use() {
+    let fixture = Fixture::new("table-in-use").await;
+    let table = "zk.create(root + '/table/replicas/r1/metadata_version', b'0', makepath=True); zk.create(root + '/table/metadata')";
+    fixture.kazoo(&[table]).await;
+    fixture.apply("create", json!({ "path": fixture.path("/table/replicas/r2") })).await;
+    let replica = json!([{ "path": fixture.path("/table/replicas/r2/metadata_version"), "text": "3" }]);
+    assert_eq!(fixture.apply("import", json!({ "znodes": replica })).await["conflicts"], 1);
+    assert_eq!(fixture.kazoo(&["zk.sync(root)", "result = zk.exists(root + '/table/metadata').version"]).await, 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn import_raises_an_existing_version_and_refuses_one_out_of_reach() {
     let fixture = Fixture::with_versions("replaced-versions").await;
     let earlier = fixture.records("/copy").await;
