@@ -57,6 +57,13 @@ pub fn run(args: &UnpackArgs) -> Result<(), Failure> {
 }
 
 fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
+    if args.epoch.is_none() && !args.keep_epoch {
+        return Err(Failure::Usage(
+            "servers that go on in the backup's epoch would use zxids twice, and bring ended sessions back. Give --epoch, 100 above the \
+             highest acceptedEpoch on the ensemble's volumes. To only look at the data, give --keep-epoch"
+                .into(),
+        ));
+    }
     let until = args.until.as_deref().map_or(Ok(Until::End), parse_until)?;
     let target = args.to.join(FOLDER);
     if target.exists() {
@@ -81,13 +88,6 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     let summary = survey.summary.clone();
     if args.epoch.is_some_and(|epoch| epoch <= summary.zxid.epoch()) {
         return Err(Failure::Usage(format!("--epoch must be above {}, the epoch of the backup", summary.zxid.epoch())));
-    }
-    if args.epoch.is_none() && !args.keep_epoch {
-        return Err(Failure::Usage(format!(
-            "servers that go on in epoch {} would use zxids twice, and bring ended sessions back. Give --epoch, 100 above the highest \
-             acceptedEpoch on the ensemble's volumes. To only look at the data, give --keep-epoch",
-            summary.zxid.epoch()
-        )));
     }
     let warnings = losses::confirm(&list_losses(&point, &summary, shipped_at, gap), args.accept_losses)?;
     let closing = args.epoch.map(|epoch| survey.close_sessions(epoch, Clock.now()));

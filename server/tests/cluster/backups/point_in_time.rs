@@ -115,7 +115,7 @@ async fn check_unpacking(fixture: &Fixture, backup: &ExactBackup, time: &str) {
         [stored.join(file_name(backup.at, true)), stored.join("logs"), work.path().join("key"), work.path().join("zk")];
     let [file, logs, key, to] = [&file, &logs, &key, &to].map(|path| path.to_str().unwrap());
     let offline = Shell::new("http://127.0.0.1:1", "");
-    let (code, message) = offline.run(&["backups", "unpack", file, to]).await;
+    let (code, message) = offline.run(&["backups", "unpack", file, to, "--keep-epoch"]).await;
     assert!(code == 2 && message.contains("--key-file"), "{message}");
     let report =
         succeed(&offline, &["backups", "unpack", file, to, "--keep-epoch", "--logs", logs, "--until", time, "--key-file", key]).await;
