@@ -105,11 +105,7 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
     let time = summary.at.map(|at| format!(" of {}", at.rfc3339())).unwrap_or_default();
     let mut lines =
         vec![format!("{} has {} znodes of {}, up to zxid {}{time}", target.display(), summary.znodes, backup.ensemble, summary.zxid)];
-    match summary.matches_digest {
-        Some(true) => lines.push("The tree has the digest that ZooKeeper logged".into()),
-        Some(false) => {}
-        None => lines.push("The files have no digest to compare the tree with".into()),
-    }
+    lines.extend(losses::describe_digest(summary.matches_digest));
     lines.extend(warnings);
     lines.extend(summary.contents.has_ttl.then(|| "The server needs extendedTypesEnabled=true, or it deletes the TTL znodes".into()));
     lines.push(match args.epoch {
@@ -123,7 +119,7 @@ fn unpack(args: &UnpackArgs) -> Result<String, Failure> {
 fn list_losses(point: &Point<'_>, summary: &Summary, shipped_at: Timestamp, gap: Option<Zxid>) -> Vec<String> {
     let mut losses = Vec::new();
     if summary.matches_digest == Some(false) {
-        losses.push("the tree differs from the digest that ZooKeeper logged".into());
+        losses.push(losses::DIGEST_DIFFERS.into());
     }
     if matches!(point.until, Until::Time(until) if until > shipped_at) {
         losses.push(format!("the newest file is of {}, so later writes may be missing", shipped_at.rfc3339()));

@@ -59,11 +59,7 @@ fn load(from: &Path) -> Result<Option<Loaded>, LoadError> {
 fn describe(loaded: &Loaded) -> Vec<String> {
     let time = loaded.time_ms.map(|ms| format!(" of {}", Timestamp::from_ms(ms).rfc3339())).unwrap_or_default();
     let mut lines = vec![format!("Read {} and the logs up to zxid {}{time}", loaded.snapshot.display(), loaded.zxid)];
-    match loaded.matches_digest {
-        Some(true) => lines.push("The tree has the digest that ZooKeeper logged".into()),
-        Some(false) => {}
-        None => lines.push("The logs have no digest to compare the tree with".into()),
-    }
+    lines.extend(losses::describe_digest(loaded.matches_digest));
     let skipped = loaded.warnings.iter().filter(|warning| matches!(warning, Warning::SnapshotSkipped(_)));
     lines.extend(skipped.map(|warning| format!("warning: {warning}")));
     lines
@@ -74,7 +70,7 @@ fn losses_in_logs(loaded: &Loaded) -> Vec<String> {
     let unfinished = loaded.warnings.iter().filter(|warning| matches!(warning, Warning::LogUnfinished { .. }));
     let mut losses: Vec<String> = unfinished.map(Warning::to_string).collect();
     if loaded.matches_digest == Some(false) {
-        losses.push("the tree differs from the digest that ZooKeeper logged. Try the files of another member".into());
+        losses.push(format!("{}. Try the files of another member", losses::DIGEST_DIFFERS));
     }
     losses
 }
