@@ -52,7 +52,7 @@ use tokio::sync::{Mutex, watch};
 
 use super::ensemble::ownership::may_see_deleted;
 
-pub use self::exact::{Upload, read_keys};
+pub use self::exact::{Upload, read_keys, remove_abandoned_uploads};
 
 const HOUR_MS: i64 = 3_600_000;
 

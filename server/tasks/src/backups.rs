@@ -10,7 +10,7 @@ use std::{collections::HashMap, time::Duration};
 use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_core::span;
 use menagerie_model::EnsembleName;
-use menagerie_service::Services;
+use menagerie_service::{Services, backups::remove_abandoned_uploads};
 use tokio::{
     task::JoinSet,
     time::{Instant, MissedTickBehavior, interval, sleep},
@@ -41,13 +41,12 @@ enum Format {
 /// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     if services.backups().is_enabled() {
-        services.backups().remove_abandoned_uploads().await;
         // A task of its own, because planning an operation takes much of a thread's stack.
         let mut rehearsals = JoinSet::new();
         rehearsals.spawn(rehearse(services.clone()));
         let portable = async { tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable)) };
         let exact = async { tokio::join!(run_scheduled(&services, Format::Exact), ship_logs(&services), scan_once(&services)) };
-        stop.run_until_cancelled(async { tokio::join!(refresh(&services), portable, Box::pin(exact)) }).await;
+        stop.run_until_cancelled(async { tokio::join!(remove_abandoned_uploads(), refresh(&services), portable, Box::pin(exact)) }).await;
     }
 }
 

@@ -58,7 +58,7 @@ use super::{BackupService, Download, blocked, file::unreadable};
 use crate::{ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
 
 pub(super) use self::past::in_time;
-pub use self::upload::Upload;
+pub use self::{upload::Upload, upload_folder::remove_abandoned_uploads};
 
 /// Each read of a backup takes a core, and up to 256 MiB.
 const PARALLEL_READS: usize = 2;

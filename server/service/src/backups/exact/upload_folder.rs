@@ -11,8 +11,6 @@ use std::{
 use menagerie_core::error::LogError;
 use tempfile::TempDir;
 
-use crate::backups::BackupService;
-
 const PREFIX: &str = "menagerie-upload-";
 
 /// A folder that is deleted when it is dropped.
@@ -35,12 +33,10 @@ impl UploadFolder {
     }
 }
 
-impl BackupService {
-    /// Deletes the uploads of replicas that have crashed.
-    pub async fn remove_abandoned_uploads(&self) {
-        let removal = async { tokio::task::spawn_blocking(|| remove_abandoned(&env::temp_dir())).await? };
-        removal.await.ok_or_warn("could not look for abandoned uploads");
-    }
+/// Deletes the uploads of replicas that have crashed.
+pub async fn remove_abandoned_uploads() {
+    let removal = async { tokio::task::spawn_blocking(|| remove_abandoned(&env::temp_dir())).await? };
+    removal.await.ok_or_warn("could not look for abandoned uploads");
 }
 
 fn remove_abandoned(parent: &Path) -> io::Result<()> {
