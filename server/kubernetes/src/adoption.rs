@@ -47,6 +47,8 @@ const STATIC_LIST_VAR: &str = "STATIC_SERVER_LIST";
 const CONFIG_VOLUME: &str = "menagerie-config";
 /// The largest size to which an ensemble can be scaled.
 const MAX_MEMBERS: MyId = 9;
+/// A session's ID has one byte for its server, so higher IDs can collide.
+const MAX_SERVER_ID: MyId = 255;
 
 /// The configuration that the running members report.
 #[derive(Clone, Debug, Default)]
@@ -153,7 +155,7 @@ fn convert(live: &LiveSet, maps: &ConfigMaps, running: &Running, image: &str, as
 fn check_server_list(live: &LiveSet, running: &Running, source: &Source) -> Result<MyId, AdoptionFact> {
     let members = usize::from(live.replicas());
     let first_id = running.servers.first().map_or(1, |(myid, _)| *myid);
-    if running.servers.len().max(1) != members || members > MAX_MEMBERS.into() || first_id > MyId::from(u8::MAX) - MAX_MEMBERS {
+    if running.servers.len().max(1) != members || members > MAX_MEMBERS.into() || first_id > MAX_SERVER_ID - MAX_MEMBERS {
         return Err(Refusal::ServerList.of("/zookeeper/config"));
     }
     if members == 1 {

@@ -26,7 +26,10 @@ pub fn is_frozen(entry: &Acl) -> bool {
 }
 
 fn thaw_entry(entry: &Acl) -> Option<Acl> {
-    let digits = entry.id.strip_prefix(FROZEN_PREFIX).filter(|_| entry.scheme == "sasl")?;
+    if entry.scheme != "sasl" {
+        return None;
+    }
+    let digits = entry.id.strip_prefix(FROZEN_PREFIX)?;
     let Ok(Ok(text)) = hex::decode(digits).map(String::from_utf8) else { return None };
     // No stored ACL has `auth`. In one that a tenant has forged, it would become the hashes of the super-user's session.
     let (scheme, id) = text.split_once(':').filter(|(scheme, _)| *scheme != "auth")?;

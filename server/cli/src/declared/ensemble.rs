@@ -173,7 +173,7 @@ async fn check(cx: &Context<'_>, declared: &Ensemble, step: &Step) -> Result<Che
             return Err(conflict(step.field, &request.body));
         }
     }
-    // Whoever filed the request has confirmed its losses.
+    // The requester has confirmed its losses.
     if same_change.is_none() && !plan.losses.is_empty() && !cx.accepts_losses {
         return Err(EntryError::new(step.field, format!("{} To confirm that: --accept-losses", describe_losses(&plan))));
     }

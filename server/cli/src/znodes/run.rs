@@ -231,7 +231,7 @@ async fn post_or_ask<T: Serialize>(
     post_change(client, output, &target.ensemble, &target.submit, action, &body(true)).await
 }
 
-/// Prints a warning, and asks whether to go ahead. Without a terminal nobody can answer, so the failure names `flag`.
+/// Prints a warning, and asks whether to go ahead. Without a terminal it fails, and names `flag`.
 pub(super) fn confirm(warning: &str, flag: &str) -> Result<(), Failure> {
     progress::note(&format!("warning: {warning}"));
     let refusal = Failure::Blocked(format!("nothing was changed. To go ahead anyway, add {flag}"));

@@ -32,7 +32,7 @@ impl TenantService {
     /// Locks the clients out first, so that the backup has their last write. They get back in only if it fails.
     pub(super) async fn freeze_and_save(&self, tree: &SharedTree, tenant: &Tenant) -> Result<()> {
         let saving = async {
-            // Nobody is locked out in vain. `save` checks again, because clients write until the freeze.
+            // Checked first, so that clients are not locked out in vain. `save` checks again, because clients write until the freeze.
             self.ensure_savable(tree, tenant).await?;
             tree.freeze(&tenant.chroot).await?;
             self.save(tree, tenant).await

@@ -158,7 +158,7 @@ impl BackupService {
     async fn start_operation(&self, cx: &RequestContext, target: &EnsembleName, intent: Intent, reason: &str) -> Result<(), Cause> {
         let plan = Box::pin(self.actions().plan(cx, target, &intent)).await.map_err(to_cause)?;
         self.check_start(cx, &plan)?;
-        // A restore or a deletion loses only the temporary copy, and nobody could confirm that.
+        // A restore or a deletion loses only the temporary copy, so the rehearsal confirms it itself.
         let fingerprint = plan.losses().next().map(|_| plan.fingerprint.as_str());
         Box::pin(self.operations().request(cx, target, intent, reason, fingerprint)).await.map(drop).map_err(to_cause)
     }
