@@ -12,7 +12,7 @@ use menagerie_model::{
     tenants::{IsolationFact, Tenant, TenantQuota, allows_changes, is_everyone, is_open_to_writes, tenants_root},
     znodes::{
         Acl, Stat, ZnodePath,
-        change::{QuotaLimit, QuotaLimits, ZnodeMode},
+        change::{QuotaLimit, QuotaLimits},
     },
 };
 use menagerie_zookeeper::{
@@ -158,15 +158,7 @@ impl SharedTree {
         for path in chroot.ancestry() {
             if self.acl(&path).await?.is_none() {
                 let acl = if path == *chroot { vec![tenant.acl_entry()] } else { closed_acl() };
-                writes.push(Write::Create {
-                    path,
-                    data: None,
-                    acl,
-                    mode: ZnodeMode::Persistent,
-                    ttl_s: None,
-                    sequence: None,
-                    final_version: None,
-                });
+                writes.push(Write::create(path, None, acl));
             }
         }
         // The tenant can read its quota, and nobody can change or list any.

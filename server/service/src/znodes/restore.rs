@@ -16,7 +16,7 @@ use menagerie_model::{
     error::AppError,
     znodes::{
         Acl, ZnodePath,
-        change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
+        change::{MAX_COUNTER_STEPS, ZnodeBlocker},
         versions::{expected_version, replicas_beside},
     },
 };
@@ -250,7 +250,7 @@ const fn is_refusal(error: &Error) -> bool {
 }
 
 fn to_create_write(Record { path, data, acl, .. }: Record) -> Write {
-    Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None, final_version: None }
+    Write::create(path, data, acl)
 }
 
 async fn admits_login(session: &Session, path: &ZnodePath) -> Result<bool, ReadError> {

@@ -79,6 +79,11 @@ pub enum Write {
 }
 
 impl Write {
+    /// Creates a persistent znode, without a sequence counter or a version to reach.
+    pub const fn create(path: ZnodePath, data: Option<Vec<u8>>, acl: Vec<Acl>) -> Self {
+        Self::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None, final_version: None }
+    }
+
     pub const fn path(&self) -> &ZnodePath {
         match self {
             Write::Create { path, .. } | Write::Set { path, .. } | Write::Acl { path, .. } | Write::Delete { path, .. } => path,
@@ -197,15 +202,7 @@ impl Session {
             return Ok(true);
         }
         let path = ZnodePath::root().child(&format!("menagerie-{:08x}", rand::random::<u32>()));
-        let create = Write::Create {
-            path: path.clone(),
-            data: None,
-            acl: vec![entry.clone()],
-            mode: ZnodeMode::Persistent,
-            ttl_s: None,
-            sequence: None,
-            final_version: None,
-        };
+        let create = Write::create(path.clone(), None, vec![entry.clone()]);
         let writes = [create, Write::Delete { path, version: 0, czxid: None }];
         let result = timeout(WRITE_TIMEOUT, write_transaction(&self.client, &writes)).await.map_err(|_| ReadError::NoResponse(None))?;
         // Ignore other errors, because the real writes will hit them too.

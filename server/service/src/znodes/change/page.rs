@@ -171,15 +171,7 @@ impl ZnodeService {
 /// Returns writes that have the same undo as those of the change, whatever is typed into its form.
 fn placeholder_writes(action: ZnodeAction, znodes: &[WalkEntry]) -> Vec<Write> {
     let each = |write: fn(ZnodePath) -> Write| znodes.iter().map(|znode| write(znode.path.clone())).collect::<Vec<_>>();
-    let create = |path| Write::Create {
-        path,
-        data: None,
-        acl: Vec::new(),
-        mode: ZnodeMode::Persistent,
-        ttl_s: None,
-        sequence: None,
-        final_version: None,
-    };
+    let create = |path| Write::create(path, None, Vec::new());
     match action {
         ZnodeAction::Create | ZnodeAction::Copy => each(create),
         ZnodeAction::Write => each(|path| Write::Set { path, data: None, version: 0, czxid: None, final_version: None }),

@@ -7,7 +7,7 @@ use std::{mem, ops::Range};
 use menagerie_model::{
     Zxid,
     moves::{ListedPaths, OwnWrites},
-    znodes::{ZnodePath, change::ZnodeMode, versions::MAX_VERSION},
+    znodes::{ZnodePath, versions::MAX_VERSION},
 };
 use menagerie_zookeeper::znodes::{Counter, Write, quota};
 
@@ -129,15 +129,7 @@ impl<'a> Diff<'a> {
         self.keep(&source, 0);
         let version = if source.keeps_version && source.stat.version <= MAX_VERSION { source.stat.version } else { 0 };
         let Znode { path, data, acl, .. } = source;
-        self.push(Write::Create {
-            path: path.clone(),
-            data: data.clone(),
-            acl,
-            mode: ZnodeMode::Persistent,
-            ttl_s: None,
-            sequence: None,
-            final_version: None,
-        });
+        self.push(Write::create(path.clone(), data.clone(), acl));
         if version > 0 {
             self.set(path, data, 0..version, None);
         }

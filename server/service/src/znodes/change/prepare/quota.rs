@@ -2,7 +2,7 @@
 
 use menagerie_model::znodes::{
     Acl, ZnodePath,
-    change::{QuotaLimits, ZnodeBlocker, ZnodeMode},
+    change::{QuotaLimits, ZnodeBlocker},
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -67,13 +67,5 @@ async fn find_overlapping_quota(session: &Session, path: &ZnodePath) -> Result<O
 
 fn create(path: ZnodePath, data: Vec<u8>) -> Write {
     let anyone = Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true };
-    Write::Create {
-        path,
-        data: Some(data),
-        acl: vec![anyone],
-        mode: ZnodeMode::Persistent,
-        ttl_s: None,
-        sequence: None,
-        final_version: None,
-    }
+    Write::create(path, Some(data), vec![anyone])
 }
