@@ -153,6 +153,17 @@ mod tests {
     }
 
     #[test]
+    fn quota_and_acl_of_the_root_are_losses() {
+        let mut znodes = load(&recording("version-2")).unwrap().unwrap().tree.into_znodes();
+        znodes.retain(|path, _| path == "/");
+        assert_eq!(losses_in_tree(&znodes), [""; 0]);
+        let root = Znode { acl: Some(StoredAcl::closed()), ..znodes["/"].clone() };
+        znodes.extend(["/", "/zookeeper/quota/app/zookeeper_limits"].map(|path| (path.to_owned(), root.clone())));
+        let losses = losses_in_tree(&znodes).join("\n");
+        assert!(losses.contains("quotas that are skipped: 1") && losses.contains("/ has an ACL of its own"), "{losses}");
+    }
+
+    #[test]
     fn snapshot_is_recognized_under_any_name_and_needs_a_confirmation() {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::copy(recording("version-2/snapshot.0"), &file).unwrap();
