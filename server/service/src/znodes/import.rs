@@ -135,6 +135,7 @@ impl ZnodeService {
         let reason = if dry_run { "" } else { self.validate_znode_reason(name, reason).await? };
         let session = self.require_session(cx, name, &first).await?;
         let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
+        session.sync().await.map_err(|error| map_error(error.into()))?;
         let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
         let tables = find_unwritten_tables(&records, &existing, replace);
         let mut summary = ImportSummary::default();
