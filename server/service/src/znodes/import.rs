@@ -138,6 +138,8 @@ impl ZnodeService {
         session.sync().await.map_err(|error| map_error(error.into()))?;
         let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
         let tables = find_unwritten_tables(&records, &existing, replace);
+        // A replica that is unchanged isn't among the writes, but still depends on its table's version.
+        let expected = versions::find_expected(records.iter().map(|record| (&record.path, record.data.as_deref())));
         let mut summary = ImportSummary::default();
         let mut writes = Vec::new();
         let mut counters = Vec::new();
@@ -159,13 +161,8 @@ impl ZnodeService {
                 }
                 TargetState::Different { version, czxid } if replace => {
                     summary.replaced += 1;
-                    writes.push(Write::Set {
-                        path: record.path,
-                        data: record.data,
-                        version,
-                        czxid: Some(czxid),
-                        final_version: record.version,
-                    });
+                    let final_version = record.version.max(expected.get(&record.path).copied());
+                    writes.push(Write::Set { path: record.path, data: record.data, version, czxid: Some(czxid), final_version });
                 }
                 TargetState::Different { .. } | TargetState::Protected => summary.add_conflict(record.path),
             }
@@ -179,9 +176,9 @@ impl ZnodeService {
                 continue;
             }
             // An import leaves version 0. A table with another one may be in use, as may one whose replicas agree with it.
-            let expected = versions::read_expected(&session, &path).await;
-            let expected = expected.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
-            if (stat.version > 0 || expected == Some(0)) && !replace {
+            let in_use = versions::read_expected(&session, &path).await;
+            let in_use = in_use.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
+            if (stat.version > 0 || in_use == Some(0)) && !replace {
                 summary.add_conflict(path);
                 continue;
             }

@@ -94,6 +94,17 @@ async fn imported_replica_does_not_raise_the_version_of_a_table_in_use() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn import_refuses_metadata_that_would_pass_the_version_of_an_unchanged_replica() {
+    let fixture = Fixture::new("unchanged-replica").await;
+    let table = "zk.create(root + '/table/replicas/r1/metadata_version', b'0', makepath=True); zk.create(root + '/table/metadata')";
+    fixture.kazoo(&[table]).await;
+    let znodes = [("metadata", "earlier"), ("replicas/r1/metadata_version", "0")]
+        .map(|(path, text)| json!({ "path": fixture.path(&format!("/table/{path}")), "text": text }));
+    let refusal = fixture.expect_refusal("import", json!({ "znodes": znodes, "replace": true })).await;
+    assert!(refusal.contains("metadata can't get the version 0"), "{refusal}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn import_raises_an_existing_version_and_refuses_one_out_of_reach() {
     let fixture = Fixture::with_versions("replaced-versions").await;
     let earlier = fixture.records("/copy").await;
