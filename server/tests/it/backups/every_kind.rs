@@ -50,6 +50,9 @@ impl EveryKind {
         let options = EnsembleOptions { zoo_cfg: SASL, jaas: JAAS, ..EnsembleOptions::default() };
         let host = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
         let create_order = ["zk.create('/order', b'paid')"];
+        // Before the server starts, or its only backup of the period could come first.
+        wait_until("the host has an address", 60, async || !host.client_address().await.is_empty()).await;
+        kazoo(&host.client_address().await, "/", &create_order).await;
         let fixture = Fixture::start(|config| {
             config.clusters = vec![host.cluster()];
             config.alerts.enabled = true;
@@ -60,7 +63,6 @@ impl EveryKind {
         .await;
         kazoo(&fixture.machine.connect_string(), "/", &create_order).await;
         wait_until_healthy(&fixture.server.app.services, &host.name()).await;
-        kazoo(&host.client_address().await, "/", &create_order).await;
         let tenant = add_tenant(&fixture, &host).await;
         let (address, proxy) = drop_commands(fixture.machine.address(0)).await;
         assert_eq!(save_address(&fixture.admin, "silent", &json!({"connectString": address.to_string()})).await.0, 200);

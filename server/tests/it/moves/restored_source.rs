@@ -23,6 +23,6 @@ async fn copy_has_the_acls_of_a_source_that_was_restored_after_the_rehearsal() {
     let read = ["result = [zk.get_acls(path)[0][0].perms for path in ['/set', '/recreated']]"];
     assert_eq!(fixture.on_source(&read).await, json!([17, 17]));
     // Menagerie's session has to end first.
-    wait_until("the copy succeeds", 1, async || fixture.run("copy").await.0 == 0).await;
+    wait_until("the copy succeeds", 10, async || fixture.run("copy").await.0 == 0).await;
     assert_eq!(fixture.on_target(&read).await, json!([17, 17]));
 }
