@@ -124,7 +124,8 @@ fn is_match(row: &RuleRow, list: &ListQuery) -> bool {
 fn rule_table(page: &RulesPage, form: &ThresholdForm, list: &ListQuery) -> AnyView {
     let text = &messages().alerts;
     let [rule, severity, fires, now] = text.columns;
-    let matching: Vec<_> = page.rules.iter().filter(|row| is_match(row, list)).collect();
+    let mut matching: Vec<_> = page.rules.iter().filter(|row| is_match(row, list)).collect();
+    matching.sort_by_key(|row| page.rules.iter().position(|first| group_title(first.rule) == group_title(row.rule)));
     let (shown, pager) = paginate(&matching, &rules_url(&form.scope), list);
     let edited = if page.frame.scopes.is_empty() { None } else { Rule::from_key(&form.rule) };
     let editor = || threshold_form(page.frame.scopes.clone(), form.clone(), list.append_to(&rules_url(&form.scope)));
