@@ -11,7 +11,7 @@ use super::{Fixture, assert_has_writes, put, read, write_until_refused};
 use crate::support::{
     operations::{admin, wait_until},
     shell::Shell,
-    users::api_client,
+    users::{api_client, signed_in_user},
 };
 
 #[tokio::test(flavor = "multi_thread")]
@@ -118,6 +118,34 @@ async fn emergency_against_tenants_needs_an_administrator_of_the_cluster_and_is_
         let is_theirs = |row: &&serde_json::Value| row["reason"] == "INC-2" && row.to_string().contains(&tenant.name);
         assert_eq!(audit["items"].as_array().unwrap().iter().filter(is_theirs).count(), 1, "{tenant}: {audit}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn approval_needs_an_administrator_of_the_cluster_once_a_tenant_cannot_be_saved() {
+    let fixture = Fixture::new(1).await;
+    let (server, host, cart) = (&fixture.server, fixture.host(), fixture.cart());
+    fixture.create(&cart, &[]).await;
+    let scope = Scope::Namespace("test".into(), fixture.host.namespace.clone());
+    let policy = Policy { rules: [(PolicyAction::Delete, Rule::NeedsApproval)].into(), ..Policy::new(scope) };
+    server.app.services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
+    let deletion = json!({"volumes": true, "reason": "a test"});
+    let (status, request) = fixture.admin.post(&format!("/ensembles/{host}/delete?request=true"), &deletion).await;
+    assert_eq!(status, 202, "{request}");
+    let url = format!("/requests/{}", request["id"].as_str().unwrap());
+
+    // No backup holds this znode.
+    put(&fixture.connect(&cart).await, "/zookeeper", "").await;
+    let preview = fixture.admin.get(&format!("{url}/preview")).await.1;
+    assert!(preview["newWarnings"].to_string().contains(&cart.name), "{preview}");
+    let approver = signed_in_user(server, "lin", "approver", "*").await;
+    let approve = async || {
+        approver.post(&format!("{url}/approve"), &[("fingerprint", preview["fingerprint"].as_str().unwrap())]).await;
+        fixture.admin.get(&url).await.1["state"].take()
+    };
+    assert_eq!(approve().await, request["state"]);
+    server.app.services.access().bind_role(&admin(), &approver.id, "admin", "test").await.unwrap();
+    assert_ne!(approve().await, request["state"]);
+    wait_until("the ensemble is gone", 120, async || fixture.admin.get(&format!("/ensembles/{host}")).await.0 == 404).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
