@@ -8,6 +8,7 @@ use menagerie_view::actions::create::CreateForm;
 use crate::support::{
     creation::{create, create_from_form, form},
     ensemble::TestEnsemble,
+    form::PageForm,
     installed::kubectl,
     interruptions::finish_with_killed_replicas,
     kazoo::{SessionHolder, kazoo},
@@ -54,9 +55,13 @@ async fn created_observers_restart_stop_and_move_with_the_voters() {
     run(services, &name, Intent::Start).await;
     assert_roles(&ensemble, "voo").await;
 
+    server.sign_in().await;
+    let earlier_form = PageForm::open(&server, &format!("/ensembles/{name}/scale"), "observers").await;
     let holder = SessionHolder::start(&ensemble.client_address().await).await;
     run(services, &name, Intent::Scale { to: 3 }).await;
     assert_roles(&ensemble, "vvvoo").await;
+    let review = PageForm::read(&earlier_form.submit(&server, &[("observers", "1")]).await.text().await.unwrap(), "reason");
+    assert_eq!([review.value("to"), review.value("observers")], ["3", "1"], "the observers' form leaves the voters alone");
     run(services, &name, Intent::RESTART).await;
     run(services, &name, Intent::scale(1, Some(1))).await;
     assert_roles(&ensemble, "vo").await;
