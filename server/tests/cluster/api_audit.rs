@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use menagerie_model::Permission;
 
-use crate::support::{kube_audit::AuditedRequest, roles::granted_permissions};
-
-/// Menagerie's identity in all tests, from `service-account.yaml`.
-const SERVICE_ACCOUNT: &str = "system:serviceaccount:menagerie:menagerie";
+use crate::support::{
+    kube_audit::{AuditedRequest, SERVICE_ACCOUNT},
+    roles::granted_permissions,
+};
 
 /// Granted because Kubernetes 1.35 and newer require it. The local node is older and doesn't.
 const UNUSED_LOCALLY: [Permission; 2] = [Permission::new("create", "", "pods/portforward"), Permission::new("create", "", "pods/exec")];

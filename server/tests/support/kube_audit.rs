@@ -7,6 +7,9 @@ use serde::Deserialize;
 
 use super::environment::kubeconfig;
 
+/// Menagerie's identity in all tests, from `service-account.yaml`.
+pub const SERVICE_ACCOUNT: &str = "system:serviceaccount:menagerie:menagerie";
+
 /// A request as the API server logged it.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]

@@ -13,7 +13,13 @@ use menagerie_model::{
 };
 
 use super::*;
-use crate::support::{authority::Authority, environment::program, installed::install_kind, operations::wait_for_state};
+use crate::support::{
+    authority::Authority,
+    environment::program,
+    installed::install_kind,
+    kube_audit::{AuditedRequest, SERVICE_ACCOUNT},
+    operations::wait_for_state,
+};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1000;
 
@@ -113,6 +119,27 @@ async fn menagerie_stays_on_tls_when_the_certificate_has_expired_or_is_gone() {
 
     fixture.kubectl(&["delete", "secret/company"]);
     assert!(read().await.is_err());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn password_for_a_snapshot_goes_through_a_port_forward() {
+    let fixture = Fixture::new(1, json!({"tls": "menagerie"})).await;
+    let protect = ["zk.set_acls('/', [make_digest_acl('app', 'secret', all=True)])"];
+    kazoo(&fixture.ensemble.client_address().await, "/", &protect).await;
+    fixture.server.sign_in().await;
+    let api = api_client(&fixture.server, "admin", "*").await;
+    let credential = json!({"scope": fixture.name.to_string(), "kind": "digest", "name": "app", "password": "secret", "usedFor": "admin"});
+    crate::support::credentials::add(&api, credential).await;
+    let forward = format!("/namespaces/{}/pods/zk-0/portforward", fixture.name.namespace);
+    let count_forwards = || {
+        let requests = AuditedRequest::by_user(SERVICE_ACCOUNT);
+        requests.iter().filter(|request| request.uri.contains(&forward) && request.uri.contains("8080")).count()
+    };
+
+    let before = count_forwards();
+    let url = format!("/ensembles/{}/snapshot", fixture.name);
+    wait_until("the snapshot is sent", 30, async || api.request("GET", &url).send().await.unwrap().status() == 200).await;
+    wait_until("the API server has logged a port-forward", 5, async || count_forwards() > before).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
