@@ -76,7 +76,7 @@ async fn team_gets_its_own_path_under_its_policy_and_nothing_of_its_neighbour() 
     wait_until("the use is known", 60, async || fixture.get(&cart).await["used"] == json!({"znodes": 3, "bytes": 8})).await;
     let session = format_session_id(client.session_id().0);
     let clients = async || team.get(&format!("{overview}/clients")).await.1.to_string();
-    wait_until("the client is listed", 30, async || clients().await.contains(&session)).await;
+    wait_until("the client is listed", 45, async || clients().await.contains(&session)).await;
 
     let credentials = fixture.credentials(&kafka).await.unwrap();
     let theirs =

@@ -23,7 +23,7 @@ const POD_WAIT_MS: i64 = 90_000;
 /// How often the sessions that are still connected are marked as seen, at the latest after this many new ones.
 const REFRESH_INTERVAL_MS: i64 = 12 * HOUR;
 const REFRESH_AFTER_SESSIONS: usize = 1_000;
-/// The time between two reads of the logs. It doubles while they name no session.
+/// The time between two reads of the logs. It doubles while they name no session, until a client connects whose user they may name.
 const LOG_INTERVAL_MS: i64 = 30_000;
 const MAX_DOUBLINGS: u8 = 3;
 const MAX_LOG_AGE_MS: i64 = 10 * MINUTE;
@@ -44,6 +44,8 @@ pub struct SessionCheck {
     is_log_wanted: bool,
     log_read_at: Option<Timestamp>,
     empty_log_reads: u8,
+    /// Whether the logs have named any user, even Menagerie's own.
+    has_logged_users: bool,
 }
 
 impl SessionCheck {
@@ -106,6 +108,9 @@ impl SessionCheck {
             if let Some(pod) = pods.get(host(id)) {
                 new.insert(*id, KnownClient { address: Some(host(id).to_owned()), pod: pod.clone(), ..KnownClient::default() });
                 self.is_log_wanted = true;
+                if self.has_logged_users {
+                    self.empty_log_reads = 0;
+                }
             }
         }
         self.save(scene, &new).await?;
@@ -132,6 +137,7 @@ impl SessionCheck {
             client.user = session.user.or(client.user.take());
         });
         read.await;
+        self.has_logged_users |= logged.values().any(|(_, client)| client.user.is_some());
         logged.retain(|id, _| !scene.services.znodes().is_own_session(scene.name(), *id));
         self.empty_log_reads = if logged.is_empty() { MAX_DOUBLINGS.min(self.empty_log_reads + 1) } else { 0 };
 
