@@ -125,11 +125,13 @@ async fn start_checks_data_loss_despite_failed_stop_lookup() {
     let at_stop = stop.steps.iter().find_map(|record| record.watermark).expect("the stop records the data");
     sqlx::raw_sql(FAIL_STOP_LOOKUP_SQL).execute(&database.pool).await.unwrap();
 
-    let start = wait_for_end(services, &start_operation(services, &name, Intent::Start).await.unwrap(), 120).await;
+    let id = start_operation(services, &name, Intent::Start).await.unwrap();
+    // The lock ends with its connection, which the server's pool may close at any time.
+    let has_failed = async || sqlx::query_scalar("select has_failed()").fetch_one(&database.pool).await.unwrap();
+    wait_until("the failure is injected", 60, has_failed).await;
+    let start = wait_for_end(services, &id, 120).await;
     assert_succeeded(&start);
     assert_eq!(start.steps.iter().find_map(|record| record.watermark), Some(at_stop));
-    let has_failed: bool = sqlx::query_scalar("select has_failed()").fetch_one(&database.pool).await.unwrap();
-    assert!(has_failed, "no failure was injected");
 }
 
 #[tokio::test(flavor = "multi_thread")]
