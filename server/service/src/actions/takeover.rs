@@ -24,7 +24,9 @@ use menagerie_planner::upgrade::current_version;
 use super::ActionService;
 
 impl ActionService {
-    /// Adds to a deletion that keeps the volumes how the ensemble runs. Fails if the API server doesn't answer, because the values go with the ensemble.
+    /// Adds to a deletion that keeps the volumes how the ensemble runs.
+    ///
+    /// Fails if the API server doesn't answer, because the values go with the ensemble.
     pub(super) async fn add_last_run(&self, cx: &RequestContext, plan: &mut Plan) -> Result<()> {
         let name = &plan.ensemble;
         let (Intent::Delete { volumes: false }, Ok((status, observed))) = (&plan.intent, self.ensemble_state(name)) else { return Ok(()) };
