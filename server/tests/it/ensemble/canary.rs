@@ -59,19 +59,13 @@ async fn every_member_gets_a_session_that_writes_nothing_and_counts_as_no_load()
         let members = fixture.status().members;
         members.iter().map(|member| member.mntr.as_ref().unwrap().value.load.activity.unwrap().connects).sum::<u64>()
     };
-    // The servers of other tests also connect now and then.
-    let mut before = connects();
-    for round in 1.. {
-        fixture.await_sessions(6).await;
-        if std::mem::replace(&mut before, connects()) == before {
-            break;
-        }
-        assert!(round < 5, "the canary's sessions count as those of clients");
-    }
-    assert_eq!(fixture.status().health, Health::Healthy);
+    fixture.await_sessions(3).await;
+    let before = connects();
+    fixture.await_sessions(6).await;
+    assert_eq!((connects(), fixture.status().health), (before, Health::Healthy));
 
     let client = connector().connect(&fixture.ensemble.client_address().await).await.unwrap();
-    wait_until("a client's session counts", 60, async || connects() > before).await;
+    wait_until("a client's session counts", 60, async || connects() == before + 1).await;
     let (children, root) = client.get_children("/").await.unwrap();
     assert_eq!((children, root.mzxid), (vec!["zookeeper".to_owned()], 0));
 }
