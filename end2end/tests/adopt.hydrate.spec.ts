@@ -21,7 +21,7 @@ test('adopting a StatefulSet unlocks scaling', async ({ page }, info) => {
   const scale = page.getByRole('link', { name: 'Scale', exact: true }).first();
   await expect(scale).toHaveClass(/blocked/);
   await more(page);
-  await page.getByRole('link', { name: 'Adopt', exact: true }).click();
+  await page.locator('.ehead').getByRole('link', { name: 'Adopt', exact: true }).click();
   await expect(main).toContainText('snapshots in /data, logs in /datalog');
   await page.locator('[name=typed]').fill('zk-single');
   await page.locator('[name=reason]').fill('it needs three members');
