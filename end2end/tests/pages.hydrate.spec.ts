@@ -62,7 +62,7 @@ const pages = {
   'security reviewed': '/ensembles/alpha/events/zk-events/security?tls=menagerie&memberSasl=yes&addUsers=solr&review=yes',
   create: '/create',
   'create tenant': '/create/tenant',
-  sharing: '/ensembles/alpha/events/zk-events/sharing',
+  sharing: '/ensembles/beta/shop/zk-shop/sharing',
   move: '/ensembles/alpha/orders/zk-orders/move',
   addresses: '/addresses',
   operations: '/operations',
