@@ -33,7 +33,7 @@ use self::{
 use crate::{
     adaptations::reactive,
     components::{PageTitle, provide_submit_input},
-    i18n::messages,
+    i18n::{messages, punctuation},
     server_fns,
     state::{focus_page, subscribe_layout, use_ensemble_name, use_form_error, use_polling, use_query},
     ui::{FormErrorNote, Loaded, Note, Shape},
@@ -134,7 +134,7 @@ fn Body(
     let mode = mode.map(|coverage| render_mode_form(&page.ensemble, coverage));
     let locked = (!page.can_restore).then(|| {
         let href = routes::explain_access(Verb::Admin, &page.ensemble.to_string()).to_string();
-        view! { <span class="soft">{messages().protection.needs_admin}" "<a href=href>{messages().roles.request}</a></span> }
+        view! { <span class="soft">{messages().protection.needs_admin}{punctuation().space}<a href=href>{messages().roles.request}</a></span> }
     });
     let rehearsals = page.exact.is_on.then(|| rehearsal_panel(&page));
     let rehearsal_form = (page.can_manage && page.exact.is_on)

@@ -16,7 +16,7 @@ use menagerie_view::{
 use super::lists::state_badge;
 use crate::{
     adaptations::erased,
-    i18n::messages,
+    i18n::{messages, punctuation},
     state::{use_form_error, use_query},
     ui::{Ago, Badge, Field, Panel, Shape, kept_original_field},
 };
@@ -32,7 +32,7 @@ pub fn rehearsal_panel(page: &BackupsPage) -> AnyView {
     erased(view! {
         <Panel id="rehearsals" title=text.title note=text.hint>
             <ul>{rows}</ul>
-            <p class="body soft">{none}" "{schedule}</p>
+            <p class="body soft">{none}{punctuation().space}{schedule}</p>
         </Panel>
     })
 }

@@ -101,7 +101,7 @@ fn render_result(copy: TimedCopy, describe: fn(u64, &str) -> String) -> AnyView 
 fn render_progress(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
     let restore = status.state.operation.as_ref().map(|id| view! { <a href=routes::operation(id).to_string()>{text.restore}</a> });
-    erased(view! { <p>{(text.progress)(status.progress)}" "{restore}</p> })
+    erased(view! { <p>{(text.progress)(status.progress)}{punctuation().space}{restore}</p> })
 }
 
 /// Renders a button, if the control is possible now.

@@ -13,7 +13,7 @@ use menagerie_routes as routes;
 use menagerie_view::alerts::{page::ReceiversPage, receiver::ReceiverForm};
 
 use crate::{
-    i18n::{language, messages},
+    i18n::{language, messages, punctuation},
     state::use_original,
     ui::{Choice, Field, Panel, original_field},
 };
@@ -24,7 +24,7 @@ pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
     let obstacle = if page.can_store_secrets { page.hosts.is_empty().then_some(text.no_hosts) } else { Some(text.no_key) };
     if let Some(note) = obstacle.filter(|_| page.mail_domains.is_empty()) {
         let help = routes::help_page("monitoring/receivers.md").to_string();
-        return view! { <p class="more"><span>{note}" "<a href=help>{messages().shell.help}</a></span></p> }.into_any();
+        return view! { <p class="more"><span>{note}{punctuation().space}<a href=help>{messages().shell.help}</a></span></p> }.into_any();
     }
     let is_prefilled = !form.kind.is_empty();
     if !is_prefilled {
