@@ -42,8 +42,6 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
     init_logging(&config.log);
     raise_file_limit();
     menagerie_routes::set_base(&config.base_path());
-    // Choose the rustls provider explicitly, in case a dependency enables a second one.
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let Some((listener, metrics)) = bind_listeners(&config).await else { return ExitCode::FAILURE };
     let stop = CancellationToken::new();
     let tasks = TaskTracker::new();

@@ -53,8 +53,6 @@ enum Command {
 
 #[tokio::main]
 async fn main() -> BenchResult {
-    // Fails only if a provider is already installed.
-    drop(rustls::crypto::ring::default_provider().install_default());
     let cli = Cli::parse();
     if cli.smoke {
         size::enable_smoke();

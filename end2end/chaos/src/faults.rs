@@ -18,7 +18,7 @@ pub async fn run(harness: Arc<Harness>) {
 }
 
 async fn inject_loop(harness: &Arc<Harness>, target: &str) {
-    for n in 0.. {
+    for n in 0..u32::MAX {
         let mut rng = Rng::new(harness.args.seed, target, n);
         sleep(if target == "panel" { rng.seconds(1.0, 6.0) } else { rng.seconds(3.0, 15.0) }).await;
         let guard = harness.fault_gate.begin_fault().await;

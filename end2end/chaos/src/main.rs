@@ -37,8 +37,6 @@ type ChaosResult<T = ()> = Result<T, BoxError>;
 
 #[tokio::main]
 async fn main() -> ChaosResult<ExitCode> {
-    // Fails only if a provider is already installed.
-    drop(rustls::crypto::ring::default_provider().install_default());
     let args = Arguments::parse();
     println!("seed {}; the full log is written to {}", args.seed, args.log.display());
     let harness = Harness::start(args).await?;

@@ -8,6 +8,7 @@ use std::{
 };
 
 use reqwest::{Client, RequestBuilder, Response, header, redirect::Policy};
+use rustls::{ClientConfig, RootCertStore};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
@@ -38,7 +39,7 @@ pub struct ApiError {
 
 impl RestClient {
     pub fn new(urls: Vec<String>, token: String) -> ChaosResult<Self> {
-        let client = Client::builder().timeout(REQUEST_TIMEOUT).build()?;
+        let client = http_client().timeout(REQUEST_TIMEOUT).build()?;
         Ok(Self { client, urls, token, next_replica: AtomicUsize::new(0) })
     }
 
@@ -92,7 +93,7 @@ async fn send_once(request: RequestBuilder) -> Result<Value, ApiError> {
 
 /// Creates a token with full permissions as a user would: signs in through the form, then requests it through REST.
 pub async fn create_token(url: &str, password: &Path) -> ChaosResult<String> {
-    let client = Client::builder().redirect(Policy::none()).timeout(Duration::from_secs(20)).build()?;
+    let client = http_client().redirect(Policy::none()).timeout(Duration::from_secs(20)).build()?;
     let password = fs::read_to_string(password)?;
     let form = [("name", "admin"), ("password", password.trim()), ("next", "/")];
     let deadline = Instant::now() + SIGN_IN_TIMEOUT;
@@ -117,4 +118,11 @@ fn session_cookie(response: &Response) -> Option<String> {
     let redirects_home = response.headers().get(header::LOCATION).is_some_and(|to| to == "/");
     let cookie = response.headers().get(header::SET_COOKIE)?.to_str().ok()?.split(';').next()?.to_owned();
     redirects_home.then_some(cookie)
+}
+
+/// Returns a builder that trusts no certificate, because the replicas serve plain HTTP.
+#[expect(clippy::disallowed_methods, deprecated, reason = "the checker shares no code with the server")]
+fn http_client() -> reqwest::ClientBuilder {
+    let tls = ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
+    Client::builder().tls_backend_preconfigured(tls)
 }

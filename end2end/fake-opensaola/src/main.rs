@@ -85,8 +85,6 @@ fn pack(folder: &Path, version: Option<String>, crd: Option<PathBuf>, namespace:
 }
 
 async fn client(kubeconfig: &Path) -> Result<Client, OperatorError> {
-    // Without a provider chosen here, the first connection would panic.
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let to_error = |error: &dyn std::fmt::Display| OperatorError::Message(format!("could not read the kubeconfig: {error}"));
     let file = Kubeconfig::read_from(kubeconfig).map_err(|error| to_error(&error))?;
     let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.map_err(|error| to_error(&error))?;

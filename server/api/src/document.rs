@@ -69,19 +69,20 @@ pub(super) fn finish(mut document: OpenApi) -> OpenApi {
 fn complete_operation(errors: &[ErrorResponse], method: &HttpMethod, path: &str, operation: &mut Operation) {
     for response in operation.responses.responses.values_mut() {
         if let RefOr::T(response) = response {
-            response.headers.insert("RateLimit-Limit".into(), header(Type::Integer, "The maximum burst of requests."));
-            response.headers.insert("RateLimit-Remaining".into(), header(Type::Integer, "The number of requests remaining."));
+            response.headers.insert("RateLimit-Limit".into(), RefOr::T(header(Type::Integer, "The maximum burst of requests.")));
+            response.headers.insert("RateLimit-Remaining".into(), RefOr::T(header(Type::Integer, "The number of requests remaining.")));
         }
     }
     let parameters = operation.parameters.get_or_insert_default();
-    let has_if_match = parameters.iter().any(|parameter| parameter.name == "If-Match");
-    if parameters.iter().any(|parameter| parameter.name == "startAt")
+    let has_parameter = |name: &str| parameters.iter().filter_map(inlined).any(|parameter| parameter.name == name);
+    let has_if_match = has_parameter("If-Match");
+    if has_parameter("startAt")
         && let Some(RefOr::T(accepted)) = operation.responses.responses.get_mut("202")
     {
         describe_change_request(accepted);
     }
     if *method == HttpMethod::Post {
-        parameters.push(idempotency_key());
+        parameters.push(RefOr::T(idempotency_key()));
     }
     for error in errors.iter().filter(|error| applies_to(error.name, method, path, has_if_match)) {
         let response = RefOr::Ref(Ref::from_response_name(error.name));
@@ -94,9 +95,12 @@ fn complete_operation(errors: &[ErrorResponse], method: &HttpMethod, path: &str,
 /// A status and media type have one schema. A `oneOf` would change the return type in every generated client, also for the callers that
 /// never ask for a request, so a released schema stays and the description names the other.
 fn describe_change_request(accepted: &mut openapi::Response) {
-    accepted.headers.insert("Location".into(), header(Type::String, "The URL of the operation or change request, if there is one."));
+    accepted
+        .headers
+        .insert("Location".into(), RefOr::T(header(Type::String, "The URL of the operation or change request, if there is one.")));
     let request = Ref::from_schema_name(ChangeRequest::name()).ref_location;
-    if accepted.content.values().any(|content| matches!(&content.schema, Some(RefOr::Ref(schema)) if schema.ref_location == request)) {
+    let mut schemas = accepted.content.values().filter_map(|content| inlined(content)?.schema.as_ref());
+    if schemas.any(|schema| matches!(schema, RefOr::Ref(schema) if schema.ref_location == request)) {
         return;
     }
     let usual = if accepted.description.is_empty() { "The operation that was started." } else { accepted.description.as_str() };
@@ -104,6 +108,14 @@ fn describe_change_request(accepted: &mut openapi::Response) {
         "{usual}\n\nOnly with `request=true` or `startAt`, the body can instead be a `ChangeRequest`, whose `kind` is `request`. \
          A generated client that sends either must read this response raw, and can pass the request's `id` to `getRequest`."
     );
+}
+
+/// Returns a part of the document, unless it is a reference.
+fn inlined<T>(part: &RefOr<T>) -> Option<&T> {
+    match part {
+        RefOr::T(part) => Some(part),
+        RefOr::Ref(_) => None,
+    }
 }
 
 fn idempotency_key() -> Parameter {

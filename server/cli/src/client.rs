@@ -6,6 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use menagerie_core::tls::http_client;
 use menagerie_wire::{Problem, language};
 use reqwest::{Body, Client, Method, RequestBuilder, Response, StatusCode, Url};
 use serde::{
@@ -39,7 +40,7 @@ impl ApiClient {
         let server =
             Url::parse(&args.server).map_err(|error| Failure::Usage(format!("could not read --server `{}`: {error}", args.server)))?;
         let token = load_token(args)?;
-        let client = Client::builder()
+        let client = http_client()
             .connect_timeout(CONNECT_TIMEOUT)
             .read_timeout(READ_TIMEOUT)
             .build()
@@ -102,7 +103,7 @@ impl ApiClient {
     pub async fn upload<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: Body) -> Result<T, Failure> {
         let failed = |error| Failure::Failed(format!("could not prepare the upload: {error}"));
         let request = self.request(Method::POST, path)?.query(query).header("content-type", "application/octet-stream").body(body);
-        let client = Client::builder().connect_timeout(CONNECT_TIMEOUT).build().map_err(failed)?;
+        let client = http_client().connect_timeout(CONNECT_TIMEOUT).build().map_err(failed)?;
         fetch_json(RequestBuilder::from_parts(client, request.build().map_err(failed)?)).await
     }
 

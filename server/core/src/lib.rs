@@ -15,4 +15,5 @@ pub mod observed;
 pub mod recreation;
 pub mod span;
 pub mod time_zone;
+pub mod tls;
 pub mod typed_time;

@@ -18,6 +18,7 @@ use menagerie_core::{
     clock::Clock,
     config::{Config, ConfigError, OidcConfig},
     error::LogError,
+    tls::http_client,
 };
 use openidconnect::{
     AsyncHttpClient, AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, HttpRequest,
@@ -272,7 +273,7 @@ impl Transport {
 impl Default for Transport {
     /// Uses the environment's proxies and certificates.
     fn default() -> Self {
-        let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build();
+        let client = http_client().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build();
         Self { client: client.unwrap_or_default(), last_status: Arc::default() }
     }
 }

@@ -5,7 +5,10 @@ mod usage;
 
 use std::{collections::HashMap, sync::LazyLock, time::Duration};
 
-use menagerie_core::config::{ConfigError, PrometheusConfig};
+use menagerie_core::{
+    config::{ConfigError, PrometheusConfig},
+    tls::http_client,
+};
 use reqwest::{Client, redirect::Policy};
 use secrecy::ExposeSecret;
 use serde::Deserialize;
@@ -15,7 +18,7 @@ pub use usage::Usages;
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 static CLIENT: LazyLock<Client> =
-    LazyLock::new(|| Client::builder().redirect(Policy::none()).timeout(TIMEOUT).pool_max_idle_per_host(0).build().unwrap_or_default());
+    LazyLock::new(|| http_client().redirect(Policy::none()).timeout(TIMEOUT).pool_max_idle_per_host(0).build().unwrap_or_default());
 
 /// A client for one cluster's Prometheus.
 #[derive(Clone, Copy, Debug)]

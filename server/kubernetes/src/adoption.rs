@@ -75,7 +75,7 @@ pub struct Conversion {
 impl Conversion {
     /// Hashes what the members will start with.
     pub fn digest(&self) -> String {
-        format!("{:x}", Sha256::new().chain_update(self.template.to_string()).chain_update(&self.bundle.zoo_cfg).finalize())
+        hex::encode(Sha256::new().chain_update(self.template.to_string()).chain_update(&self.bundle.zoo_cfg).finalize())
     }
 
     pub fn planned(&self, live: &LiveSet) -> PlannedConversion {

@@ -39,7 +39,7 @@ impl LiveDeployment {
 
     /// Returns a short hash of those settings.
     pub fn digest(&self) -> String {
-        format!("{:.12x}", Sha256::digest(json!(self.settings()).to_string()))
+        hex::encode(&Sha256::digest(json!(self.settings()).to_string())[..6])
     }
 
     /// Returns the revision that new pods get, once the controller has seen the latest spec.

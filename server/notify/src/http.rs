@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use menagerie_core::config::ReceiverConfig;
+use menagerie_core::{config::ReceiverConfig, tls::http_client};
 use menagerie_model::alerts::{
     DeliveryError,
     receiver::{AllowedHost, Network, ReceiverError},
@@ -31,7 +31,7 @@ static INTERNAL_CLIENT: LazyLock<Option<Client>> = LazyLock::new(|| restricted_c
 
 /// Messages are too rare to justify pooling connections.
 fn builder() -> ClientBuilder {
-    Client::builder().redirect(Policy::none()).pool_max_idle_per_host(0)
+    http_client().redirect(Policy::none()).pool_max_idle_per_host(0)
 }
 
 /// Uses no proxy, which would resolve the name itself.

@@ -47,7 +47,7 @@ pub(super) async fn run(config: &Config, store: &Store) -> Report {
     rows.extend(join_all(config.prometheus.iter().map(check_prometheus)).await);
     rows.extend(clusters.into_iter().flatten());
     let mut table = Table::new();
-    table.load_preset(NOTHING).set_content_arrangement(ContentArrangement::Dynamic).set_header(["PART", "", "FOUND"]);
+    table.load_style(NOTHING).set_content_arrangement(ContentArrangement::Dynamic).set_header(["PART", "", "FOUND"]);
     for row in &rows {
         table.add_row([row.component.as_str(), if row.is_ok { "ok" } else { "FAULT" }, row.message.as_str()]);
     }

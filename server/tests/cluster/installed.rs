@@ -4,7 +4,8 @@ mod by_manual;
 
 use std::time::Duration;
 
-use reqwest::{Client, redirect::Policy};
+use menagerie_core::tls::http_client;
+use reqwest::redirect::Policy;
 use serde_json::json;
 
 use crate::support::{
@@ -23,7 +24,7 @@ async fn sign_in_first_admin(namespace: &str) {
     let parse_secret = |logs: String| logs.split("/login?first=").nth(1).map(|rest| rest.split('"').next().unwrap().to_owned());
     let secret = parse_secret(logs()).expect("a link for the first administrator");
     let forward = PortForward::start(namespace, "service/panel-menagerie");
-    let browser = Client::builder().redirect(Policy::none()).build().unwrap();
+    let browser = http_client().redirect(Policy::none()).build().unwrap();
     let form = [("first", secret.as_str()), ("name", "mei"), ("password", PASSWORD)];
     let mut login = None;
     wait_until("the new Postgres responds in time", 3, async || {

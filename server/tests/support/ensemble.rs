@@ -59,7 +59,6 @@ pub struct EnsembleOptions {
 
 /// Returns an administrator's client for the test node. Its kubeconfig is next to Menagerie's.
 pub async fn kube_client(cluster: &ClusterConfig) -> Client {
-    drop(rustls::crypto::ring::default_provider().install_default());
     let file = cluster.kubeconfig.as_ref().expect("a kubeconfig").with_file_name("kubeconfig");
     let kubeconfig = Kubeconfig::read_from(file).expect("the test node's kubeconfig can be read");
     let config = Config::from_custom_kubeconfig(kubeconfig, &KubeConfigOptions::default()).await.expect("a context");

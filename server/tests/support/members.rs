@@ -45,7 +45,6 @@ pub struct Members {
 
 /// Returns a Kubernetes client for the test cluster.
 pub async fn kube_client() -> Client {
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let config = Kubeconfig::read_from(kubeconfig()).unwrap();
     Client::try_from(Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap()).unwrap()
 }

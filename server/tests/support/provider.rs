@@ -6,6 +6,7 @@ use std::{
     time::Duration,
 };
 
+use menagerie_core::tls::http_client;
 use reqwest::{Client, Response, redirect::Policy};
 use serde_json::json;
 
@@ -64,7 +65,7 @@ impl Provider {
         self.child = Some(command.spawn().unwrap());
         let discovery_url = format!("{}/.well-known/openid-configuration", self.issuer());
         for _ in 0..300 {
-            if reqwest::get(&discovery_url).await.is_ok_and(|response| response.status() == 200) {
+            if http_client().build().unwrap().get(&discovery_url).send().await.is_ok_and(|response| response.status() == 200) {
                 return;
             }
             tokio::time::sleep(Duration::from_millis(100)).await;

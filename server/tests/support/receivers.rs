@@ -17,6 +17,7 @@ use axum::{
 use menagerie_core::{
     clock::Clock,
     config::{ReceiverConfig, ReceiverKind},
+    tls::http_client,
 };
 use menagerie_model::{
     alerts::{
@@ -209,14 +210,20 @@ impl Tool {
         let child = program(name).args(flags).current_dir(folder.path()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
         let this = Self { url: format!("http://{address}"), child, _folder: folder };
         wait_until(name, 120, async || {
-            reqwest::get(format!("{}{ready_path}", this.url)).await.is_ok_and(|response| response.status() == 200)
+            http_client()
+                .build()
+                .unwrap()
+                .get(format!("{}{ready_path}", this.url))
+                .send()
+                .await
+                .is_ok_and(|response| response.status() == 200)
         })
         .await;
         this
     }
 
     pub async fn get(&self, path: &str) -> Value {
-        reqwest::get(format!("{}{path}", self.url)).await.unwrap().json().await.unwrap()
+        http_client().build().unwrap().get(format!("{}{path}", self.url)).send().await.unwrap().json().await.unwrap()
     }
 }
 

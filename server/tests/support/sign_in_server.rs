@@ -12,6 +12,7 @@ use menagerie_core::{
     clock::Clock,
     config::{FirstAdminConfig, SessionConfig},
     context::{Denials, RequestContext},
+    tls::http_client,
 };
 use menagerie_middleware::{authenticate, serve, session_layer};
 use menagerie_service::access::account::Accounts;
@@ -51,7 +52,7 @@ impl SignInServer {
         let listener = tokio::net::TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
         tokio::spawn(serve(listener, router, Duration::from_secs(30), CancellationToken::new()));
-        Self { accounts, url, client: Client::builder().redirect(Policy::none()).build().unwrap() }
+        Self { accounts, url, client: http_client().redirect(Policy::none()).build().unwrap() }
     }
 
     /// Sends the sign-in form.

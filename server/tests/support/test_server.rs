@@ -2,10 +2,11 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
-use argon2::{Argon2, Params, PasswordHasher, password_hash::SaltString};
+use argon2::{Argon2, Params, PasswordHasher};
 use menagerie_core::{
     clock::Clock,
     config::{ClusterConfig, Config, DEFAULT_DATABASE_CONNECTIONS, FirstAdminConfig, MIN_DATABASE_CONNECTIONS, Route},
+    tls::http_client,
 };
 use menagerie_model::EnsembleStatus;
 use reqwest::{Client, ClientBuilder, Response, StatusCode, cookie::Jar, redirect::Policy};
@@ -38,8 +39,7 @@ impl Drop for TestServer {
 /// Returns a client builder with a read timeout, so that a stalled response fails the test and names the URL. Streams send something every
 /// 15 s.
 pub fn client_builder() -> ClientBuilder {
-    // No test server has a public certificate, and loading the system's roots is slow.
-    Client::builder().read_timeout(Duration::from_secs(90)).tls_built_in_root_certs(false)
+    http_client().read_timeout(Duration::from_secs(90))
 }
 
 /// Returns the test cluster, accessed with Menagerie's service account.
@@ -129,8 +129,7 @@ async fn signed_in_with(clusters: Vec<ClusterConfig>, database_connections: u32)
 /// production cost.
 fn cheap_password_hash() -> String {
     let params = Params::new(Params::MIN_M_COST, Params::MIN_T_COST, Params::MIN_P_COST, None).expect("valid costs");
-    let salt = SaltString::encode_b64(&[0; 16]).expect("a valid salt");
-    Argon2::from(params).hash_password(PASSWORD.as_bytes(), &salt).expect("a hash").to_string()
+    Argon2::from(params).hash_password(PASSWORD.as_bytes()).expect("a hash").to_string()
 }
 
 /// Waits until the server sees the shared ensemble serving, and returns its REST path.
@@ -147,7 +146,6 @@ pub async fn shared_ensemble_path(server: &TestServer) -> String {
 impl TestServer {
     /// Starts a server and waits until it has synced its clusters.
     pub async fn start(config: Config) -> Self {
-        let _ = rustls::crypto::ring::default_provider().install_default();
         // The log is shown if the test fails. The first server of a process installs the subscriber.
         let _ = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN).with_ansi(false).with_test_writer().try_init();
         let stop = CancellationToken::new();

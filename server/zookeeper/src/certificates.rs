@@ -4,10 +4,11 @@ mod verifier;
 
 use std::sync::Arc;
 
+use menagerie_core::tls;
 use menagerie_model::access::{PemError, TlsError};
 use rustls::{
     AlertDescription, CertificateError, ClientConfig, Error,
-    crypto::{CryptoProvider, ring},
+    crypto::CryptoProvider,
     pki_types::{
         CertificateDer, PrivateKeyDer,
         pem::{self, PemObject},
@@ -27,7 +28,7 @@ pub struct Certificates {
 impl Certificates {
     /// Parses PEM blocks in any order, ignoring the text between them.
     pub fn parse(text: &str) -> Result<Self, PemError> {
-        let provider = Arc::new(ring::default_provider());
+        let provider = tls::provider();
         let mut certificates: Vec<CertificateDer<'static>> =
             CertificateDer::pem_slice_iter(text.as_bytes()).filter_map(Result::ok).collect();
         let identity = match parse_key(text)? {
@@ -35,7 +36,7 @@ impl Certificates {
             None => None,
         };
         let verifier = ServerVerifier::new(provider, certificates).ok_or(PemError::NoAuthority)?;
-        let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
+        let config = tls::client_config().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
         let has_client_certificate = identity.is_some();
         let config = match identity {
             Some(identity) => config.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(identity))),

@@ -108,7 +108,7 @@ fn parse_throttling(readings: &[[u64; 2]]) -> Option<(Sign, String)> {
 
 #[cfg(test)]
 mod tests {
-    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+    use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
     use super::*;
 

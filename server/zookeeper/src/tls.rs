@@ -3,10 +3,10 @@
 
 use std::{io, net::Ipv4Addr, sync::Arc, time::Duration};
 
+use menagerie_core::tls;
 use rustls::{
     ClientConfig, ClientConnection, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
     client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
-    crypto::ring,
     pki_types::{CertificateDer, ServerName, UnixTime},
 };
 use tokio::{
@@ -33,7 +33,7 @@ pub async fn detect(mut stream: impl AsyncRead + AsyncWrite + Unpin, time_limit:
 ///
 /// Without them the server isn't verified, just as on a plaintext port. A poll sends no secrets.
 pub async fn connect<S: AsyncRead + AsyncWrite + Unpin>(stream: S, stored: Option<Arc<ClientConfig>>) -> io::Result<TlsStream<S>> {
-    let anonymous = || ClientConfig::builder().dangerous().with_custom_certificate_verifier(Arc::new(NoVerifier)).with_no_client_auth();
+    let anonymous = || tls::client_config().dangerous().with_custom_certificate_verifier(Arc::new(NoVerifier)).with_no_client_auth();
     let connector = TlsConnector::from(stored.unwrap_or_else(|| Arc::new(anonymous())));
     connector.connect(ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()), stream).await
 }
@@ -72,12 +72,12 @@ impl ServerCertVerifier for NoVerifier {
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        ring::default_provider().signature_verification_algorithms.supported_schemes()
+        tls::provider().signature_verification_algorithms.supported_schemes()
     }
 }
 
 fn client_hello() -> Option<Vec<u8>> {
-    let config = ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
+    let config = tls::client_config().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
     let mut connection = ClientConnection::new(Arc::new(config), "zookeeper".try_into().ok()?).ok()?;
     let mut hello = Vec::new();
     connection.write_tls(&mut hello).ok()?;
@@ -92,7 +92,6 @@ mod tests {
 
     #[tokio::test]
     async fn detect_requires_a_tls_record() {
-        let _ = ring::default_provider().install_default();
         for (response, is_tls) in [(&[21, 3, 3][..], true), (&[22, 3, 3], true), (b"This ZooKeeper", false), (&[], false)] {
             let (client_end, mut server_end) = duplex(4096);
             let server = tokio::spawn(async move {

@@ -5,11 +5,11 @@ use std::{
     time::Duration,
 };
 
+use menagerie_core::tls;
 use menagerie_model::{Timestamp, ensemble::diagnostics::Validity};
 use rustls::{
-    CertificateError, ClientConfig, DigitallySignedStruct, Error, SignatureScheme,
+    CertificateError, DigitallySignedStruct, Error, SignatureScheme,
     client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
-    crypto::ring,
     pki_types::{CertificateDer, ServerName, UnixTime},
 };
 use tokio::{
@@ -22,7 +22,7 @@ use x509_cert::{Certificate, der::Decode, time::Time};
 /// Returns the validity period of the port's certificate, or `None` if it presents none in time.
 pub async fn fetch(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Option<Validity> {
     let verifier = Arc::new(RecordingVerifier::default());
-    let config = ClientConfig::builder().dangerous().with_custom_certificate_verifier(verifier.clone()).with_no_client_auth();
+    let config = tls::client_config().dangerous().with_custom_certificate_verifier(verifier.clone()).with_no_client_auth();
     drop(timeout(time_limit, TlsConnector::from(Arc::new(config)).connect("zookeeper".try_into().ok()?, stream)).await);
     verifier.0.get().copied().flatten()
 }
@@ -44,7 +44,7 @@ impl ServerCertVerifier for RecordingVerifier {
     ) -> Result<ServerCertVerified, Error> {
         let to_timestamp = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
         self.0.get_or_init(|| {
-            let validity = Certificate::from_der(end_entity).ok()?.tbs_certificate.validity;
+            let validity = Certificate::from_der(end_entity).ok()?.tbs_certificate().validity().to_owned();
             Some(Validity { from: to_timestamp(validity.not_before)?, until: to_timestamp(validity.not_after)? })
         });
         Err(REFUSED)
@@ -69,6 +69,6 @@ impl ServerCertVerifier for RecordingVerifier {
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        ring::default_provider().signature_verification_algorithms.supported_schemes()
+        tls::provider().signature_verification_algorithms.supported_schemes()
     }
 }

@@ -9,7 +9,7 @@ use std::{
 };
 
 use flate2::{Compression, bufread::DeflateEncoder};
-use rand::{Rng, SeedableRng, rngs::StdRng};
+use rand::{RngExt, SeedableRng, rngs::StdRng};
 
 use super::{
     Arguments,

@@ -6,6 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use menagerie_core::tls::http_client;
 use reqwest::{Client, Method, Response, StatusCode, header, redirect::Policy};
 use serde_json::{Value, json};
 
@@ -73,7 +74,7 @@ pub struct ApiClient {
 impl ApiClient {
     /// Signs in as the first administrator and creates a token.
     pub async fn sign_in(server: &Server, arguments: &Arguments) -> BenchResult<Self> {
-        let client = Client::builder().redirect(Policy::none()).build()?;
+        let client = http_client().redirect(Policy::none()).build()?;
         let password = std::fs::read_to_string(&arguments.password_file)?;
         let form = [("name", "admin"), ("password", password.trim()), ("next", "/")];
         let cookie = loop {

@@ -307,7 +307,7 @@ impl ErrorResponse {
 
 /// Describes a response header.
 pub(super) fn header(kind: Type, description: &str) -> Header {
-    HeaderBuilder::new().schema(ObjectBuilder::new().schema_type(kind).build()).description(Some(description)).build()
+    HeaderBuilder::new().schema(Some(ObjectBuilder::new().schema_type(kind).build())).description(Some(description)).build()
 }
 
 /// Returns the error responses of changes to packages and operators.

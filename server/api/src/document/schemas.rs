@@ -7,6 +7,8 @@ use utoipa::openapi::{
     schema::{ArrayItems, Object, SchemaType, Type},
 };
 
+use super::inlined;
+
 pub(super) fn normalize(document: &mut OpenApi) {
     let request_schemas = request_schema_names(document);
     let Some(components) = &mut document.components else { return };
@@ -33,8 +35,8 @@ pub(super) fn normalize(document: &mut OpenApi) {
 /// Returns the names of the request body schemas, in which an omitted field means the same as null.
 fn request_schema_names(document: &OpenApi) -> BTreeSet<String> {
     let operations = document.paths.paths.values().flat_map(|item| item.post.iter().chain(&item.put));
-    let bodies = operations.filter_map(|operation| operation.request_body.as_ref());
-    let schemas = bodies.flat_map(|body| body.content.values()).filter_map(|content| content.schema.as_ref());
+    let bodies = operations.filter_map(|operation| inlined(operation.request_body.as_ref()?));
+    let schemas = bodies.flat_map(|body| body.content.values()).filter_map(|content| inlined(content)?.schema.as_ref());
     let name = |schema: &RefOr<Schema>| match schema {
         RefOr::Ref(reference) => reference.ref_location.rsplit('/').next().map(str::to_owned),
         RefOr::T(_) => None,

@@ -38,9 +38,9 @@ impl Outline {
                 break;
             }
             let key = match &event {
-                Event::Scalar(text, ..) => text.chars().take(MAX_KEY_CHARS).collect(),
-                Event::Alias(_) | Event::SequenceStart(..) | Event::MappingStart(..) => String::new(),
-                Event::SequenceEnd | Event::MappingEnd => {
+                Event::Scalar { value, .. } => value.chars().take(MAX_KEY_CHARS).collect(),
+                Event::Alias { .. } | Event::SequenceStart { .. } | Event::MappingStart { .. } => String::new(),
+                Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
                     parents.pop();
                     continue;
                 }
@@ -63,8 +63,8 @@ impl Outline {
                 },
             };
             match event {
-                Event::SequenceStart(..) => parents.push(Parent::List { path }),
-                Event::MappingStart(..) => parents.push(Parent::Map { path, value_path: None }),
+                Event::SequenceStart { .. } => parents.push(Parent::List { path }),
+                Event::MappingStart { .. } => parents.push(Parent::Map { path, value_path: None }),
                 _ => {}
             }
         }

@@ -44,7 +44,7 @@ impl Environment {
     }
 
     /// Merges the environment over the file, calls `apply_overrides`, and deserialises the result.
-    pub fn extract<T: DeserializeOwned>(mut self, file: Figment, apply_overrides: impl Fn(Figment) -> Figment) -> Result<T, Box<Error>> {
+    pub fn extract<T: DeserializeOwned>(mut self, file: Figment, apply_overrides: impl Fn(Figment) -> Figment) -> Result<T, Error> {
         self.file = file.extract()?;
         loop {
             let error = match apply_overrides(file.clone().merge(&self)).extract() {
@@ -53,7 +53,7 @@ impl Environment {
             };
             let needs_parsing = matches!(error.kind, Kind::InvalidType(..)) && self.raw_values.contains_key(&error.path);
             if !needs_parsing || !self.non_string_keys.insert(error.path.clone()) {
-                return Err(Box::new(error));
+                return Err(error);
             }
         }
     }
@@ -82,7 +82,7 @@ impl Provider for &Environment {
             let [first, rest @ ..] = path.as_slice() else { continue };
             let file = self.file.get(first);
             let slot = root.entry(first.clone()).or_insert_with(|| initial_value(file));
-            insert_at(slot, file, rest, self.parse_value(path, text)).map_err(|error| Error::from(error).with_path(&path.join(".")))?;
+            insert_at(slot, file, rest, self.parse_value(path, text)).map_err(|error| Error::from(error).with_path(path.join(".")))?;
         }
         Ok(Profile::Default.collect(root))
     }
@@ -154,7 +154,7 @@ mod tests {
         context: Option<String>,
     }
 
-    fn load(toml: &str, variables: &[(&str, &str)]) -> Result<Example, Box<Error>> {
+    fn load(toml: &str, variables: &[(&str, &str)]) -> Result<Example, Error> {
         let owned = variables.iter().map(|(name, value)| (format!("MENAGERIE_{name}"), (*value).to_owned()));
         let environment = Environment::new(owned, |key| ["password", "probe", "clusters"].contains(&key));
         environment.extract(Figment::new().merge(Toml::string(toml)), |all| all)

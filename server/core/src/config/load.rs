@@ -101,11 +101,11 @@ impl Config {
     }
 
     fn read(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
-        let from_file = file.map_or_else(Figment::new, |file| Figment::new().merge(Toml::file_exact(file)));
+        let from_file = file.map_or_else(Figment::new, |file| Figment::new().merge(Toml::file(file).search(false).required(true)));
         let flags = |figment: Figment| {
             listen.map_or_else(|| figment.clone(), |listen| figment.clone().merge(Serialized::default("listen", listen)))
         };
-        Environment::read(|first| KEYS.contains(&first)).extract(from_file, flags).map_err(|error| ConfigError::from(*error))
+        Environment::read(|first| KEYS.contains(&first)).extract(from_file, flags).map_err(ConfigError::from)
     }
 }
 

@@ -1,4 +1,4 @@
-//! A TOML format for figment. Its `toml` feature would compile a second, older parser besides the one that Leptos uses.
+//! A TOML format for figment. Its `toml` feature would compile a second parser beside the one that Leptos uses.
 
 use std::path::Path;
 

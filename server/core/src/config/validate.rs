@@ -25,7 +25,8 @@ impl From<figment::Error> for ConfigError {
         let key = if error.path.is_empty() { String::new() } else { format!(" key `{}`", error.path.join(".")) };
         let source_name =
             |metadata: &figment::Metadata| metadata.source.as_ref().map_or_else(|| metadata.name.to_string(), ToString::to_string);
-        let source = error.metadata.as_ref().map_or_else(String::new, |metadata| format!(" in {}", source_name(metadata)));
+        let sources = Vec::from_iter(error.origins().iter().map(|origin| source_name(&origin.metadata)));
+        let source = if sources.is_empty() { String::new() } else { format!(" in {}", sources.join(" and ")) };
         Self::Deserialize { location: key + &source, reason: error.kind.to_string() }
     }
 }

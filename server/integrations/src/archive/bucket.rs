@@ -5,7 +5,10 @@ use std::{error::Error, fmt, io, iter::successors, sync::Arc, time::Duration};
 use async_trait::async_trait;
 use futures::{StreamExt, TryStreamExt};
 use http_body_util::BodyExt;
-use menagerie_core::config::{AzureConfig, GcsConfig, S3Config};
+use menagerie_core::{
+    config::{AzureConfig, GcsConfig, S3Config},
+    tls::http_client,
+};
 use object_store::{
     BackoffConfig, ClientOptions, ObjectStore, ObjectStoreExt, RetryConfig,
     aws::{AmazonS3Builder, Checksum},
@@ -190,7 +193,7 @@ struct Transport(Client);
 
 impl Transport {
     fn new() -> io::Result<Self> {
-        let builder = Client::builder().connect_timeout(CONNECT_TIMEOUT).read_timeout(READ_TIMEOUT).redirect(Policy::none());
+        let builder = http_client().connect_timeout(CONNECT_TIMEOUT).read_timeout(READ_TIMEOUT).redirect(Policy::none());
         builder.build().map(Self).map_err(io::Error::other)
     }
 }

@@ -2,7 +2,7 @@
 //! its digest.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use rand::{Rng, distr::Alphanumeric};
+use rand::{RngExt, distr::Alphanumeric};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 use sha1::{Digest, Sha1};

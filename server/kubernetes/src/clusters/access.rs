@@ -81,8 +81,6 @@ impl Access {
     }
 
     fn start<F: Future<Output = ()> + Send + 'static>(cluster: String, reload: impl FnOnce(Arc<Shared>) -> F) -> Self {
-        // This fails if a provider is already installed, which is fine.
-        drop(rustls::crypto::ring::default_provider().install_default());
         let shared = Arc::new(Shared { cluster, ..Shared::default() });
         let service = tower::service_fn({
             let shared = shared.clone();

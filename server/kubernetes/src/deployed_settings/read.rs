@@ -239,5 +239,5 @@ fn hash(entries: &[String]) -> String {
         }
         hasher.update("\n");
     }
-    format!("{:.8x}", hasher.finalize())
+    hex::encode(&hasher.finalize()[..4])
 }

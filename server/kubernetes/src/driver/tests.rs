@@ -212,7 +212,7 @@ fn spare_claims(ensemble: &ObservedEnsemble) -> Vec<&str> {
 #[test]
 fn spare_volume_reports_pod_and_origin() {
     let mut objects = plain();
-    let at = |ms| Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(jiff::Timestamp::from_millisecond(ms).unwrap()));
+    let at = |ms| Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(k8s_openapi::jiff::Timestamp::from_millisecond(ms).unwrap()));
     Arc::make_mut(&mut objects.sets[0].stateful_set).metadata.creation_timestamp = at(2_000);
     let last = objects.sets[0].claims.iter_mut().find(|claim| claim.metadata.name.as_deref() == Some("data-zk-a-3")).unwrap();
     Arc::make_mut(last).metadata.creation_timestamp = at(1_000);

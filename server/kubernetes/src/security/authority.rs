@@ -9,7 +9,7 @@ use kube::{
     api::{ApiResource, Patch},
 };
 use menagerie_model::{EnsembleName, ensemble::security::CertificateSource};
-use rand::Rng;
+use rand::RngExt;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair, KeyUsagePurpose,
 };

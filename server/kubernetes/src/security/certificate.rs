@@ -1,9 +1,10 @@
 //! Reads the members' certificate, and checks it before any member starts with it.
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{collections::BTreeMap, time::Duration};
 
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
 use kube::{Api, api::DynamicObject};
+use menagerie_core::tls;
 use menagerie_model::{
     EnsembleName, Timestamp,
     actions::security::{CertificateProblem, SecurityFact},
@@ -15,7 +16,6 @@ use menagerie_model::{
 use rustls::{
     CertificateError, RootCertStore, SignatureAlgorithm,
     client::{verify_server_cert_signed_by_trust_anchor, verify_server_name},
-    crypto::ring,
     pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime, pem::PemObject},
     server::{ParsedCertificate, WebPkiClientVerifier},
     sign::CertifiedKey,
@@ -122,7 +122,7 @@ impl Cluster {
 
 /// Checks that members can present the certificate, as servers and to each other, and returns it.
 fn check(files: &Files, now: Timestamp) -> Result<CertificateDer<'static>, CertificateProblem> {
-    let provider = Arc::new(ring::default_provider());
+    let provider = tls::provider();
     let mut chain = certificates(files, "tls.crt")?;
     let trusted = certificates(files, "ca.crt")?;
     let key = files.get("tls.key").and_then(|text| PrivateKeyDer::from_pem_slice(text).ok());
@@ -166,7 +166,7 @@ fn certificates(files: &Files, key: &str) -> Result<Vec<CertificateDer<'static>>
 
 fn validity(certificate: &CertificateDer<'_>) -> Option<Validity> {
     let to_timestamp = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
-    let validity = Certificate::from_der(certificate).ok()?.tbs_certificate.validity;
+    let validity = Certificate::from_der(certificate).ok()?.tbs_certificate().validity().to_owned();
     Some(Validity { from: to_timestamp(validity.not_before)?, until: to_timestamp(validity.not_after)? })
 }
 

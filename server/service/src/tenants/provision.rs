@@ -104,6 +104,7 @@ impl TenantService {
         renew_until_lost(RENEWAL_TIMEOUT, renew).await;
     }
 
+    #[expect(clippy::result_large_err, reason = "it is returned once for a whole change")]
     async fn provide(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
         let tenant = &stored.tenant;
         self.provide_znodes(stored, claim).await.map_err(|error| match error.kind {
@@ -176,6 +177,7 @@ impl TenantService {
         Ok((!cluster.has_tenant_secret(tenant, &content).await.map_err(secret_error)?).then_some(content))
     }
 
+    #[expect(clippy::result_large_err, reason = "it is returned once for a whole change")]
     async fn remove(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
         let tenant = &stored.tenant;
         let is_host_gone = self.observed_host(tenant).is_none() && self.would_list(&tenant.host);

@@ -89,7 +89,7 @@ fn read_values(rest: &mut &[u8]) -> Option<Vec<Option<u32>>> {
 
 #[cfg(test)]
 mod tests {
-    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+    use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
     use super::*;
 

@@ -6,6 +6,7 @@ use menagerie_core::{
     clock::Clock,
     config::Route,
     observed::{Mode, ProbeOutcome},
+    tls::http_client,
 };
 use menagerie_kubernetes::WriteError;
 use menagerie_model::actions::create::CreateSpec;
@@ -47,7 +48,8 @@ async fn bundle_serves_and_reapplying_changes_nothing() {
     })
     .await;
     let member = env.pod_port(&second, 0).unwrap().ip.unwrap();
-    let request = reqwest::Client::new().get(format!("http://{member}:8080/commands/snapshot")).header("authorization", "digest any:body");
+    let request =
+        http_client().build().unwrap().get(format!("http://{member}:8080/commands/snapshot")).header("authorization", "digest any:body");
     let status = request.send().await.unwrap().status();
     assert_eq!(status, reqwest::StatusCode::SERVICE_UNAVAILABLE, "any client could download a snapshot");
     let before = env.super_user("zk-new").await.config().await.unwrap();

@@ -10,6 +10,7 @@ use kube::{
     Api,
     api::{ListParams, Patch, PatchParams},
 };
+use menagerie_core::tls::http_client;
 use menagerie_model::{
     EnsembleName, OperationId,
     actions::{
@@ -72,7 +73,8 @@ pub async fn reported_values(ensemble: &TestEnsemble, key: &str) -> Vec<Value> {
     let mut values = Vec::new();
     for pod in ensemble.pods().list(&ListParams::default()).await.expect("the pods") {
         let ip = pod.status.and_then(|status| status.pod_ip).expect("a pod IP");
-        let response = reqwest::get(format!("http://{ip}:8080/commands/configuration")).await.expect("a response");
+        let response =
+            http_client().build().unwrap().get(format!("http://{ip}:8080/commands/configuration")).send().await.expect("a response");
         let configuration: Value = response.json().await.expect("JSON");
         values.push(configuration[key].clone());
     }

@@ -5,6 +5,7 @@ pub mod clients;
 mod faults;
 mod other_features;
 
+use menagerie_core::tls::http_client;
 use menagerie_model::{
     EnsembleName, OperationId,
     actions::{intent::Intent, security::SecurityFact},
@@ -95,7 +96,7 @@ impl Fixture {
     /// Returns the metrics of the first member.
     pub async fn scrape(&self) -> String {
         let ip = self.kubectl(&["get", "pod/zk-0", "-o", "jsonpath={.status.podIP}"]);
-        let client = reqwest::Client::builder().no_proxy().build().unwrap();
+        let client = http_client().no_proxy().build().unwrap();
         client.get(format!("http://{ip}:7000/metrics")).send().await.unwrap().text().await.unwrap()
     }
 

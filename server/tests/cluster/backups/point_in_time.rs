@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
+use menagerie_core::tls::http_client;
 use menagerie_model::backups::exact::{BackupCause, file_name};
 use reqwest::StatusCode;
 use zookeeper_client::{Client, SessionState, Stat};
@@ -11,7 +12,7 @@ use crate::support::node;
 
 /// Writes `/busy` until it is aborted, and records the stat after each write.
 async fn keep_writing(client: Client, stats: Arc<Mutex<Vec<Stat>>>) {
-    for count in 0_u64.. {
+    for count in 0..u64::MAX {
         if let Ok(stat) = client.set_data("/busy", count.to_string().as_bytes(), None).await {
             stats.lock().unwrap().push(stat);
         }
@@ -89,7 +90,7 @@ async fn check_reader_is_held_to_acls(fixture: &Fixture) {
     let reader = api_client(&fixture.server, "viewer", "test").await;
     let get = async |rest: &str| {
         let url = format!("{}/api/v1/ensembles/{}/exact-backup{rest}", fixture.server.url, fixture.name());
-        reqwest::Client::new().get(url).bearer_auth(&reader.secret).send().await.unwrap()
+        http_client().build().unwrap().get(url).bearer_auth(&reader.secret).send().await.unwrap()
     };
     assert!(get("/znode?path=/app/订单 a").await.text().await.unwrap().contains("after the backup"));
     for refused in ["/znode?path=/app/private", "/export?path=/app", "/compare", ""] {

@@ -28,7 +28,6 @@ async fn send(to: &ReceiverConfig) -> Option<DeliveryError> {
 /// Sends a test message to a server that responds with status 200 and `response`. Returns the delivery error, and the query string and body
 /// that the server received.
 async fn post(kind: ReceiverKind, response: &'static str) -> (Option<DeliveryError>, String, Value) {
-    drop(rustls::crypto::ring::default_provider().install_default());
     let received = Arc::new(Mutex::new(None));
     let slot = received.clone();
     let handler = async move |uri: Uri, body: String| {

@@ -39,11 +39,11 @@ fn converse(stream: impl Read + Write, transport: &'static str, mails: &mpsc::Se
 
 #[tokio::test]
 async fn mail_without_a_user_stays_encrypted_although_the_certificate_is_unknown() {
-    drop(rustls::crypto::ring::default_provider().install_default());
     let pem = Authority::new().issue_for_host("another.example");
     let certificate = CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).unwrap();
-    let config = Arc::new(ServerConfig::builder().with_no_client_auth().with_single_cert(vec![certificate], key).unwrap());
+    let builder = ServerConfig::builder_with_provider(menagerie_core::tls::provider()).with_safe_default_protocol_versions().unwrap();
+    let config = Arc::new(builder.with_no_client_auth().with_single_cert(vec![certificate], key).unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("smtp://{}", listener.local_addr().unwrap());
     let (sender, mails) = mpsc::channel();

@@ -92,7 +92,6 @@ async fn upload_retries_errors_and_sends_equal_parts() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn bucket_with_object_lock_gets_checksums() {
-    drop(rustls::crypto::ring::default_provider().install_default());
     let store = async |method: Method, headers: axum::http::HeaderMap| {
         if method == Method::PUT && !headers.contains_key("x-amz-checksum-sha256") {
             let refusal = "<Error><Code>InvalidRequest</Code><Message>Content-MD5 OR x-amz-checksum- HTTP header is required for \

@@ -35,7 +35,7 @@ async fn churn(fixture: &Fixture, myid: MyId) -> AbortOnDropHandle<()> {
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     client.mkdir("/queue", &options).await.unwrap();
     AbortOnDropHandle::new(tokio::spawn(async move {
-        for number in 0_u32.. {
+        for number in 0..u32::MAX {
             let (path, data) = (format!("/queue/{}", number % 20), number.to_be_bytes());
             client.set_data("/queue", &data, None).await.unwrap();
             if client.create(&path, &data, &options).await.is_err() {

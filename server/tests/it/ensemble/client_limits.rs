@@ -144,7 +144,7 @@ async fn jump_of_written_bytes_names_the_path() {
     let client = fixture.connect().await;
     // A jump needs a calm past, and lasts only for two periods. So calm and storm alternate until one was seen.
     let storms = async {
-        for storm in 0.. {
+        for storm in 0..u32::MAX {
             tokio::time::sleep(Duration::from_secs(14)).await;
             let path = format!("/heartbeats-{storm}");
             create(&client, &path).await.unwrap();
@@ -175,7 +175,7 @@ impl Fixture {
     async fn grow_until_reported(&self, words: &str, clue_count: usize, mut grow: impl AsyncFnMut(u32)) -> Value {
         let growth = async {
             let mut ticks = tokio::time::interval(Duration::from_millis(100));
-            for step in 0.. {
+            for step in 0..u32::MAX {
                 ticks.tick().await;
                 grow(step).await;
             }

@@ -2,6 +2,7 @@
 
 use std::net::SocketAddr;
 
+use menagerie_core::tls::http_client;
 use reqwest::StatusCode;
 use server::http;
 use tokio::net::TcpListener;
@@ -32,7 +33,7 @@ async fn metrics_are_served_only_on_metrics_listener() {
     server.get("/ensembles/test/somewhere/typed-by-somebody").await;
 
     let address = serve_metrics(&server).await;
-    let scrape = async || reqwest::get(format!("http://{address}/metrics")).await.unwrap();
+    let scrape = async || http_client().build().unwrap().get(format!("http://{address}/metrics")).send().await.unwrap();
     assert_eq!(scrape().await.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");
     let verdict =
         format!("menagerie_ensemble_verdict{{cluster=\"test\",namespace=\"{}\",ensemble=\"zk\",health=\"serves\"}} 1", members.namespace);
@@ -47,6 +48,10 @@ async fn metrics_are_served_only_on_metrics_listener() {
     );
     assert!(text.contains("menagerie_can_record 1") && text.contains("menagerie_cluster_silent{cluster=\"test\"} 0"), "{text}");
     for path in ["/", "/login", "/api/v1/ensembles"] {
-        assert_eq!(reqwest::get(format!("http://{address}{path}")).await.unwrap().status(), StatusCode::NOT_FOUND, "{path}");
+        assert_eq!(
+            http_client().build().unwrap().get(format!("http://{address}{path}")).send().await.unwrap().status(),
+            StatusCode::NOT_FOUND,
+            "{path}"
+        );
     }
 }

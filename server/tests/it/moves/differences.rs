@@ -28,7 +28,7 @@ async fn rehearsal_of_a_busy_source_names_a_version_that_is_too_high_to_carry_ov
     let fixture = Fixture::new(&lines).await;
     let writer = crate::support::members::connector().connect(&fixture.source.address()).await.unwrap();
     let _writer = tokio_util::task::AbortOnDropHandle::new(tokio::spawn(async move {
-        for count in 0_u64.. {
+        for count in 0..u64::MAX {
             writer.set_data("/busy", &count.to_be_bytes(), None).await.unwrap();
             tokio::time::sleep(std::time::Duration::from_millis(5)).await;
         }

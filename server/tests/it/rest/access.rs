@@ -1,6 +1,7 @@
 //! Users and tokens over REST: everything that the access pages can do, and the rejection of invalid tokens.
 
 use futures::StreamExt;
+use menagerie_core::tls::http_client;
 use menagerie_model::{
     access::{Binding, Role, Scope},
     audit::AuditAction,
@@ -32,7 +33,7 @@ async fn users_are_managed_over_rest() {
     let user_url = format!("/people/{}", added["id"].as_str().unwrap());
     let sign_in = async |password: &Value| {
         let form = [("name", "mei"), ("password", password.as_str().unwrap()), ("next", "/")];
-        let client = reqwest::Client::builder().cookie_store(true).redirect(reqwest::redirect::Policy::none()).build().unwrap();
+        let client = http_client().cookie_store(true).redirect(reqwest::redirect::Policy::none()).build().unwrap();
         let response =
             client.post(format!("{}/login", server.url)).header("sec-fetch-site", "same-origin").form(&form).send().await.unwrap();
         TestServer::location(&response) == "/"
@@ -94,7 +95,8 @@ async fn forged_revoked_or_out_of_scope_tokens_are_rejected() {
     let (server, _database) = signed_in_to(Members::shared().await.cluster()).await;
     let url = shared_ensemble_path(&server).await;
     for secret in ["", "mng_", "mng_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "x y"] {
-        let response = reqwest::Client::new().get(format!("{}/api/v1/me", server.url)).header("authorization", format!("Bearer {secret}"));
+        let response =
+            http_client().build().unwrap().get(format!("{}/api/v1/me", server.url)).header("authorization", format!("Bearer {secret}"));
         let response = response.send().await.unwrap();
         assert_eq!((response.status().as_u16(), response.headers()["www-authenticate"].to_str().unwrap()), (401, "Bearer"), "{secret}");
     }
@@ -120,7 +122,7 @@ async fn forged_revoked_or_out_of_scope_tokens_are_rejected() {
     }
     assert_eq!(viewer.get("/me").await.1["kind"], "token_refused");
     // Tokens work only for the API, not for pages.
-    let browser = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
+    let browser = http_client().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     assert_eq!(browser.get(&server.url).bearer_auth(&admin.secret).send().await.unwrap().status(), 303);
 }
 

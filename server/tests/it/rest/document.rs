@@ -2,6 +2,7 @@
 //! administrator.
 
 use menagerie_api::document;
+use menagerie_core::tls::http_client;
 use menagerie_model::error::AppError;
 use serde_json::{Value, json};
 
@@ -167,7 +168,7 @@ async fn operations_require_auth_and_return_documented_statuses() {
     let server = TestServer::start(config(&database.url(), vec![empty_namespace()])).await;
     server.sign_in().await;
     let admin = api_client(&server, "admin", "*").await;
-    let anonymous = reqwest::Client::new();
+    let anonymous = http_client().build().unwrap();
     assert!(operations().len() > 20);
     for Operation { method, path, id, documented_statuses } in operations() {
         let url = format!("{}/api/v1{path}", server.url);

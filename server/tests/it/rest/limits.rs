@@ -3,7 +3,10 @@
 use std::{net::SocketAddr, time::Instant};
 
 use futures::future::join_all;
-use menagerie_core::config::{Config, LimitsConfig};
+use menagerie_core::{
+    config::{Config, LimitsConfig},
+    tls::http_client,
+};
 use menagerie_view::access::{account::AccountForm, token::TokenForm};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
@@ -53,7 +56,7 @@ async fn anonymous_requests_are_limited_by_ip_address() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 5, ..LimitsConfig::default() };
     let server = TestServer::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
-    let anonymous = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
+    let anonymous = http_client().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     let paths = ["/login", "/", "/api/v1/me", "/events/fleet", "/ui/get_viewer"];
     let get = |path: &str| anonymous.get(format!("{}{path}", server.url)).bearer_auth("mng_forged").send();
     let responses = join_all(paths.iter().cycle().take(20).map(|path| get(path))).await;

@@ -7,7 +7,7 @@ use axum::{
     http::Request,
 };
 use kube::config::Kubeconfig;
-use menagerie_core::config::ClusterConfig;
+use menagerie_core::{config::ClusterConfig, tls::http_client};
 use menagerie_store::Store;
 use parking_lot::Mutex;
 use reqwest::StatusCode;
@@ -104,8 +104,15 @@ async fn cluster_client_honours_proxy_settings() {
         let variables = [("HTTPS_PROXY", format!("http://{}", proxy.address)), ("NO_PROXY", no_proxy.to_owned())];
         let server = ServerProcess::start_with_env(&database.url(), &test_cluster(), &variables);
         let address = server.address().await;
-        let ready =
-            async || reqwest::get(format!("http://{address}/readyz")).await.is_ok_and(|response| response.status() == StatusCode::OK);
+        let ready = async || {
+            http_client()
+                .build()
+                .unwrap()
+                .get(format!("http://{address}/readyz"))
+                .send()
+                .await
+                .is_ok_and(|response| response.status() == StatusCode::OK)
+        };
         wait_until("the server is ready", 30, ready).await;
         assert_eq!(!proxy.targets().is_empty(), is_proxied, "NO_PROXY={no_proxy}: {:?}", proxy.targets());
     }

@@ -8,7 +8,8 @@ use std::{
     time::Duration,
 };
 
-use reqwest::{Client, StatusCode};
+use menagerie_core::tls::http_client;
+use reqwest::StatusCode;
 
 use crate::support::{environment::program_path, kube, process::unprivileged};
 
@@ -80,9 +81,9 @@ fn assert_stops_cleanly(mut server: Server) {
 async fn local_mode_runs_postgres_and_persists_data() {
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
     let (first, sign_in_url) = start(home.path());
-    let browser = Client::builder().cookie_store(true).build().unwrap();
+    let browser = http_client().cookie_store(true).build().unwrap();
     assert_eq!(browser.get(&sign_in_url).send().await.unwrap().url().path(), "/", "the link redirects to the fleet page");
-    let reused = Client::builder().cookie_store(true).build().unwrap().get(&sign_in_url).send().await.unwrap();
+    let reused = http_client().cookie_store(true).build().unwrap().get(&sign_in_url).send().await.unwrap();
     assert!(reused.url().path() == "/login" && reused.status() == StatusCode::UNAUTHORIZED, "the link works only once");
 
     let second = local_command(home.path()).output().unwrap();
@@ -91,7 +92,7 @@ async fn local_mode_runs_postgres_and_persists_data() {
     assert_stops_cleanly(first);
 
     let (third, sign_in_url) = start(home.path());
-    let browser = Client::builder().cookie_store(true).build().unwrap();
+    let browser = http_client().cookie_store(true).build().unwrap();
     browser.get(&sign_in_url).send().await.unwrap();
     let audit = browser.get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
     assert_eq!(audit.matches("'action':'sign_in'").count(), 2, "{audit}");
@@ -104,7 +105,7 @@ async fn local_mode_opens_an_ensemble_by_its_address_without_a_kubeconfig() {
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
     let (server, sign_in_url) =
         spawn(local_command(home.path()).env_remove("KUBECONFIG").args(["--zookeeper", &machines.connect_string()]));
-    let browser = Client::builder().cookie_store(true).build().unwrap();
+    let browser = http_client().cookie_store(true).build().unwrap();
     let url = browser.get(&sign_in_url).send().await.unwrap().url().clone();
     assert!(url.path().starts_with("/ensembles/by_address/local/127-"), "{url}");
     let explorer = browser.get(format!("{url}/znodes?path=/zookeeper")).send().await.unwrap().text().await.unwrap();

@@ -2,6 +2,7 @@
 
 use std::{process::Stdio, time::Duration};
 
+use menagerie_core::tls::http_client;
 use reqwest::redirect::Policy;
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -23,7 +24,7 @@ async fn warning_of_a_request_has_the_id_that_its_response_shows() {
     let mut server = ServerProcess::start_prepared(listen, &config, |command| command.stderr(Stdio::piped()));
     wait_until_listening(listen).await;
 
-    let client = reqwest::Client::builder().no_proxy().redirect(Policy::none()).build().unwrap();
+    let client = http_client().no_proxy().redirect(Policy::none()).build().unwrap();
     let form = client.post(format!("http://{listen}/login")).header("sec-fetch-site", "same-origin");
     let response = form.header("content-type", "application/x-www-form-urlencoded").body("name=mei&password=x").send().await.unwrap();
     let id = response.headers()["x-request-id"].to_str().unwrap();

@@ -3,6 +3,7 @@
 use std::io::Write;
 
 use flate2::{Compression, write::GzEncoder};
+use menagerie_core::tls::http_client;
 use menagerie_model::backups::BackupState;
 use reqwest::RequestBuilder;
 use serde_json::json;
@@ -143,7 +144,10 @@ async fn assert_backup_within_memory_limit(database: &TestDatabase, ensemble: &T
     let process = ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &variables);
     // The port opens before the server is built, and its start is no part of the backup. That is due 30 s later.
     let ready = format!("http://{}/readyz", process.address().await);
-    wait_until("the replica is ready", 60, async || reqwest::get(&ready).await.is_ok_and(|response| response.status() == 200)).await;
+    wait_until("the replica is ready", 60, async || {
+        http_client().build().unwrap().get(&ready).send().await.is_ok_and(|response| response.status() == 200)
+    })
+    .await;
     let newest = async || database.store.backups(&ensemble.name()).await.unwrap().into_iter().next();
     let ended = wait_until("a backup ends", 300, async || newest().await.is_some_and(|backup| backup.state.key() != "running"));
     process.with_memory_limit(MAX_ADDED_KB, "backup", ended).await;

@@ -6,7 +6,6 @@ const CLIENT: &str = include_str!("fixtures/client.pem");
 const ENCRYPTED: &str = include_str!("fixtures/encrypted.pem");
 
 fn read(text: &str) -> Result<bool, PemError> {
-    drop(ring::default_provider().install_default());
     Certificates::parse(text).map(|read| read.has_client_certificate)
 }
 

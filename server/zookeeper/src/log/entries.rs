@@ -109,7 +109,7 @@ fn is_exception(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use menagerie_model::{ServerFault, ensemble::log::KnownLine};
-    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+    use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
     use super::*;
 

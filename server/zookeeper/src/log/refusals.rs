@@ -38,7 +38,7 @@ pub(super) fn parse_host(text: &str) -> Option<IpAddr> {
 
 #[cfg(test)]
 mod tests {
-    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+    use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
     use super::*;
 

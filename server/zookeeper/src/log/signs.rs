@@ -149,7 +149,7 @@ fn parse_connect_failure(message: &str, exception: &str) -> Option<Sign> {
 #[cfg(test)]
 mod tests {
     use menagerie_model::ServerFault;
-    use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+    use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
     use super::*;
 

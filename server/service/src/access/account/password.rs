@@ -6,7 +6,7 @@ use std::{sync::Arc, time::Duration};
 
 use argon2::{
     Argon2,
-    password_hash::{PasswordHash, PasswordHasher, PasswordVerifier, SaltString},
+    password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash},
 };
 use menagerie_core::error::{Error, Result};
 use menagerie_model::error::AppError;
@@ -63,8 +63,7 @@ impl Passwords {
 
 fn hash_blocking(password: &SecretString) -> Result<String> {
     let map_error = |error: argon2::password_hash::Error| Error::internal("could not hash a password").with_source(error.to_string());
-    let salt = SaltString::encode_b64(&rand::random::<[u8; 16]>()).map_err(map_error)?;
-    let hash = Argon2::default().hash_password(password.expose_secret().as_bytes(), &salt).map_err(map_error)?;
+    let hash = Argon2::default().hash_password(password.expose_secret().as_bytes()).map_err(map_error)?;
     Ok(hash.to_string())
 }
 
@@ -96,13 +95,7 @@ mod tests {
         let real = hash_blocking(&"right".into()).unwrap();
         let cost = |text| {
             let hash = PasswordHash::new(text).unwrap();
-            (
-                hash.algorithm,
-                hash.version,
-                hash.params,
-                hash.salt.unwrap().decode_b64(&mut [0; 64]).unwrap().len(),
-                hash.hash.unwrap().len(),
-            )
+            (hash.algorithm, hash.version, hash.params, hash.salt.unwrap().len(), hash.hash.unwrap().len())
         };
         assert_eq!(cost(DUMMY_HASH), cost(&real));
     }

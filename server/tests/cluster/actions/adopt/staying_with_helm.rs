@@ -1,5 +1,6 @@
 //! The alternative to an adoption: Helm deploys a version or settings, and Menagerie restarts the members.
 
+use menagerie_core::tls::http_client;
 use menagerie_model::{
     actions::{deployment::DeploymentFact, settings::SettingRisk},
     ensemble::finding::Finding,
@@ -80,7 +81,7 @@ async fn configure(fixture: &Fixture, settings: &[(SettingKey, &str)]) -> (Opera
 
 /// Asks each member's AdminServer for one field of a command's answer.
 async fn reported(ensemble: &TestEnsemble, command: &str, field: &str) -> Vec<Value> {
-    let client = reqwest::Client::builder().no_proxy().build().unwrap();
+    let client = http_client().no_proxy().build().unwrap();
     let mut values = Vec::new();
     for pod in ensemble.pods().list(&Default::default()).await.unwrap() {
         let url = format!("http://{}:8080/commands/{command}", pod.status.unwrap().pod_ip.unwrap());

@@ -4,6 +4,7 @@
 
 use std::process::Stdio;
 
+use menagerie_core::tls::http_client;
 use menagerie_model::{
     Timestamp,
     actions::{
@@ -112,7 +113,7 @@ async fn menagerie_stays_on_tls_when_the_certificate_has_expired_or_is_gone() {
     crate::support::credentials::add(&api_client(&fixture.server, "admin", "*").await, credential).await;
 
     read().await.unwrap();
-    let client = reqwest::Client::builder().no_proxy().build().unwrap();
+    let client = http_client().no_proxy().build().unwrap();
     let listed: Value = client.get(format!("http://{ip}:8080/commands/connections")).send().await.unwrap().json().await.unwrap();
     let has_session = |port: &str| listed[port].as_array().unwrap().iter().any(|connection| connection["session_timeout"] == 20_000);
     assert_eq!([has_session("secure_connections"), has_session("connections")], [true, false], "{listed}");

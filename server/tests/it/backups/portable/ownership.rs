@@ -2,8 +2,8 @@
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::{DeleteParams, ObjectMeta, PostParams};
+use menagerie_core::tls::http_client;
 use menagerie_view::fleet::findings::AcceptForm;
-use reqwest::Client;
 
 use super::*;
 use crate::support::{actor, kazoo::kazoo};
@@ -53,7 +53,7 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     let (status, link) = admin.post(&api_path("status-links"), &json!({"name": "shop", "days": 1})).await;
     assert_eq!(status, 201, "{link}");
     let link = format!("{}/status?key={}", server.url, link["secret"].as_str().unwrap().rsplit('=').next().unwrap());
-    assert_eq!(Client::new().get(&link).send().await.unwrap().status(), 200);
+    assert_eq!(http_client().build().unwrap().get(&link).send().await.unwrap().status(), 200);
     wait_until("a backup starts", 120, async || admin.post(&api_path("backups"), &json!({})).await.0 == 201).await;
     wait_until("the backup is done", 120, async || backups(&admin).await[0]["state"] == "done").await;
     let old = backups(&admin).await[0]["at"].clone();
@@ -97,7 +97,7 @@ async fn new_ensemble_inherits_no_backup_undo_link_or_credential() {
     assert_eq!(admin.post(&format!("/credentials/{credential}/confirm"), &json!({"ensemble": name.to_string()})).await.0, 204);
     assert_eq!(editor.get(&api_path("znode?path=/guarded")).await.0, 200);
     assert_eq!(editor.post(&api_path("znode/undo"), &json!({"number": change})).await.0, 409);
-    assert_eq!(Client::new().get(&link).send().await.unwrap().status(), 404);
+    assert_eq!(http_client().build().unwrap().get(&link).send().await.unwrap().status(), 404);
 
     wait_until("a backup of the new ensemble starts", 120, async || admin.post(&api_path("backups"), &json!({})).await.0 == 201).await;
     wait_until("the backup is done", 120, async || backups(&admin).await[0]["state"] == "done").await;

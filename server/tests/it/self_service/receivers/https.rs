@@ -17,11 +17,11 @@ use crate::support::{authority::Authority, receivers::deliver_override};
 
 /// Starts a chat service. Returns the keys of its receiver, and the bodies that arrive.
 fn start_chat(authority: &Authority) -> (String, mpsc::Receiver<String>) {
-    drop(rustls::crypto::ring::default_provider().install_default());
     let pem = authority.issue_for_loopback();
     let certificate = CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).unwrap();
-    let config = Arc::new(ServerConfig::builder().with_no_client_auth().with_single_cert(vec![certificate], key).unwrap());
+    let builder = ServerConfig::builder_with_provider(menagerie_core::tls::provider()).with_safe_default_protocol_versions().unwrap();
+    let config = Arc::new(builder.with_no_client_auth().with_single_cert(vec![certificate], key).unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let keys = format!("kind = 'slack'\nurl = 'https://{}/'", listener.local_addr().unwrap());
     let (sender, bodies) = mpsc::channel();
