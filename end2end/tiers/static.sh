@@ -33,7 +33,7 @@ scripts() {
   check eslint '*.ts *.mjs' eslint --config end2end/eslint.config.mjs --max-warnings 0
   # Types are checked in source only, not in tests.
   check mypy '*.py :!*/tests/*' mypy --strict --cache-dir /dev/null
-  check tsc '*.ts :!*/tests/*' tsc --noEmit --strict --skipLibCheck --target es2022 --module esnext --moduleResolution bundler --typeRoots end2end/node_modules/@types
+  check tsc '*.ts :!*/tests/*' tsc --noEmit --strict --skipLibCheck --target esnext --module esnext --moduleResolution bundler --typeRoots end2end/node_modules/@types
 }
 
 # check_summary: fails if a page is missing from the table of contents, and so from the book.
