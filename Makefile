@@ -75,7 +75,7 @@ reference: ## regenerate the pages of docs/reference after changing a command, k
 	  --lib --bins reference_is_current
 
 page: ## build only the frontend (dev), into the directory that a running server loads it from
-	@$(LOCAL)/wasm.sh && frontend/build.sh dev
+	@frontend/build.sh dev
 
 dev-up: ## NAME=x INDEX=n: start a local Kubernetes node and Postgres for development; prints the variables to export
 	@$(LOCAL)/dev.sh up "$(NAME)" "$(INDEX)"

@@ -34,12 +34,12 @@ shrink() {
 }
 
 cd "$REPO"
+[ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ] || rustup target add wasm32-unknown-unknown
 # Uses the core that the page's last crates leave idle.
 nice cargo build -p menagerie-bindgen &
 bindgen_build=$!
 trap 'kill "$bindgen_build" 2>/dev/null || true' EXIT
-# Its compiler may be another than the one that clippy belongs to.
-RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags RUSTC=$(cat "$WASM_RUSTC") cargo build -p frontend --lib --target wasm32-unknown-unknown --target-dir "$wasm_target" "${flags[@]}"
+RUSTC_WORKSPACE_WRAPPER='' RUSTFLAGS=$rustflags cargo build -p frontend --lib --target wasm32-unknown-unknown --target-dir "$wasm_target" "${flags[@]}"
 wait "$bindgen_build"
 trap - EXIT
 

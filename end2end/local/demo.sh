@@ -61,10 +61,7 @@ build_programs() {
   fi
 }
 
-page() {
-  "$LOCAL/wasm.sh"
-  "$REPO/frontend/build.sh" dev
-}
+page() { "$REPO/frontend/build.sh" dev; }
 wait_for_page() { while runs page; do sleep 1; done; }
 
 # Each cluster's ensembles are asked for as soon as it answers, and start while the other is made.

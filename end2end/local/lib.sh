@@ -12,8 +12,6 @@ IMAGES=$MENAGERIE_CACHE/images-$({ echo "$ZOOKEEPER_VERSIONS $PACKAGE_TAGS"; fin
 TOOLS=$MENAGERIE_CACHE/tools
 ALERTMANAGER=$TOOLS/alertmanager
 PYTHON_TOOLS=$TOOLS/python-$(sha256sum <"$REPO/end2end/clients/requirements.txt" | cut -c1-12)
-WASM_RUSTC=$MENAGERIE_CACHE/wasm-rustc # a file that names the compiler for the page
-
 
 # The same folder as plain `cargo` and editors use. `cargo leptos` empties target/site at every start, so the page has another.
 export CARGO_TARGET_DIR=${CARGO_TARGET_DIR:-$REPO/target}
