@@ -1,6 +1,6 @@
 # Builds the Menagerie image: docker build -t menagerie .
 # `make image` builds the same image without Docker.
-FROM docker.io/library/rust:1.95-slim-trixie AS build
+FROM docker.io/library/rust:1.100-slim-trixie AS build
 # jemalloc is built with make.
 RUN apt-get update && apt-get install -y --no-install-recommends make
 RUN rustup target add wasm32-unknown-unknown

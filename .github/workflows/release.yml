@@ -34,12 +34,12 @@ jobs:
           - { runner: ubuntu-24.04-arm, machine: arm64 }
     timeout-minutes: 180
     # An older C library than the runner's, so that the program runs on more systems.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - run: end2end/local/packages.sh
       - name: Point the chart at the image that is published
         shell: bash
@@ -68,7 +68,7 @@ jobs:
       NAME: menagerie-${{ needs.version.outputs.version }}-macos-${{ matrix.machine }}
     steps:
       - uses: actions/checkout@v5
-      - uses: dtolnay/rust-toolchain@1.95.0
+      - uses: dtolnay/rust-toolchain@1.100.1
         with:
           targets: wasm32-unknown-unknown
       - name: Build

@@ -4,7 +4,7 @@
 # conda-forge where micromamba is installed. Each program is built under a temporary name and renamed when complete, so an interrupted run goes on where it stopped.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-[[ $* =~ ^(nginx|alertmanager)$ ]] || need go "Install Go 1.26 or newer: https://go.dev/dl"
+[[ $* =~ ^(nginx|alertmanager)$ ]] || need go "Install Go 1.27 or newer: https://go.dev/dl"
 mkdir -p "$NODE_BIN"
 # The compiler's memory is cheap and its time is not; debug information would be stripped again. Both together take an eighth off.
 export CGO_ENABLED=0 GOFLAGS=-buildvcs=false GOGC=400
@@ -32,7 +32,7 @@ kubernetes() {
 
 etcd() {
   built etcd && return
-  printf 'module local/etcd\n\ngo 1.26.0\n\nrequire go.etcd.io/etcd/server/v3 v%s\n' "$ETCD_VERSION" >go.mod
+  printf 'module local/etcd\n\ngo 1.27.0\n\nrequire go.etcd.io/etcd/server/v3 v%s\n' "$ETCD_VERSION" >go.mod
   imports go.etcd.io/etcd/server/v3
   go mod tidy
   compile etcd go.etcd.io/etcd/server/v3
@@ -40,7 +40,7 @@ etcd() {
 
 coredns() {
   built coredns && return
-  printf 'module local/coredns\n\ngo 1.26.0\n\nrequire github.com/coredns/coredns v%s\n' "$COREDNS_VERSION" >go.mod
+  printf 'module local/coredns\n\ngo 1.27.0\n\nrequire github.com/coredns/coredns v%s\n' "$COREDNS_VERSION" >go.mod
   cp "$LOCAL/node/coredns.go" main.go
   go mod tidy
   compile coredns .
@@ -54,7 +54,7 @@ dex() {
   zip=$({ go mod download -json "github.com/dexidp/dex@v$DEX_VERSION" || true; } | sed -n 's/.*"Zip": "\(.*\)",/\1/p')
   python3 -m zipfile -e "$zip" .
   cd "github.com/dexidp/dex@v$DEX_VERSION"
-  sed -i "s/^go 1\..*/go 1.26.0/; /^tool /d; /^replace .*api/d; s#\(dexidp/dex/api/v2\) v.*#\1 v2.4.1-0.$commit#" go.mod
+  sed -i "s/^go 1\..*/go 1.27.0/; /^tool /d; /^replace .*api/d; s#\(dexidp/dex/api/v2\) v.*#\1 v2.4.1-0.$commit#" go.mod
   GOFLAGS="$GOFLAGS -mod=mod" compile "dex-$DEX_VERSION" ./cmd/dex
 }
 

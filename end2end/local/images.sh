@@ -4,8 +4,8 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 [ -f "$IMAGES" ] && exit 0
-need jlink "Install JDK 17: apt-get install openjdk-17-jdk-headless"
-need mvn "Install Maven: apt-get install maven"
+need jlink "Install JDK 25: https://adoptium.net"
+need mvn "Install Maven 3.10: https://maven.apache.org"
 need busybox "Run end2end/local/packages.sh"
 mkdir -p "$MENAGERIE_CACHE"
 work=$(mktemp -d "$MENAGERIE_CACHE/.images-XXXXXX")
@@ -62,7 +62,7 @@ contract() {
   mkdir -p "$root"/{usr/local/bin,opt/membership}
   install -m 755 "$LOCAL"/images/pravega/*.sh "$root/usr/local/bin/"
   cp "$LOCAL"/images/pravega/{java.security,logback.xml,log4j.properties} "$root/opt/membership/"
-  javac --release 17 -cp "$work/zookeeper-${ZOOKEEPER_VERSIONS##* }$(home "${ZOOKEEPER_VERSIONS##* }")/lib/*" -d "$root/opt/membership" "$LOCAL/images/pravega/Membership.java"
+  javac --release 25 -cp "$work/zookeeper-${ZOOKEEPER_VERSIONS##* }$(home "${ZOOKEEPER_VERSIONS##* }")/lib/*" -d "$root/opt/membership" "$LOCAL/images/pravega/Membership.java"
 }
 
 base "$work/base"

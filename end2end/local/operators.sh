@@ -5,7 +5,7 @@ set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 load() { [ -z "${1:-}" ] || "$LOCAL/node.sh" in "$1" ctr -n k8s.io images import - <"$OPERATORS/images.tar" >/dev/null; }
 if [ -f "$OPERATORS/images.tar" ]; then load "$@"; exit; fi
-need go "Install Go 1.26 or newer: https://go.dev/dl"
+need go "Install Go 1.27 or newer: https://go.dev/dl"
 module=github.com/pravega/zookeeper-operator
 mkdir -p "$OPERATORS"
 work=$(mktemp -d)

@@ -43,14 +43,14 @@ seconds_since() { awk -v from="$1" -v to="$EPOCHREALTIME" 'BEGIN { print to - fr
 
 # What building the panel expects to find, and what a local node is compiled with, each with a sentence on how to get it.
 PANEL_TOOLCHAINS=(
-  cargo "Install Rust 1.95 or newer with rustup: https://rustup.rs"
-  node "Install Node 20 or newer: https://nodejs.org"
+  cargo "Install Rust 1.100 or newer with rustup: https://rustup.rs"
+  node "Install Node 26 or newer: https://nodejs.org"
   npm "Install npm, which comes with Node: https://nodejs.org"
 )
 NODE_TOOLCHAINS=(
-  go "Install Go 1.26 or newer: https://go.dev/dl"
-  jlink "Install a JDK 17: apt-get install openjdk-17-jdk-headless"
-  mvn "Install Maven: apt-get install maven"
+  go "Install Go 1.27 or newer: https://go.dev/dl"
+  jlink "Install a JDK 25: https://adoptium.net"
+  mvn "Install Maven 3.10: https://maven.apache.org"
 )
 toolchains() { need "${PANEL_TOOLCHAINS[@]}"; }
 toolchains_of_node() { need "${NODE_TOOLCHAINS[@]}"; }
@@ -127,6 +127,5 @@ ready_for_panel() {
 
 # ready_for_page: what building the page needs beside cargo.
 ready_for_page() {
-  step "Rust for wasm32" "$LOCAL/wasm.sh"
   step "npm packages" "$LOCAL/tools.sh" npm
 }

@@ -17,7 +17,7 @@ describe() {
     kube-apiserver) executables=(kube-apiserver kube-controller-manager) conda=kubernetes-server=$KUBERNETES_VERSION debian='' ;;
     kubectl) conda=kubernetes-client=$KUBERNETES_VERSION debian='' ;;
     helm) conda=kubernetes-helm=$HELM_VERSION debian='' ;;
-    java) executables=(java javac) conda=openjdk=17 debian=default-jdk-headless ;;
+    java) executables=(java javac) conda=openjdk=25 debian=openjdk-25-jdk-headless ;;
     mvn) conda=maven debian=maven ;;
     minio) conda=minio-server=$MINIO_VERSION debian='' ;;
     mailpit) conda=mailpit=$MAILPIT_VERSION debian='' ;;

@@ -2,7 +2,7 @@
 # base.sh, sourced by images.sh: the layer that all ZooKeeper images share: busybox, bash, glibc, a small JRE, the official image's user and folders.
 
 modules=java.base,java.logging,java.management,java.management.rmi,java.naming,java.security.jgss,java.security.sasl,java.sql,java.xml,java.desktop
-modules+=,jdk.management,jdk.management.agent,jdk.unsupported,jdk.naming.dns,jdk.security.auth,jdk.net,jdk.crypto.ec
+modules+=,jdk.management,jdk.management.agent,jdk.unsupported,jdk.naming.dns,jdk.security.auth,jdk.net
 
 base() {
   local root=$1 program
@@ -27,7 +27,7 @@ java_runtime() {
   local jdk link target
   jdk=$(dirname "$(dirname "$(readlink -f "$(command -v jlink)")")")
   # Compressing and stripping would save 30 MB, and take most of the time.
-  "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --module-path "$jdk/jmods" --no-header-files --no-man-pages --output "$1" --add-modules "$modules"
+  "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --no-header-files --no-man-pages --output "$1" --add-modules "$modules"
   # The archive of the runtime's own classes, which jlink leaves out: a server starts with a quarter less of the processor's time.
   "$1/bin/java" -XX:+UseSerialGC -Xshare:dump >/dev/null
   # Debian links the security files into /etc: copy what they mean.

@@ -24,7 +24,7 @@ def install():
 def copy_to_node():
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["mvn", "-q", "-B", "-f", SOURCE / "pom.xml", "dependency:copy-dependencies", f"-DoutputDirectory={folder}"], check=True)
-        subprocess.run(["javac", "--release", "17", "-cp", f"{folder}/*", "-d", folder, SOURCE / "Recipes.java"], check=True)
+        subprocess.run(["javac", "--release", "25", "-cp", f"{folder}/*", "-d", folder, SOURCE / "Recipes.java"], check=True)
         archive = subprocess.run(["tar", "-C", folder, "-c", "."], capture_output=True, check=True).stdout
     on_node("in", "sh", "-ec", f"mkdir -p {ON_NODE}; tar -C {ON_NODE} -x", stdin=archive)
 

@@ -25,7 +25,7 @@ fn compiled_probes_match_source() {
         .expect("a JDK is installed (building the images also needs one)");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let read = |path: std::path::PathBuf| std::fs::read(path).unwrap();
-    assert!(read(out_dir.path().join("Probes.class")) == read(folder.join("Probes.class")), "recompile Probes.java");
+    assert!(read(out_dir.path().join("Probes.class")) == read(folder.join("Probes.class")), "recompile Probes.java with JDK 25");
 }
 
 #[tokio::test]
