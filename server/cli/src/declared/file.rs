@@ -24,8 +24,10 @@ pub struct File {
 impl File {
     pub fn parse(path: &Path, text: &str) -> Result<Self, String> {
         let mut file = Self { path: path.to_owned(), content: Declarations::default(), outline: Outline::new(text) };
-        let documents: Vec<Declarations> =
-            serde_saphyr::from_str_multiple::<Declarations, _>(text).map_err(|error| file.describe(error.without_snippet()))?;
+        // Templates often put numbers in quotes.
+        let options = serde_saphyr::options! { coerce_quoted_scalars: true };
+        let documents: Vec<Declarations> = serde_saphyr::from_str_multiple_with_options::<Declarations, _>(text, options)
+            .map_err(|error| file.describe(error.without_snippet()))?;
         for Declarations { policies, bindings, receivers, ensembles, addresses, backups, schedules, moves, shared, tenants } in documents {
             file.content.policies.extend(policies);
             file.content.addresses.extend(addresses);
@@ -60,7 +62,7 @@ impl File {
         let path = self.path.display();
         let Some(location) = error.location() else { return format!("{path}: {message}") };
         let field = self.outline.field_at((location.line(), location.column()));
-        // Only entries have required fields, and the parser misses one at the entry's end.
+        // Only entries have required fields, and the parser reports a missing one at another field of the entry.
         if let YamlError::SerdeMissingField { field: missing, .. } = error
             && let Some(entry) = field.and_then(|field| field.split('.').next())
         {

@@ -27,6 +27,12 @@ fn unquoted_text_is_read_as_written() {
 }
 
 #[test]
+fn number_may_be_quoted() {
+    let file = parse("policies:\n- {scope: alpha, ceilings: {members: '5'}}").unwrap();
+    assert_eq!(json!(file.content.policies), json!([{"scope": "alpha", "ceilings": {"members": 5}}]));
+}
+
+#[test]
 fn error_names_file_line_and_field() {
     for (line, expected) in [
         ("celings: {}", "policies[0].celings: "),
