@@ -87,9 +87,12 @@ test('logs are turned on, and a deleted subtree is brought back from the explore
   };
   await saveMode('Backups and shipped logs');
   await expect(main).toContainText('Menagerie makes exact backups, because');
+  const answers = page.locator('.answers');
+  // This run turns them on again, and Menagerie would wait ten minutes after the last backup before it begins a new period.
+  if (!javaScriptEnabled) await answers.getByRole('button', { name: 'Back up now' }).click();
   await expect(async () => {
     await page.reload();
-    await expect(page.locator('.answers')).toContainText('Any second', { timeout: 1_000 });
+    await expect(answers.locator('.answer')).toContainText(['Yes', 'Any second'], { timeout: 1_000 });
   }).toPass({ timeout: 200_000, intervals: [3_000] });
   if (javaScriptEnabled) expect(await serious(page)).toEqual([]);
 
