@@ -11,7 +11,7 @@ mod schemas;
 use axum::{
     Router,
     http::{
-        HeaderValue,
+        HeaderValue, StatusCode,
         header::{CONTENT_SECURITY_POLICY, CONTENT_TYPE},
     },
     routing::get,
@@ -87,6 +87,14 @@ fn complete_operation(errors: &[ErrorResponse], method: &HttpMethod, path: &str,
     for error in errors.iter().filter(|error| applies_to(error.name, method, path, has_if_match)) {
         let response = RefOr::Ref(Ref::from_response_name(error.name));
         operation.responses.responses.entry(error.status.to_string()).or_insert(response);
+    }
+    // OpenAPI 3.1 requires a description, and utoipa leaves out an empty one.
+    for (status, response) in &mut operation.responses.responses {
+        if let RefOr::T(response) = response
+            && response.description.is_empty()
+        {
+            response.description = status.parse().ok().as_ref().and_then(StatusCode::canonical_reason).unwrap_or(status).to_owned();
+        }
     }
 }
 

@@ -13,7 +13,7 @@ use menagerie_view::actions::{
     security::form::SecurityForm,
 };
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{PartialSchema, ToSchema, openapi::OneOfBuilder};
 
 /// The confirmation of an action.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
@@ -77,14 +77,18 @@ pub struct ExpandVolumes {
     pub plan: Option<String>,
 }
 
+/// With `inline`, utoipa would describe the field in a second schema of the type `object`, which no string matches.
+fn restart_method_schema() -> OneOfBuilder {
+    OneOfBuilder::new().item(RestartStrategy::schema()).description(Some("The restart method. Defaults to `panel`."))
+}
+
 /// A request to restart all members, or one.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"by": "panel", "reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
 pub struct Restart {
-    /// The restart method. Defaults to `panel`.
     #[serde(default)]
-    #[schema(inline, example = "panel", nullable = false)]
+    #[schema(schema_with = restart_method_schema)]
     pub by: RestartStrategy,
     /// The `myid` of the only member to restart. Requires the method `panel`.
     #[serde(default, skip_serializing_if = "Option::is_none")]

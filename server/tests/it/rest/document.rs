@@ -47,6 +47,17 @@ pub fn operations() -> Vec<Operation> {
 }
 
 #[test]
+fn every_response_has_the_description_that_openapi_requires() {
+    let document = serde_json::to_value(document()).unwrap();
+    let operations = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap().values());
+    for operation in operations {
+        for (status, response) in operation["responses"].as_object().unwrap() {
+            assert!(response["$ref"].is_string() || response["description"].is_string(), "{} {status}", operation["operationId"]);
+        }
+    }
+}
+
+#[test]
 fn document_matches_snapshot() {
     insta::assert_json_snapshot!("openapi", document());
 }
