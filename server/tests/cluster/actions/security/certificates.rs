@@ -127,6 +127,10 @@ async fn password_for_a_snapshot_goes_through_a_port_forward() {
     let fixture = Fixture::new(1, json!({"tls": "menagerie"})).await;
     let protect = ["zk.set_acls('/', [make_digest_acl('app', 'secret', all=True)])"];
     kazoo(&fixture.ensemble.client_address().await, "/", &protect).await;
+    let settings = fixture.kubectl(&["get", "configmap", "zk-start", "-o", r"jsonpath={.data.zoo\.cfg}"]);
+    let patch = json!({"data": {"zoo.cfg": settings.replace("admin.snapshot.enabled=false", "admin.snapshot.enabled=true")}});
+    fixture.kubectl(&["patch", "configmap", "zk-start", "-p", &patch.to_string()]);
+    fixture.kubectl(&["delete", "pod", "zk-0"]);
     fixture.server.sign_in().await;
     let api = api_client(&fixture.server, "admin", "*").await;
     let credential = json!({"scope": fixture.name.to_string(), "kind": "digest", "name": "app", "password": "secret", "usedFor": "admin"});
@@ -139,7 +143,7 @@ async fn password_for_a_snapshot_goes_through_a_port_forward() {
 
     let before = count_forwards();
     let url = format!("/ensembles/{}/snapshot", fixture.name);
-    wait_until("the snapshot is sent", 30, async || api.request("GET", &url).send().await.unwrap().status() == 200).await;
+    wait_until("the snapshot is sent", 60, async || api.request("GET", &url).send().await.unwrap().status() == 200).await;
     wait_until("the API server has logged a port-forward", 5, async || count_forwards() > before).await;
 }
 
