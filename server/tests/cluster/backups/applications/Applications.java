@@ -90,6 +90,8 @@ public class Applications {
         ServerConfiguration settings = new ServerConfiguration();
         settings.setMetadataServiceUri("zk+hierarchical://" + address + "/ledgers").setZkTimeout(40_000);
         settings.setJournalDirName(folder + "/journal").setLedgerDirNames(new String[] {folder + "/ledgers"});
+        // Otherwise it would derive one from each address of the interface, and reject the IPv6 one.
+        settings.setBookieId("bookie");
         settings.setDiskUsageThreshold(0.9999f).setDiskUsageWarnThreshold(0.999f);
         try (ServerSocket free = new ServerSocket(0)) {
             return settings.setAllowLoopback(true).setListeningInterface("lo").setAdvertisedAddress("127.0.0.1").setBookiePort(free.getLocalPort());
