@@ -129,7 +129,7 @@ async fn approval_needs_an_administrator_of_the_cluster_once_a_tenant_cannot_be_
     let policy = Policy { rules: [(PolicyAction::Delete, Rule::NeedsApproval)].into(), ..Policy::new(scope) };
     server.app.services.self_service().save_policy(&admin(), policy, None, "").await.unwrap();
     let deletion = json!({"volumes": true, "reason": "a test"});
-    let (status, request) = fixture.admin.post(&format!("/ensembles/{host}/delete?request=true"), &deletion).await;
+    let (status, request) = fixture.admin.post(&format!("/ensembles/{host}/delete?request=true&emergency=INC-1"), &deletion).await;
     assert_eq!(status, 202, "{request}");
     let url = format!("/requests/{}", request["id"].as_str().unwrap());
 
