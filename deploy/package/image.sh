@@ -12,8 +12,7 @@ trap 'rm -rf "$work"' EXIT
 root=$work/root
 mkdir -p "$root/etc/ssl/certs"
 mkdir -m 1777 "$root/tmp"
-# What the program is linked against, each where it lies on this machine.
-ldd "$program" | grep -o '/[^ ]*' | while read -r file; do install -D "$(readlink -f "$file")" "$root$file"; done
+ldd "$program" | copy_linked "$root"
 cp /etc/ssl/certs/ca-certificates.crt "$root/etc/ssl/certs/"
 echo 'menagerie:x:65532:65532::/:' >"$root/etc/passwd"
 echo 'menagerie:x:65532:' >"$root/etc/group"

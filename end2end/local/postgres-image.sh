@@ -19,8 +19,7 @@ cp -r "$programs"/{bin,lib} "$root$programs/"
 rm -r "$root$programs"/lib/{llvmjit*,bitcode,pgxs} # a compiler of queries, larger than the rest
 cp -r "/usr/share/postgresql/$version" "$root/usr/share/postgresql/"
 cp -rL /usr/share/zoneinfo "$root/usr/share/"
-find "$root$programs/bin/"{postgres,initdb} "$root$programs/lib" -maxdepth 1 -type f -exec ldd {} + 2>/dev/null | sed -n 's|^\t\(.* => \)\?\(/[^ ]*\) (.*|\2|p' | sort -u |
-  while read -r file; do install -D "$(readlink -f "$file")" "$root$file"; done
+find "$root$programs/bin/"{postgres,initdb} "$root$programs/lib" -maxdepth 1 -type f -exec ldd {} + 2>/dev/null | sort -u -k 1,1 | copy_linked "$root"
 echo 'postgres:x:999:999::/var/lib/postgresql:/bin/sh' >"$root/etc/passwd"
 
 cat >"$root/start" <<'SCRIPT'

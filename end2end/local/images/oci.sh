@@ -57,3 +57,15 @@ archive() {
   echo '{"imageLayoutVersion":"1.0.0"}' >"$work/oci/oci-layout"
   tar -C "$work/oci" -cf "$1" .
 }
+
+# copy_linked ROOT: copies what the output of ldd names. The libraries go where the loader looks by itself, because an image has no ld.so.cache.
+copy_linked() {
+  local name arrow file
+  while read -r name arrow file _; do
+    if [ "$arrow" = '=>' ]; then
+      install -D "$file" "$1/usr/lib/$name"
+    elif [[ $name = /* && -n $arrow ]]; then
+      install -D "$name" "$1$name"
+    fi
+  done
+}
