@@ -39,11 +39,9 @@ java_runtime() {
 
 # libraries ROOT: what the programs and the JRE are linked against, and what glibc loads by name to resolve hosts.
 libraries() {
-  local root=$1 into=$1/usr/lib/x86_64-linux-gnu
-  for program in "$root"/bin/{bash,setpriv} "$root"/opt/java/openjdk/{bin/java,lib/*.so,lib/server/libjvm.so}; do
-    ldd "$program" 2>/dev/null | awk '/=> \//{print $3}'
-  done | sort -u | grep -v "^$root" | xargs -I{} cp -L {} "$into/"
-  cp -L /lib/x86_64-linux-gnu/libnss_{files,dns}.so.2 /lib/x86_64-linux-gnu/libresolv.so.2 "$into/"
-  cp -L /lib64/ld-linux-x86-64.so.2 "$root/lib64/"
+  local root=$1
+  ldd "$root"/bin/{bash,setpriv} "$root"/opt/java/openjdk/{bin/java,lib/*.so,lib/server/libjvm.so} 2>/dev/null |
+    grep -vF -e "$root" -e 'not found' | sort -u -k 1,1 | copy_linked "$root"
+  cp -L /lib/x86_64-linux-gnu/libnss_{files,dns}.so.2 /lib/x86_64-linux-gnu/libresolv.so.2 "$root/usr/lib/x86_64-linux-gnu/"
   ln -s usr/lib "$root/lib"
 }
