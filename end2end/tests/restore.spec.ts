@@ -117,7 +117,9 @@ test('logs are turned on, and a deleted subtree is brought back from the explore
   await expect(page.getByRole('region', { name: 'Result of the check' })).toContainText('2 znodes to create');
   await page.getByLabel('Reason').fill('INC-231');
   await main.getByRole('button', { name: 'Import 2 znodes' }).click();
-  await expect(main.getByRole(javaScriptEnabled ? 'treeitem' : 'link', { name: /^child/ }).first()).toBeVisible();
+  const name = /^child/;
+  const child = javaScriptEnabled ? main.getByRole('treeitem', { name }) : main.getByRole('navigation', { name: 'Tree' }).getByRole('link', { name });
+  await expect(child).toBeVisible();
 
   const after = await ZooKeeper.connect('orders', 'zk-orders');
   await expect.poll(() => after.read(`${path}/child`).catch(() => null)).toBe('价格');
