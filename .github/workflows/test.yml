@@ -73,7 +73,11 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           rustup component add clippy rustfmt
-          curl -fsSL https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xz -C /opt
+          apt-get update
+          apt-get install -y --no-install-recommends maven
+          # Debian's Maven is too old, and only fetches the current one.
+          mvn -q -B dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=/tmp
+          tar -xzf /tmp/apache-maven-3.10.3-bin.tar.gz -C /opt
           ln -s /opt/apache-maven-3.10.3/bin/mvn /usr/local/bin/
       - name: Run the tests
         env:
