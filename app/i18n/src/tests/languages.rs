@@ -99,8 +99,12 @@ fn first_sentence(before: &[TokenTree], arguments: &[TokenTree]) -> Option<usize
     }
 }
 
+/// Returns a string literal's text, with its continued lines joined.
 fn string(token: &TokenTree) -> Option<String> {
-    Some(token.to_string().strip_prefix('"')?.strip_suffix('"')?.to_owned())
+    let literal = token.to_string();
+    let mut lines = literal.strip_prefix('"')?.strip_suffix('"')?.split("\\\n");
+    let first = lines.next()?.to_owned();
+    Some(lines.fold(first, |text, line| text + line.trim_start()))
 }
 
 /// Returns a literal's text, or those of a list of forms.
